@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
@@ -23,7 +24,7 @@ function strictPolicy(): Plugin {
 }
 
 /** The folder of a protocol, as the name of its chunk. */
-const protocolOf = (module: string): string => /([^/\\]+)[/\\][^/\\]+$/.exec(module)?.[1] ?? 'protocol';
+const protocolOf = (module: string): string => /.*[/\\]protocols[/\\]([^/\\]+)/.exec(module)?.[1] ?? 'protocol';
 
 export default defineConfig({
   plugins: [react(), scenarioParts(), compiledCatalogues(), shell(), strictPolicy(), VitePWA(offline)],
@@ -59,6 +60,8 @@ export default defineConfig({
             // Only the addresses of other files.
             { name: 'files', test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\]files\.ts$/ },
             { name: protocolOf, test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\]playable\.ts$/ },
+            // The first scenario of a protocol, with its recording.
+            { name: (module) => basename(module, '.txt?recording'), test: /\.txt\?recording$/ },
             // What changes, opens and saves a run.
             {
               name: 'visit',
@@ -66,7 +69,7 @@ export default defineConfig({
             },
             {
               name: (module) => `${protocolOf(module)}-words`,
-              test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\]entries\.ts$/,
+              test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\](?:entries|explain[/\\]index)\.ts$/,
             },
           ],
         },
