@@ -24,7 +24,7 @@ import {
 } from './election/election';
 import { electionConnected, electionDisconnected } from './election/election-transport';
 import { giveUpWaiting, greetLearner, hear, learnerGone, stopLeading } from './leader-role';
-import { hearLeader, leaderFellSilent, leaderHungUp, sendOwed, stopLearning } from './learner-role';
+import { hearLeader, leaderFellSilent, leaderHungUp, noticeClosed, sendOwed, stopLearning } from './learner-role';
 import type { Arrival } from './messages';
 import type { ZooKeeper } from './state';
 import { epochSynced, receiveNewLeaderAck } from './synchronization/leader';
@@ -99,6 +99,7 @@ export const actions = {
   learnerSynced: (turn: Turn, event: On<'synced'>) => {
     noteDurable(turn, event);
     sendOwed(turn, event.stable);
+    noticeClosed(turn);
   },
   learnerSyncedServing: (turn: Turn, event: On<'synced'>) => {
     noteDurable(turn, event);

@@ -7,6 +7,7 @@ import type { Departure, LeaderRole, LearnerHandler, ServerContext } from './sta
 import {
   because,
   initTime,
+  isWritingEpoch,
   know,
   type Mutable,
   ownRole,
@@ -132,6 +133,8 @@ export const hasEpochQuorum = (context: ServerContext): boolean => {
 
 /** No quorum has answered in time, in discovery or synchronization. */
 export const giveUpWaiting = (turn: Turn): void => {
+  // The wait for the ACKs of NEWLEADER begins only after this write.
+  if (isWritingEpoch(turn.context)) return startTimer(turn, 'quorumWait', initTime(turn.context));
   const { self, config } = turn.context;
   const { epochIsFixed, registered, epochAcks, newLeaderAcks } = leaderOf(turn.context);
   const have = hasEpochQuorum(turn.context) ? newLeaderAcks : epochIsFixed ? epochAcks : registered;

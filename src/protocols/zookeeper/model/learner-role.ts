@@ -7,6 +7,7 @@ import {
   because,
   initTime,
   isInForce,
+  isWritingEpoch,
   know,
   ownRole,
   reach,
@@ -82,11 +83,20 @@ export function leaderHungUp(
   turn: Turn,
   { connection }: Extract<ConnectionEvent<'quorum'>, { type: 'disconnected' }>,
 ): void {
-  if (connection === learnerOf(turn.context).connection) leave(turn, 'leaderGone', {});
+  if (connection !== learnerOf(turn.context).connection) return;
+  changeRole(turn, { isClosed: true, owed: [] });
+  noticeClosed(turn);
+}
+
+/** The learner finds a closed connection when it next reads from it, which is after it has written its epoch. */
+export function noticeClosed(turn: Turn): void {
+  if (learnerOf(turn.context).isClosed && !isWritingEpoch(turn.context)) leave(turn, 'leaderGone', {});
 }
 
 /** The leader was silent or unreachable for too long. */
 export function leaderFellSilent(turn: Turn): void {
+  // The read timeout applies only while the learner reads.
+  if (isWritingEpoch(turn.context)) return hearLeader(turn);
   leave(turn, learnerOf(turn.context).connection === null ? 'leaderUnreachable' : 'leaderSilent', {});
 }
 

@@ -100,6 +100,8 @@ export interface LearnerRole {
   readonly type: 'learner';
   readonly leader: ProcessId;
   readonly connection: ConnectionId | null;
+  /** Whether the leader has closed that connection. */
+  readonly isClosed: boolean;
   readonly tries: number;
   readonly epoch: Epoch;
   readonly syncMode: SyncMode | null;

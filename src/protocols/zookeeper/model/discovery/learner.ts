@@ -18,6 +18,7 @@ export function joinLeader(turn: Turn): void {
     type: 'learner',
     leader,
     connection: null,
+    isClosed: false,
     tries: 1,
     epoch: epochOf(noZxid),
     syncMode: null,
