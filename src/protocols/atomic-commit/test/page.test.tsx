@@ -1,6 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import { unordered } from '../../../kernel/agenda';
 import { instant } from '../../../kernel/ids';
 import { slice } from '../../../kernel/vector';
 import { handout } from '../../../pictures/handout';
@@ -12,8 +11,10 @@ import { stillClock } from '../../../player/player-fixture';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { sourceOf } from '../../../player/source-fixture';
 import { processToCrash } from '../../../player/targets';
+import { toldRun } from '../../../player/told-run';
 import { measure } from '../../../views/story/measures';
 import { SkyHand } from '../../../views/story/menu/sky-hand';
+import { flightsIn } from '../../../views/story/stage/flights';
 import { PrintedStage } from '../../../views/story/stage/printed-stage';
 import { rowOf } from '../../../views/story/stage/row';
 import { twoPhaseForm } from '../explain/dialect/form';
@@ -79,16 +80,10 @@ describe('the page with two-phase commit', () => {
     const player = transfer('run until P1 sends VOTE\nrun 1ms\ncrash C\nrun until P1 sends DECISION-REQUEST');
     installPlayer(player);
     const world = worldAtPlayhead(player.getState());
-    const held = [...unordered(world.agenda)].flatMap((item) =>
-      item.type === 'arrive' && item.parcel.type === 'message'
-        ? player
-            .getState()
-            .entry.story.tokens(item.parcel.message, world)
-            .map((token) => ({ id: item.id, type: '', token, way, stopsAt: 0 }))
-        : [],
-    );
-    const row = rowOf([], laptop, false);
-    const hand = renderToStaticMarkup(<SkyHand flights={[]} size={28} measures={laptop} {...{ held, row, world }} />);
+    const { story } = player.getState().entry;
+    const parts = { world, story, run: toldRun(player.getState()), row: rowOf([], laptop, false), measures: laptop };
+    const sky = { ...parts, size: 28, wayOf: () => way, textOf: () => 'none' as const };
+    const hand = renderToStaticMarkup(<SkyHand flights={flightsIn(sky, world.now).crowd} losses={[]} sky={sky} />);
     expect(hand).toContain('title="DECISION REQUEST “tell me the outcome” from P1 to C"');
   });
 

@@ -1,17 +1,15 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { instant } from '../../../kernel/ids';
-import { installPlayer } from '../../../player/player';
+import { handoutInput } from '../../../pictures/picture-fixture';
 import { playerOf } from '../../../player/player-fixture';
-import { StoryStage } from '../../../views/story/stage/story-stage';
+import { endOf } from '../../../player/timeline';
+import { PrintedStage } from '../../../views/story/stage/printed-stage';
 
 /** The stage at an instant of a run, or at its end. */
 function stageOf(script: string, at: number | null = null): string {
-  const player = playerOf(script);
-  if (at === null) player.getState().toEnd();
-  else player.getState().stopAt(instant(at));
-  installPlayer(player);
-  return renderToStaticMarkup(<StoryStage />);
+  const part = handoutInput(playerOf(script));
+  return renderToStaticMarkup(<PrintedStage {...part} now={at === null ? endOf(part.trace) : instant(at)} />);
 }
 
 it('the stage has a sign at a cut only if it shows a message there, and no number that counts others', () => {
@@ -31,4 +29,13 @@ it('the stage strikes out the former vote of a server, before the present one', 
   const markup = stageOf('---\nservers: 3\n---\nrun settled\n', 20_000);
   const words = markup.replace(/<text[^>]*line-through[^>]*>/g, 'not ').replace(/<[^>]*>/g, ' ');
   expect(words.replace(/\s+/g, ' ')).toContain('S1 LOOKING votes for not S2 S3');
+});
+
+it.each([
+  ['cut S1 -> S5\ncut S2 -> S5', 2],
+  ['cut S1 S5', 2],
+  ['isolate S5', 0],
+])('the stage draws each cut link that no line between two sides explains: %s', (acts, count) => {
+  const markup = stageOf(`---\nservers: 5\n---\nrun settled\n${acts}\n`);
+  expect(/class="sky-broken" d="([^"]*)/.exec(markup)?.[1]?.split('M')).toHaveLength(count + 1);
 });

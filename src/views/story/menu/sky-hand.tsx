@@ -7,10 +7,10 @@ import type { AnyWorld, PlayerState } from '../../../player/contract';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { prefersCalm } from '../../reduced-motion';
 import type { Measures } from '../measures';
-import { signIn } from '../stage/cuts';
-import type { Flight, HeldMessage } from '../stage/flights';
+import { Cuts, signIn } from '../stage/cuts';
+import type { Flight, Sky } from '../stage/flights';
+import { heldIn } from '../stage/held';
 import { Mark } from '../stage/mark';
-import type { Row } from '../stage/row';
 import { shownInstant } from '../stage/use-flight';
 import type { Point } from '../stage/ways';
 import type { AnyAct } from './menu-items';
@@ -22,22 +22,20 @@ import { usePull } from './use-pull';
 
 export interface SkyHandProps {
   readonly flights: readonly Flight[];
-  readonly held: readonly HeldMessage[];
-  readonly row: Row;
-  readonly world: AnyWorld;
-  readonly measures: Measures;
-  /** The height of a mark. */
-  readonly size: number;
+  readonly sky: Sky;
+  readonly losses: readonly Point[];
 }
 
 const placeIn = (state: PlayerState, target: Target | undefined): Point =>
   target?.placeAt(shownInstant(state, prefersCalm())) ?? { x: 0, y: 0 };
 
 /**
- * Lets the user take any message in the sky. One button stands on the current message. It moves with the up and down
+ * Draws the cuts, and lets the user take any message in the sky. One button stands on the current message. It moves with the up and down
  * arrows, and to the message under the pointer.
  */
-export function SkyHand({ flights, held, row, world, measures, size }: SkyHandProps): JSX.Element {
+export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
+  const { row, world, measures, size } = sky;
+  const held = heldIn(sky);
   const t = useWords();
   const player = usePlayerStore();
   const { offer, perform } = useDeeds();
@@ -86,6 +84,9 @@ export function SkyHand({ flights, held, row, world, measures, size }: SkyHandPr
   };
   return (
     <>
+      <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
+        <Cuts {...{ held, losses, sky }} />
+      </svg>
       <div className="sky-hand" {...handlers}>
         <div className="sky-ground" style={groundIn(measures)} />
         {target !== undefined && (

@@ -1,6 +1,7 @@
 import type { MessageId } from '../../../kernel/ids';
 import type { Token } from '../../../kernel/story';
-import { type Flight, type HeldMessage, placeOf } from '../stage/flights';
+import { type Flight, placeOf } from '../stage/flights';
+import type { HeldMessage } from '../stage/held';
 import { markWidth } from '../stage/mark';
 import type { Point, Way } from '../stage/ways';
 

@@ -1,27 +1,29 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
-import type { Measures } from '../measures';
+import { sidesOf } from '../../../kernel/world';
 import { textWidth } from '../text-width';
-import { type HeldMessage as HeldItem, heldScale, within } from './flights';
+import { type Sky, within } from './flights';
+import { type HeldMessage as HeldItem, heldScale } from './held';
 import { eraClass, Mark } from './mark';
 import { markOf } from './messages';
 import type { Row } from './row';
-import type { Sizes } from './sizes';
-import { type Point, pathAlong, translateTo } from './ways';
+import { sizes as allSizes } from './sizes';
+import { type Point, pathAlong, translateTo, type Way } from './ways';
 
 interface CutsProps {
   readonly held: readonly HeldItem[];
   readonly losses: readonly Point[];
-  readonly row: Row;
-  readonly measures: Measures;
-  readonly sizes: Sizes;
+  readonly sky: Sky;
 }
 
 /** The cut that has the sign about the messages that wait. */
 export const signIn = ({ cuts }: Row): number | undefined => cuts[Math.floor((cuts.length - 1) / 2)];
 
 /** The cuts, the messages that wait there, and a cross for each that gets lost. */
-export function Cuts({ held, losses, row, measures, sizes }: CutsProps): JSX.Element {
+export function Cuts({ held, losses, sky }: CutsProps): JSX.Element {
+  const { row, measures } = sky;
+  const sizes = allSizes[measures.kind];
+  const broken = brokenWays(sky);
   const words = useWords();
   const text = words('story.stage.held');
   const font = sizes.kept * 0.96;
@@ -31,6 +33,7 @@ export function Cuts({ held, losses, row, measures, sizes }: CutsProps): JSX.Ele
   const y = measures.sky.top + font * 0.78;
   return (
     <>
+      <path className="sky-broken" d={broken.map((way) => pathAlong(way, 0, 0.5)).join('')} />
       {held.map((message) => (
         <HeldMessage key={message.id} message={message} height={sizes.message * heldScale} />
       ))}
@@ -38,7 +41,9 @@ export function Cuts({ held, losses, row, measures, sizes }: CutsProps): JSX.Ele
       <path
         className="time-cross"
         strokeWidth={3}
-        d={losses.map((at) => `M${at.x - 5} ${at.y - 5}l10 10m0 -10l-10 10`).join('')}
+        d={[...losses, ...broken.map((way) => way.at(0.5))]
+          .map((at) => `M${at.x - 5} ${at.y - 5}l10 10m0 -10l-10 10`)
+          .join('')}
       />
       {x !== undefined && held.length > 0 && (
         <g className="sky-held" transform={`translate(${within([width / 2, measures.width - width / 2], x)} ${y})`}>
@@ -49,6 +54,14 @@ export function Cuts({ held, losses, row, measures, sizes }: CutsProps): JSX.Ele
         </g>
       )}
     </>
+  );
+}
+
+/** The cut links that no line between two sides explains: a cut in one direction, or between two that still reach others. */
+function brokenWays({ world, wayOf }: Sky): readonly Way[] {
+  const sides = sidesOf(world);
+  return world.links.flatMap((links, from) =>
+    links.flatMap(({ cut }, to) => (cut && sides[from] === sides[to] ? [wayOf(from, to)] : [])),
   );
 }
 

@@ -1,9 +1,9 @@
 import { unordered } from '../../../kernel/agenda';
-import type { ConnectionId, MessageId, ProcessId } from '../../../kernel/ids';
+import type { MessageId, ProcessId } from '../../../kernel/ids';
 import type { ProtocolTypes } from '../../../kernel/protocol';
 import type { Story, Token } from '../../../kernel/story';
 import { lowerBound, slice } from '../../../kernel/vector';
-import { isRunning, positionOf } from '../../../kernel/world';
+import { positionOf } from '../../../kernel/world';
 import type { AnyWorld } from '../../../player/contract';
 import type { ToldRun } from '../../../player/told-run';
 import { instantAt, secondAt } from '../../../story/reading';
@@ -179,68 +179,10 @@ export function captionPlace(way: Way, height: number, page: Measures): CaptionP
   return { side, between: [half, page.width - half] };
 }
 
-export interface HeldMessage {
-  readonly id: MessageId;
-  readonly type: string;
-  readonly token: Token;
-  readonly way: Way;
-  /** The share of its way after which it waits. */
-  readonly stopsAt: number;
-}
-
-/** Messages that wait are a little smaller. */
-export const heldScale = 0.85;
-
-/**
- * What a healed network would still deliver, the newest message of each link. The page does not count them, because a number
- * with the heartbeats and with hidden messages would not match the picture.
- */
-export function heldIn({ world, row, story, wayOf, size }: Sky): readonly HeldMessage[] {
-  const waiting: HeldMessage[] = [];
-  for (const [from, links] of world.links.entries())
-    for (const [to, { held }] of links.entries()) {
-      const shown = held
-        .flatMap(({ id, parcel }) =>
-          parcel.type === 'message' && isExpected(world, to, parcel.connection)
-            ? story.tokens(parcel.message, world).map((token) => ({ id, type: parcel.message.type, token }))
-            : [],
-        )
-        .at(-1);
-      if (shown === undefined) continue;
-      const way = wayOf(from, to);
-      waiting.push({ ...shown, way, ...stopOn(way, row, markWidth(shown.token, size)) });
-    }
-  return withoutOverlaps(waiting, size * heldScale);
-}
-
-/** The receiver drops everything that arrives on a connection that it has closed. */
-function isExpected({ processes }: AnyWorld, to: number, connection: ConnectionId | null): boolean {
-  const receiver = processes[to];
-  return isRunning(receiver) && (connection === null || receiver.sockets.has(connection));
-}
-
 /** The first cut on a way, and the share after which a message of this width stops. A cut on one side of the row has no line. */
-function stopOn(way: Way, { cuts }: Row, width: number): { readonly x: number; readonly stopsAt: number } {
+export function stopOn(way: Way, { cuts }: Row, width: number): { readonly x: number; readonly stopsAt: number } {
   const [start, end] = [way.at(0).x, way.at(1).x];
   const crossed = cuts.filter((cut) => (cut - start) * (cut - end) < 0);
   const x = crossed.at(start < end ? 0 : -1) ?? (start + end) / 2;
   return { x, stopsAt: way.shareAt(x + Math.sign(start - end) * (width / 2 + 9)) };
-}
-
-function withoutOverlaps(messages: readonly HeldMessage[], height: number): readonly HeldMessage[] {
-  const areaAt = ({ token, way, stopsAt }: HeldMessage): Area => ({
-    ...way.at(stopsAt),
-    ...{ width: markWidth(token, height), height },
-  });
-  const shown: HeldMessage[] = [];
-  for (const message of messages) {
-    const { way } = message;
-    const { x, width } = areaAt(message);
-    // If its place is taken, it waits a little earlier on its way. Otherwise it would seem that its receiver gets nothing.
-    const back = Math.sign(way.at(0).x - x) * (width + 3);
-    const places = [0, 1, 2, 3].map((k) => ({ ...message, stopsAt: way.shareAt(x + k * back) }));
-    const free = places.find((place) => !shown.some((other) => areTouching(areaAt(other), areaAt(place))));
-    if (free !== undefined) shown.push(free);
-  }
-  return shown;
 }

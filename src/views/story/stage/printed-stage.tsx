@@ -3,7 +3,7 @@ import { useWords } from '../../../i18n/use-words';
 import type { ProtocolEntry } from '../../../kernel/entry';
 import type { Instant } from '../../../kernel/ids';
 import { at } from '../../../kernel/vector';
-import { nameIn } from '../../../kernel/world';
+import { hasCutLink, nameIn } from '../../../kernel/world';
 import type { AnyTrace } from '../../../player/contract';
 import { worldOf } from '../../../player/selectors';
 import { stepAt } from '../../../player/timeline';
@@ -16,7 +16,8 @@ import { voteBefore } from './before';
 import { Card, stepOf } from './card';
 import { type CrowdLook, crowdLabel } from './crowd';
 import { Cuts } from './cuts';
-import { type Flight, flightsIn, heldIn, placeOf, textsOf } from './flights';
+import { type Flight, flightsIn, placeOf, textsOf } from './flights';
+import { heldIn } from './held';
 import { Mark } from './mark';
 import { Messages, markOf } from './messages';
 import { sizes as allSizes } from './sizes';
@@ -64,7 +65,7 @@ export function PrintedStage({
   const held = heldIn(sky);
   const { width, margin } = measures;
   // An empty sky would only cost paper.
-  const top = named.length + crowd.length + held.length === 0 ? row.top - 2 * sizes.step : measures.sky.top - 6;
+  const top = named.length + crowd.length === 0 && !hasCutLink(world) ? row.top - 2 * sizes.step : measures.sky.top - 6;
   return (
     <svg
       className="story-stage"
@@ -78,7 +79,7 @@ export function PrintedStage({
       {hasClaim && <Claimed scene={at(run.telling.scenes, sceneAt(run, step))} height={row.bottom + foot} />}
       <Crowd flights={crowd} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
       <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
-      <Cuts {...{ held, losses, row, measures, sizes }} />
+      <Cuts {...{ held, losses, sky }} />
       {row.boxes.map((box, i) => {
         const place = places[i] as (typeof places)[number];
         const before = voteBefore(run.telling.lanes[i], place, now);

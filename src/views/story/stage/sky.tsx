@@ -4,15 +4,14 @@ import type { ToldRun } from '../../../player/told-run';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { late } from '../../late/late';
 import type { Measures } from '../measures';
-import { Cuts } from './cuts';
-import { flightsIn, heldIn, textsOf } from './flights';
+import { flightsIn, textsOf } from './flights';
 import { Messages } from './messages';
 import type { Row, Seat } from './row';
 import type { Sizes } from './sizes';
 import { useFlight } from './use-flight';
 import { waysOver } from './ways';
 
-/** Without it, messages only fly. So a failed download shows no error. */
+/** It also draws cuts, which the first run does not have. Without it, messages only fly, so a failed download shows no error. */
 const SkyHand = late(
   async () => (await import('../menu/by-hand')).SkyHand,
   () => null,
@@ -38,7 +37,6 @@ export function Sky({ world, run, row, seats, steps, sizes, measures }: SkyProps
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
   const sky = { world, run, row, story, wayOf, textOf, measures, size: sizes.message };
   const { named, crowd, losses } = flightsIn(sky, now);
-  const held = heldIn(sky);
   const group = useRef<SVGGElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const look = row.form === 'column' ? sizes.shape : sizes.faint;
@@ -50,12 +48,9 @@ export function Sky({ world, run, row, seats, steps, sizes, measures }: SkyProps
         <g ref={group}>
           <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
         </g>
-        <Cuts {...{ held, losses, row, measures, sizes }} />
       </svg>
       {/* The scenario language loads after the first picture, and then the rest of the player is there, too. */}
-      {dialect.requests.length > 0 && (
-        <SkyHand flights={[...named, ...crowd]} {...{ held, row, world, measures }} size={sizes.message} />
-      )}
+      {dialect.requests.length > 0 && <SkyHand flights={[...named, ...crowd]} {...{ sky, losses }} />}
     </>
   );
 }
