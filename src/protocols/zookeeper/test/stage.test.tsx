@@ -39,3 +39,8 @@ it.each([
   const markup = stageOf(`---\nservers: 5\n---\nrun settled\n${acts}\n`);
   expect(/class="sky-broken" d="([^"]*)/.exec(markup)?.[1]?.split('M')).toHaveLength(count + 1);
 });
+
+it('a narrow card has no word where it shows an entry that is being written', () => {
+  const writing = '---\nservers: 6\n---\nrun settled\nslow disk S1 100x\nS6 create /a\nrun 50ms\n';
+  expect(stageOf(writing).match(/>Follower</g)).toHaveLength(4);
+});

@@ -45,7 +45,8 @@ export function statusOf({ life, role, called, stance }: Place): Status {
 function WideMemory({ box, row, sizes, name, place, before, words, top }: MemoryProps): JSX.Element {
   const { word, sign, rest } = statusOf(place);
   // An entry that is being written needs the lower part of this half.
-  const hasTwoLines = row.line - row.top > 70 && !place.cells.some(({ where }) => where === 'memory');
+  const isWriting = place.cells.some(({ where }) => where === 'memory');
+  const hasTwoLines = row.line - row.top > 70 && !isWriting;
   const [left, right] = [box.x + sizes.pad + 2, box.x + box.width - sizes.pad - 2];
   const baseline = top + sizes.name * 1.2;
   const middle = baseline - sizes.name * 0.33;
@@ -72,7 +73,7 @@ function WideMemory({ box, row, sizes, name, place, before, words, top }: Memory
       <text className="card-name" x={left} y={baseline.toFixed(1)} fontSize={sizes.name}>
         {name}
       </text>
-      <Pieces line={beside} x={end - beside.width} y={middle} />
+      {!(isWriting && row.form === 'narrow') && <Pieces line={beside} x={end - beside.width} y={middle} />}
       {status.pieces.length === 0 && <RoleAbove {...{ box, sizes, place, words, top }} />}
       {sign !== null && <Sign d={sign} x={right - sizes.words / 2} y={middle} size={sizes.words * 1.08} />}
       <Pieces line={own} x={hasTwoLines ? left : afterName} y={hasTwoLines ? row.line - sizes.ballot * 0.74 : middle} />
