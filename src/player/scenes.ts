@@ -1,8 +1,7 @@
-import { at } from '../kernel/vector';
 import type { PlayerActions } from './contract';
 import { currentTrace } from './selectors';
 import { endOf, lastStep } from './timeline';
-import { sceneAt, toldRun } from './told-run';
+import { sceneAt, stopOf, toldRun } from './told-run';
 import { hasEnded, type Store } from './transport';
 
 /** Moves from sentence to sentence and from chapter to chapter. */
@@ -10,11 +9,11 @@ export function createScenes({
   get,
 }: Store): Pick<PlayerActions, 'nextScene' | 'previousScene' | 'nextChapter' | 'previousChapter'> {
   const goTo = (position: number): void => {
-    const scene = at(toldRun(get()).telling.scenes, position);
-    if (scene === undefined) return;
+    const stop = stopOf(get(), position);
+    if (stop === undefined) return;
     // An error is about the moment that the user leaves.
     get().dismissNotice();
-    get().stopAt(scene.at);
+    get().stopAt(stop);
   };
   const here = (): number => sceneAt(toldRun(get()), get().step);
   /** Servers may still catch up after the last sentence. A run that never comes to rest has more to say than the page knows. */
@@ -26,10 +25,8 @@ export function createScenes({
     else if (!hasEnded(get())) play();
   };
   /** Goes to the beginning of the scene, or to the one before if the playhead is there already. */
-  const back = (first: number, before: number): void => {
-    const scene = at(toldRun(get()).telling.scenes, first);
-    goTo(scene !== undefined && get().playhead > scene.at ? first : before);
-  };
+  const back = (first: number, before: number): void =>
+    goTo(get().playhead > (stopOf(get(), first) ?? Number.POSITIVE_INFINITY) ? first : before);
   const chapterStarts = (): readonly number[] => {
     let next = 0;
     return toldRun(get()).chapters.map(({ scenes }) => {

@@ -1,9 +1,8 @@
 import type { Instant } from '../kernel/ids';
-import { at } from '../kernel/vector';
 import type { PlayerState } from './contract';
 import { currentTrace } from './selectors';
 import { endOf } from './timeline';
-import { sceneAt, toldRun } from './told-run';
+import { sceneAt, stopOf, toldRun } from './told-run';
 
 /** The next sentence of any of the runs, and after the last one the end. Null if all runs are there. */
 export function stopAfter(runs: readonly PlayerState[]): Instant | null {
@@ -19,9 +18,6 @@ export const stopBefore = (runs: readonly PlayerState[]): Instant | null =>
   ) ?? null;
 
 const scenesBeside = (runs: readonly PlayerState[], offset: number): readonly Instant[] =>
-  runs.flatMap((state) => {
-    const run = toldRun(state);
-    return at(run.telling.scenes, sceneAt(run, state.step) + offset)?.at ?? [];
-  });
+  runs.flatMap((state) => stopOf(state, sceneAt(toldRun(state), state.step) + offset) ?? []);
 
 const sorted = (instants: readonly Instant[]): readonly Instant[] => instants.toSorted((a, b) => a - b);

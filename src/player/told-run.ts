@@ -1,4 +1,5 @@
 import { createTranslator, type Translate } from '../i18n/translator';
+import type { Instant } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
 import { at, lowerBound, slice } from '../kernel/vector';
 import { type Chapter, chaptersOf } from '../story/chapters';
@@ -104,3 +105,21 @@ export const currentScene = (state: Told & Pick<PlayerState, 'step'>): Scene | n
   const run = toldRun(state);
   return at(run.telling.scenes, sceneAt(run, state.step)) ?? null;
 };
+
+/**
+ * Where the page stops to show a scene. Some protocols send each message in a step of its own, right after the decision. The stop
+ * comes after those steps, or the picture would lack the messages that the sentence names.
+ */
+export function stopOf(state: Told, position: number): Instant | undefined {
+  const { scenes } = toldRun(state).telling;
+  const { steps, setup } = currentTrace(state);
+  const scene = at(scenes, position);
+  if (scene === undefined) return undefined;
+  let stop = { index: scene.step, at: scene.at };
+  for (const step of slice(steps, scene.step + 1, at(scenes, position + 1)?.step)) {
+    // No message is this fast, so an effect of the scene can only be a step of the same process.
+    if (step.at - scene.at >= setup.timing.latency[0]) break;
+    if (step.cause === stop.index && step.effects.some(({ type }) => type === 'send')) stop = step;
+  }
+  return stop.at;
+}

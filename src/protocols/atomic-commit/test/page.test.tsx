@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../kernel/ids';
+import { inFlight } from '../../../kernel/intervene';
 import { slice } from '../../../kernel/vector';
 import { handout } from '../../../pictures/handout';
 import { easel, handoutInput } from '../../../pictures/picture-fixture';
@@ -74,6 +75,20 @@ describe('the page with two-phase commit', () => {
       expect(Math.max(...places)).toBeLessThan(cut);
       expect(/class="time-cross"[^>]* d="([^"]*)/.exec(svg)?.[1]?.match(/M/g)).toHaveLength(places.length);
     }
+  });
+
+  it('stops at a sentence only after the messages that it names have left', () => {
+    const player = transfer();
+    player.getState().toStart();
+    const flying = (): number => inFlight(worldAtPlayhead(player.getState())).length;
+    const seen = [1, 2].map(() => {
+      player.getState().nextScene();
+      return flying();
+    });
+    // Three questions, and then the first Yes.
+    expect(seen).toEqual([3, 1]);
+    player.getState().previousScene();
+    expect(flying()).toBe(3);
   });
 
   it('names a message, and says what its sign means', () => {
