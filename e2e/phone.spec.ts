@@ -1,6 +1,17 @@
 import { expect, type Page, test } from '@playwright/test';
 import { violationsIn } from './accessibility';
-import { claim, command, inWorkbench, leaderName, leaders, openPage, pick, server, toEnd } from './ensemble-page';
+import {
+  claim,
+  command,
+  inWorkbench,
+  leaderName,
+  leaders,
+  openPage,
+  pick,
+  server,
+  stepNumber,
+  toEnd,
+} from './ensemble-page';
 
 test.use({ ...inWorkbench, viewport: { width: 390, height: 844 }, hasTouch: true });
 
@@ -102,6 +113,25 @@ test.describe('the story', () => {
     const claimed = await page.locator('.story-claim').boundingBox();
     expect((box?.y ?? 999) + (box?.height ?? 0)).toBeLessThanOrEqual(claimed?.y ?? 0);
   });
+});
+
+test('a finger scrolls over the time line without moving the run, and drags it sideways', async ({ page }) => {
+  await openPage(page);
+  await toEnd(page);
+  const end = await stepNumber(page);
+  const box = await page.getByRole('slider').first().boundingBox();
+  const session = await page.context().newCDPSession(page);
+  const swipe = async (dx: number, dy: number): Promise<void> => {
+    const at = (share: number) => [{ x: 200 + dx * share, y: (box?.y ?? 0) + 100 + dy * share }];
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) });
+    for (const share of [0.5, 1])
+      await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(share) });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+  await swipe(3, 60);
+  expect(await stepNumber(page)).toBe(end);
+  await swipe(-80, 3);
+  await expect.poll(() => stepNumber(page)).toBeLessThan(end);
 });
 
 test('the phase and the terms of a commit protocol stay readable', async ({ page }) => {

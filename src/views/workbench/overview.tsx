@@ -1,11 +1,11 @@
-import type { JSX, PointerEvent } from 'react';
-import { useMemo } from 'react';
+import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { instant } from '../../kernel/ids';
 import { usePlayerStore } from '../../player/use-player';
 import { instantAt, lengthOf, secondAt } from '../../story/reading';
 import { stripOf } from '../story/find/strip';
 import { StripPicture } from '../story/find/strip-picture';
+import { useScrub } from '../story/time/use-scrub';
 import { useToldRun } from '../story/use-story';
 import type { Span } from './even-scale';
 
@@ -22,22 +22,11 @@ export function Overview({ span, zoom }: OverviewProps): JSX.Element {
   const strip = useMemo(() => stripOf(telling, reading), [telling, reading]);
   const length = Math.max(lengthOf(reading), 1);
   const [from, to] = span.map((when) => secondAt(reading, when) / length) as [number, number];
-  const goTo = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): void => {
-    const box = currentTarget.getBoundingClientRect();
-    const second = ((clientX - box.left) / box.width) * length;
-    player.getState().stopAt(instant(Math.round(instantAt(reading, second))));
-  };
+  const scrub = useScrub((share) => player.getState().stopAt(instant(Math.round(instantAt(reading, share * length)))));
   return (
     <div className="near-overview">
       {/* The slider of the time line does the same with keys. */}
-      <div
-        className="near-run"
-        onPointerDown={(event) => {
-          event.currentTarget.setPointerCapture(event.pointerId);
-          goTo(event);
-        }}
-        onPointerMove={(event) => (event.buttons === 0 ? undefined : goTo(event))}
-      >
+      <div className="near-run" {...scrub}>
         <StripPicture strip={strip} />
         <span
           className="near-frame"

@@ -1,4 +1,4 @@
-import type { JSX, PointerEvent } from 'react';
+import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import { durationText } from '../../../player/duration-text';
 import { currentTrace } from '../../../player/selectors';
@@ -6,6 +6,7 @@ import { endOf, instantOf } from '../../../player/timeline';
 import { useCalmPlayer, usePlayerStore } from '../../../player/use-player';
 import type { TimeLayout } from './time-layout';
 import { instantUnder, type TimeScale } from './time-scale';
+import { useScrub } from './use-scrub';
 
 interface TimeSliderProps {
   readonly scale: TimeScale;
@@ -20,10 +21,7 @@ export function TimeSlider({ scale, layout: { top, bottom, width }, hold }: Time
   const player = usePlayerStore();
   const now = useCalmPlayer((state) => instantOf(currentTrace(state), state.step));
   const end = useCalmPlayer((state) => endOf(currentTrace(state)));
-  const seek = ({ clientX, currentTarget }: PointerEvent<SVGElement>): void => {
-    const box = currentTarget.getBoundingClientRect();
-    player.getState().stopAt(instantUnder(scale, ((clientX - box.left) / box.width) * width));
-  };
+  const scrub = useScrub((share) => player.getState().stopAt(instantUnder(scale, share * width)));
   return (
     <rect
       className="time-slider"
@@ -35,12 +33,8 @@ export function TimeSlider({ scale, layout: { top, bottom, width }, hold }: Time
       aria-valuemax={end}
       aria-valuenow={now}
       aria-valuetext={durationText(now)}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        hold(true);
-        seek(event);
-      }}
-      onPointerMove={(event) => (event.currentTarget.hasPointerCapture(event.pointerId) ? seek(event) : undefined)}
+      {...scrub}
+      onPointerDownCapture={() => hold(true)}
       onLostPointerCapture={() => hold(false)}
     />
   );
