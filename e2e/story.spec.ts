@@ -78,3 +78,17 @@ test('on a phone, no answer overlaps the way back to the run', async ({ page }) 
   // An answer of three lines does not fit above the time.
   expect(highest).toBeGreaterThan(50);
 });
+
+test('a run ends with the whole answer to its question, between the reason and the cards', async ({ page }) => {
+  await page.goto('/#scenario=rec-5');
+  await expect(claim(page)).toBeVisible();
+  const summary = page.locator('.story-summary');
+  await expect(summary).toHaveCount(0);
+  await page.keyboard.press('End');
+  await expect(summary).toContainText('split brain');
+  const [reason, answer, card] = await Promise.all(
+    [page.getByTestId('reason'), summary, page.locator('[data-process=S3]')].map((part) => part.boundingBox()),
+  );
+  expect(answer?.y).toBeGreaterThan((reason?.y ?? 999) + (reason?.height ?? 0));
+  expect(card?.y).toBeGreaterThan((answer?.y ?? 999) + (answer?.height ?? 0));
+});

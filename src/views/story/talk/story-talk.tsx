@@ -1,13 +1,13 @@
 import { type ComponentType, type JSX, useMemo } from 'react';
+import { loadFirstTexts } from '../../../i18n/load-texts';
 import { useWords } from '../../../i18n/use-words';
 import type { Sentence } from '../../../kernel/describe';
 import { hasCutLink } from '../../../kernel/world';
-import { isChanged } from '../../../player/branches';
-import { headingIn } from '../../../player/heading';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
 import { nextQuestion } from '../../../player/what-next';
 import type { Scene } from '../../../story/telling';
+import { late } from '../../late/late';
 import { textWidth } from '../text-width';
 import { useIsOver, useScene, useStoryMeasures, useToldRun } from '../use-story';
 import { useAsked } from './asking';
@@ -22,6 +22,12 @@ import { Says } from './says';
 import { SpokenClaim } from './spoken-claim';
 import './story-talk.css';
 
+const Summary = late(
+  async () => (await import('../menu/by-hand')).Summary,
+  () => null,
+  loadFirstTexts,
+);
+
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
 export type AnswerType = ComponentType<{ readonly children: JSX.Element }>;
 
@@ -33,12 +39,19 @@ interface StoryTalkProps {
 export function StoryTalk({ answer: Answer }: StoryTalkProps): JSX.Element | null {
   const asked = useAsked();
   const scene = useScene();
+  const isPlaying = usePlayer((state) => state.isPlaying);
+  const isOver = useIsOver() && !isPlaying;
   if (scene === null) return null;
-  const told = <Told scene={scene} />;
-  return <div className="story-talk">{asked === null ? told : <Answer>{told}</Answer>}</div>;
+  const told = <Told scene={scene} isOver={isOver} />;
+  return (
+    <>
+      <div className="story-talk">{asked === null ? told : <Answer>{told}</Answer>}</div>
+      {asked === null && isOver && <Summary />}
+    </>
+  );
 }
 
-function Told({ scene }: { readonly scene: Scene }): JSX.Element {
+function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boolean }): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
   const run = useToldRun();
@@ -48,14 +61,7 @@ function Told({ scene }: { readonly scene: Scene }): JSX.Element {
   const world = usePlayer(worldAtPlayhead);
   const story = usePlayer(({ entry }) => entry.story);
   const { tally, more } = useMemo(() => shownTally(story.tallies(world)), [story, world]);
-  const isPlaying = usePlayer((state) => state.isPlaying);
-  const isOver = useIsOver() && !isPlaying;
   const next = usePlayer(nextQuestion);
-  // The last claim need not answer the question of the run, but its summary does. A long one would cover the cards or the time.
-  const summary = usePlayer((state) =>
-    isOver && !isChanged(state) ? headingIn(state.scenario, state.language).summary : '',
-  );
-  const answer = textWidth(summary, 1) < 50 ? summary : '';
   const claim = said(says);
   const saying = sayingOf(claim, said(because), measures);
   // The row below the cards belongs to the tally.
@@ -71,8 +77,7 @@ function Told({ scene }: { readonly scene: Scene }): JSX.Element {
       {/* The messages that wait at a cut need the room of the table. */}
       {contest === null || hasCutLink(world) ? null : <ContestTable contest={contest} />}
       <QuorumRow
-        // Many pages have no room for both.
-        tally={answer ? null : tally}
+        tally={tally}
         more={more}
         next={
           <div className="story-onward">
@@ -82,7 +87,6 @@ function Told({ scene }: { readonly scene: Scene }): JSX.Element {
         }
         term={isTermBeside ? '' : term}
         reason={said(because)}
-        answer={answer}
       />
       <SpokenClaim text={claim} />
     </>
