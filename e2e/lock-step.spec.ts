@@ -93,3 +93,16 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('presenter')).toHaveCount(0);
 });
+
+test('on a projector, both runs have sentences of at least 24 px', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page);
+  await openPair(page, 'rec-3-lost');
+  await page.keyboard.press('s');
+  await expect(page.getByTestId('pair')).toHaveAttribute('data-kind', 'projector');
+  const sizes = await page
+    .locator('.story-claim, .story-reason, .story-protocol')
+    .evaluateAll((texts) => texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize)));
+  expect(sizes).toHaveLength(6);
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
+});

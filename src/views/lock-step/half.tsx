@@ -68,23 +68,16 @@ function RunTitle({ side }: { readonly side: Side }): JSX.Element {
   );
 }
 
-/** Above and below the two runs are their titles and the bar, and on a laptop the head. */
-const others = 34 + 52;
-const head = 54;
-/** A claim can have two lines, so everything below it is lower than in the Workbench. Also in lock-step.css. */
-const lower = 20;
-/** Where the first lane begins on a projector. */
-const lanesAt = 36;
+/** Above and below the two runs are their titles and the bar. A laptop also has a head. */
+const others = { projector: 34 + 40, laptop: 34 + 52 + 54 };
 
+/** A claim can have two lines here, so everything below it is lower than elsewhere. The texts are placed in lock-step.css. */
 function halfOf({ kind, width, height }: Measures): Measures {
-  const half = compactMeasures(width / 2, height - others - (kind === 'laptop' ? head : 0));
-  const top = half.time.top + lower;
-  // On a projector, texts and cards are larger, so the lanes share what is left.
-  const pitch = Math.min(half.time.pitch, (half.height - top - lanesAt) / 5);
-  return {
-    ...half,
-    sky: { ...half.sky, top: half.sky.top + lower },
-    card: { ...half.card, top: half.card.top + lower },
-    time: kind === 'laptop' ? { ...half.time, top } : { top, head: lanesAt, pitch, bar: pitch * 0.7 },
-  };
+  const isProjected = kind === 'projector';
+  const half = compactMeasures(width / 2, height - others[isProjected ? 'projector' : 'laptop']);
+  const lower = <Part extends { readonly top: number }>(part: Part): Part => ({
+    ...{ ...part, top: part.top + (isProjected ? 44 : 20) },
+  });
+  const time = isProjected ? { top: 474, head: 36, pitch: 27, bar: 19 } : lower(half.time);
+  return { ...half, sky: lower(half.sky), card: lower(half.card), time };
 }
