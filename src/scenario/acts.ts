@@ -140,7 +140,7 @@ function actsOfLife<P extends ProtocolTypes>(
   ids: readonly ProcessId[],
 ): readonly Act<P>[] {
   if (verb === 'isolate') return [{ type: 'partition', groups: ids.map((id) => [id]) }];
-  return ids.flatMap((process): readonly Act<P>[] => {
+  return meantBy(trace, verb, ids).flatMap((process): readonly Act<P>[] => {
     if (verb !== 'restart') return [{ type: verb, process }];
     const isUp = isRunning(processOf(trace.head.world, process));
     return isUp
@@ -150,6 +150,17 @@ function actsOfLife<P extends ProtocolTypes>(
         ]
       : [{ type: 'start', process }];
   });
+}
+
+/** `start all` means those that are down, and `crash all` those that run. If there are none, the kernel refuses the act. */
+function meantBy<P extends ProtocolTypes>(
+  { head: { world } }: Trace<P>,
+  verb: LifeVerb,
+  ids: readonly ProcessId[],
+): readonly ProcessId[] {
+  if ((verb !== 'start' && verb !== 'crash') || ids.length < world.processes.length) return ids;
+  const able = ids.filter((id) => isRunning(processOf(world, id)) === (verb === 'crash'));
+  return able.length === 0 ? ids : able;
 }
 
 type OnMessages<P extends ProtocolTypes> = Extract<Action<P>, { readonly pattern: MessagePattern }>;

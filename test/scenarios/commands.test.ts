@@ -103,6 +103,14 @@ describe('the acts of a command', () => {
     );
   });
 
+  it('start all and crash all skip the processes that are already so', () => {
+    expect(actsOf('---\nservers: 3\nstart: none\n---\nstart S2\ncrash all\nstart S1\nstart all')).toEqual([
+      { type: 'start', process: 2 },
+      { type: 'crash', process: 2 },
+      ...[1, 2, 3].map((id) => ({ type: 'start', process: id })),
+    ]);
+  });
+
   it('use the leader that most servers follow', () => {
     // S5 does not know yet that it lost its quorum.
     const text = 'run settled\nskew S5 2x\npartition S4 S5 / S1 S2 S3\nrun serving\nrun upToDate S1\ncrash leader';
