@@ -90,7 +90,7 @@ function isAsking(world: World<AtomicCommit>, process: CommitProcess): boolean {
   return attempts === 0 || (attempts === 1 && isAsked);
 }
 
-/** The page first says that a participant dies or that somebody returns, and then who is blocked. */
+/** The page first says that a participant dies, a disk is erased or a process returns, and then who is blocked. */
 function isAboutAct({ steps, setup, head: { world } }: CommitPast): boolean {
   for (let i = steps.length - 1; i >= 0; i--) {
     const step = at(steps, i);
@@ -98,7 +98,7 @@ function isAboutAct({ steps, setup, head: { world } }: CommitPast): boolean {
     if (step.occurrence.type !== 'act') return false;
     const { act } = step.occurrence;
     const isCrash = act.type === 'crash' || act.type === 'die';
-    return act.type === 'start' || (isCrash && act.process !== setup.config.coordinator);
+    return act.type === 'start' || act.type === 'wipe' || (isCrash && act.process !== setup.config.coordinator);
   }
   return false;
 }

@@ -79,6 +79,12 @@ describe('the story of a transaction', () => {
     expect(said).toContain('C is silent, and P2 and P3 are blocked.');
   });
 
+  it('says that a disk is erased before it says who is still blocked', () => {
+    const blocked = ['run until C sends COMMIT', 'crash C', 'drop all COMMIT', 'run 1s'];
+    const said = toldIn(`${twoPhase}\nconfig: {cooperation: on}`, ...blocked, 'wipe P2');
+    expect(said).toContain('P2 gets an empty disk.');
+  });
+
   it('names the only participant that the coordinator has not told', () => {
     const said = toldIn(twoPhase, 'run until C sends COMMIT', 'run until C sends COMMIT', 'crash C', 'run 1ms');
     expect(said.slice(-2)).toEqual(['C tells only P1 and P2, and dies.', 'P3 does not know its decision: commit.']);
