@@ -45,7 +45,7 @@ describe('a handout', () => {
     player.getState().toEnd();
     const html = await made(handoutInput(player));
     expect(claimsIn(html)).toEqual([
-      'The network splits: 2 and 3.',
+      'The network splits: 3 and 2.',
       'S5 still thinks it leads, but can commit nothing new.',
       'Two servers think they lead.',
       'S5 returns old data: /a is “old”.',

@@ -111,12 +111,13 @@ function fastFrom<P extends ProtocolTypes>({ head: { world } }: Past<P>, from: P
 /** How many processes can still reach each other, or which one is alone. Earlier cuts count too. */
 function parts<P extends ProtocolTypes>({ head: { world } }: Past<P>, voters: readonly ProcessId[]): Facts {
   const sides = sidesOf(world);
+  // In the order of the row of cards.
   const groups = [...new Set(sides)]
-    .map((side) => world.processes.filter((_, i) => sides[i] === side))
-    .sort((a, b) => a.length - b.length);
-  const [[alone, ...more] = [], others = []] = groups;
+    .sort((a, b) => a - b)
+    .map((side) => world.processes.filter((_, i) => sides[i] === side));
+  const [[alone, ...more] = [], others = []] = groups.toSorted((a, b) => a.length - b.length);
   const votes = groups.map((group) => group.filter(({ id }) => voters.includes(id)).length);
-  const [first, second] = (votes.includes(0) ? groups.map(({ length }) => length) : votes).sort((a, b) => a - b);
+  const [first, second] = votes.includes(0) ? groups.map(({ length }) => length) : votes;
   const sizes = { groups: groups.length, first: first ?? 0, second: second ?? 0 };
   if (groups.length !== 2) return { kind: 'many', ...sizes };
   return alone !== undefined && more.length === 0 && others.length > 1

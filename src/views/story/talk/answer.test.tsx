@@ -40,6 +40,6 @@ describe('an answer', () => {
     expect(entry.story.tallies(worldAtPlayhead(state)).map(({ of }) => of.id)).toContain('zookeeper.story.tally.votes');
     const stillLeads = { kind: 'stillLeads', about: { type: 'process', id: processId(5) } } as const;
     const asked = [whyOpen(1), whyOpen(2), { ...whyOpen(1), ...stillLeads }];
-    expect(asked.map((question) => tallyIn(answerTo(question)))).toEqual(['1.1 confirmed', '1.2 confirmed', null]);
+    expect(asked.map((question) => tallyIn(answerTo(question)))).toEqual(['ACKs for 1.1', 'ACKs for 1.2', null]);
   });
 });

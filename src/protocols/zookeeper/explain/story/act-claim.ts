@@ -174,6 +174,7 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   if (leader === null) return null;
   const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
   if (leader === id && overviewOf(world).leader?.id !== id) return say('because.oldLeader', values);
+  if (world.processes.length === 1) return null;
   const isAlone = world.processes.every((other) => other.id === id || isCut(world, id, other.id));
   if (leader === id) return say(isAlone ? 'because.held' : 'because.proposes', values);
   return say(isOpen(world, id, leader) ? 'because.forwards' : 'because.holds', values);

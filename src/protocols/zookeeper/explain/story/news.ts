@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Effect } from '../../../../kernel/protocol';
 import { worldAt } from '../../../../kernel/run';
@@ -97,7 +98,7 @@ function claimOf(event: Event, effect: Effect<ZooKeeper>): Claim | null {
     case 'quorumLost':
       return claim(say('claim.stepsDown', { name }), news, {
         ...{
-          because: hasClient(event) ? say('because.lostClient', { name }) : say(`because.left.${facts.reason}`),
+          because: whyLeft(event, String(facts.reason)),
           about: about(actor),
           chapter: say('chapter.stepsDown', { name }),
         },
@@ -112,6 +113,12 @@ function claimOf(event: Event, effect: Effect<ZooKeeper>): Claim | null {
     default:
       return null;
   }
+}
+
+function whyLeft(event: Event, reason: string): Sentence {
+  if (!hasClient(event)) return say(`because.left.${reason}`);
+  const name = nameIn(event.world, event.actor);
+  return reason === 'quorumLost' ? say('because.left.withClient') : say('because.lostClient', { name });
 }
 
 /** Whether a client waited at the server, and gets no answer. */

@@ -35,11 +35,11 @@ describe('the exact words of the ZooKeeper story', () => {
     const values = { name: 'S4', epoch: 2 };
     const texts = ['claim.best', 'claim.sync.equal', 'because.sync.equal', 'claim.unknown', 'because.lostClient'];
     expect([...texts.map((id) => say(id, values)), { id: 'story.key.open', values }].map(chinese)).toEqual([
-      '目前投 S4 的票最好，别人会改投它。',
+      '目前 S4 最有资格，别人会改投它。',
       'Follower 的日志都和 S4 一样。',
       '不用补日志，把 epoch 2 落盘就行。',
       '客户端不知道这次写入成功没有。',
-      '连接断了，S4 的客户端不知道写入成功没有。',
+      '连接断了，向 S4 写入的客户端不知道成功没有。',
       '不确定是否已提交',
     ]);
   });
@@ -55,7 +55,7 @@ describe('the exact words of the ZooKeeper story', () => {
   it.each([
     ['S4 / S1 S2 S3 S5', 'S4 is cut off from the others.'],
     ['S1 S2 S3 S5 / S4', 'S4 is cut off from the others.'],
-    ['S4 S5 / S1 S2 S3', 'The network splits: 2 and 3.'],
+    ['S4 S5 / S1 S2 S3', 'The network splits: 3 and 2.'],
   ])('names the server that a partition cuts off: %s', (side, text) => {
     expect(toldIn(...settled(5), `partition ${side}`, 'run 1ms').at(-2)).toBe(text);
   });

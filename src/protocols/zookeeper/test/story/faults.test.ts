@@ -20,6 +20,12 @@ describe('the story of a ZooKeeper run with several faults', () => {
     expect(since).not.toContain('S7 has the best vote so far, so others vote for it.');
   });
 
+  it('speaks of no cut and no other writer if there is one server and one client', () => {
+    const said = toldIn('---', 'servers: 1', '---', 'run settled', 'S1 create /a', 'S1 set /a "z" version 9', 'run 1s');
+    expect(said.join()).not.toMatch(/One servers|at the cut|Another write/);
+    expect(said).toContain('The node has another version than the client expects.');
+  });
+
   it('says that an old vote names a server that follows another one by now', () => {
     const moved = ['isolate S7', 'run 25s', 'heal', 'run settled', 'wipe S1 S2 S3 S4', 'start S1 S2 S3 S4', 'run 1s'];
     const said = toldIn('---', 'servers: 7', '---', 'run settled', ...moved);
@@ -186,7 +192,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
   });
 
   it('says that no other server answers an old leader', () => {
-    expect(toldIn(...isolated, 'run settled')).toContain('No other server answers it.');
+    expect(toldIn(...isolated, 'run settled')).toContain('No other server can answer it.');
   });
 
   const observed = ['---', 'servers: 7', 'observers: 2', 'seed: 3', '---', 'run settled'];
@@ -260,7 +266,9 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const split = ['S1 create /a', 'run settled', 'partition S4 S5 / S1 S2 S3', 'S5 create /w', 'run serving'];
     const back = ['run upToDate S1', 'S1 create /b', 'run quorumLost', 'heal', 'run settled'];
     const said = toldIn('run settled', ...split, ...back);
-    expect(said[said.indexOf('S5 steps down.') + 1]).toBe('The client of S5 cannot know whether its write was done.');
+    expect(said[said.indexOf('S5 steps down.') + 1]).toBe(
+      'It no longer hears from a majority. Its client cannot know if the write was done.',
+    );
     expect(said[said.indexOf('S5 must drop write 1.2. It gets a snapshot.') + 1]).toBe(
       'It was never committed. S3 has newer writes, so it sends all its data.',
     );
@@ -268,7 +276,9 @@ describe('the story of a ZooKeeper run with several faults', () => {
 
   it('says of a server that reaches all but the leader why it does not follow, and what its client knows', () => {
     const said = toldIn('run settled', 'S1 create /a', 'run settled', 'cut S5 S1', 'S1 set /a "y"', 'run 15s');
-    expect(said[said.indexOf('S1 has not heard from S5 for too long.') + 1]).toContain('The client of S1 cannot know');
+    expect(said[said.indexOf('S1 has not heard from S5 for too long.') + 1]).toContain(
+      'A client had sent a write to S1',
+    );
     expect(said).toContain('No message from S5 arrives, so it must not follow S5.');
   });
 

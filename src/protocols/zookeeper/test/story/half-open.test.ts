@@ -20,14 +20,14 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
     const front = ['---', 'servers: 3', 'observers: 1', '---', 'run settled'];
     expect(toldIn(...front, 'cut S1 -> S3', 'cut S2 -> S3', 'run 2s').slice(-2)).toEqual([
       'S3 still thinks it leads, but can commit nothing new.',
-      'No other server answers it.',
+      'No other server can answer it.',
     ]);
   });
 
   it('counts the servers that can answer a leader', () => {
     const cuts = ['S1', 'S2', 'S3', 'S4'].map((name) => `cut ${name} -> S7`);
     const said = toldIn('---', 'servers: 7', '---', 'run settled', ...cuts, 'S7 create /a', 'run 1s');
-    expect(said.at(-1)).toBe('Only three of the seven servers answer it, counting itself.');
+    expect(said.at(-1)).toBe('Only three of the seven servers can answer it, counting itself.');
   });
 
   const paused = ['run settled', 'crash leader', 'run until any receives NEWLEADER', 'pause leader'];
