@@ -28,7 +28,7 @@ describe('a handout', () => {
     const html = await made(troubled);
     expect(html.split(/<section>\n<h2[^>]*>.*<\/h2>\n<p>.*<\/p>\n<svg /)).toHaveLength(7);
     expect(claimsIn(html)).toHaveLength(6);
-    expect(html).not.toMatch(/var\(|class="(?!broken|protocol|key)|NaN|undefined/);
+    expect(html).not.toMatch(/var\(|class="(?!broken|protocol|key|course)|NaN|undefined/);
   });
 
   test('shows the faults, and how the run ends', async () => {
@@ -52,7 +52,12 @@ describe('a handout', () => {
       'S5 has dropped write 1.2.',
       'S4 follows S3, and has the same log.',
     ]);
-    expect(html).toContain('<b>New leader’s first write</b> Write 2.1 is committed.');
+    // Without these, 1.2 would just appear and the cut would just vanish.
+    const between = html.split('<section>').map((part) => /<p class="course">(.*)<\/p>/.exec(part)?.[1]);
+    expect(between[0]).toContain('A client asks S1: create /a. Write 1.1 is committed.');
+    expect(between[1]).toBe('Then: A client asks S5: create /w.');
+    expect(between[3]).toContain('A client asks S1: set /a. Write 2.1 is committed.');
+    expect(between[4]).toBe('Then: S5 steps down. The network heals.');
     expect(html.match(/not known to be committed/g)).toHaveLength(1);
     expect(html.match(/may be down or cut off/g)).toHaveLength(1);
     // Both are about /a, which S5 still has with its old data.
@@ -63,16 +68,16 @@ describe('a handout', () => {
     expect(Number(width) / Number(size)).toBeGreaterThan(7.4);
   });
 
-  test('leaves out what is only slow', async () => {
+  test('has no picture of what is only slow', async () => {
     const slow = inputOf('run settled', 'S1 create /a "1"', 'run settled', 'skew S3 2x', 'crash S1', 'run settled');
-    expect((await made(slow)).includes('runs slow')).toBe(false);
+    expect(claimsIn(await made(slow)).join()).not.toContain('runs slow');
   });
 
-  test('names the protocol, the key sentence of each chapter, the terms and a link', async () => {
+  test('names the protocol, the chapters, the terms and a link', async () => {
     const link = 'https://example.org/#run=1.AAAB';
     const html = await made({ ...troubled, link });
     expect(html).toContain('<p class="protocol">ZooKeeper</p>');
-    expect(html).toMatch(/<li><b>S3 dies\.<\/b><\/li>/);
+    expect(html).toMatch(/<li>S3 dies<\/li>/);
     expect(html).toMatch(/<h3>Terms<\/h3>\n<ul><li>.*Larger is newer\./);
     expect(html).toContain(`<p class="screen"><a href="${link}">Open this run</a></p>`);
   });

@@ -6,7 +6,6 @@ import type { Cell, Claim } from '../kernel/story';
 import type { AnyWorld } from '../player/contract';
 import { worldOf } from '../player/selectors';
 import { endOf, stepAt } from '../player/timeline';
-import type { Scene } from '../story/telling';
 import type { StepRange } from '../trace-formats/step-range';
 import { isLocal } from '../views/share/is-local';
 import { PrintedStage } from '../views/story/stage/printed-stage';
@@ -14,7 +13,7 @@ import { keyMarks, markView } from '../views/story/talk/key-marks';
 import { protocolNameIn } from '../views/story/talk/protocol-name';
 import type { Easel } from './easel';
 import type { OtherBranch, TypedLink } from './handout-texts';
-import { chaptersIn, headsOf, type KeyMoment, keyMoments } from './key-moments';
+import { chaptersIn, type KeyMoment, keyMoments, type Line, linesOf } from './key-moments';
 import { narrowSans, type PrintLook, printer } from './printed';
 import type { StagePart } from './stage-svg';
 import { escaped } from './svg-node';
@@ -40,7 +39,18 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const { run, trace, entry, range, title, summary, link, typed, others, language, t } = input;
   const say = (sentence: Sentence | null): string =>
     sentence === null ? '' : escaped(t(sentence.id, sentence.values));
-  const told = ({ claim }: Scene): string => `<b>${say(claim.says)}</b> ${say(claim.because)}`;
+  const told = ({ says, because }: Omit<Line, 'step'>): string => `<b>${say(says)}</b> ${say(because)}`;
+  const course = (label: string, lines: readonly Line[], after: number, before: number): string => {
+    const all = lines
+      .filter(({ step }) => step > after && step < before)
+      // A request has no full stop.
+      .map((line) =>
+        line.because ? told(line) : t('export.handout.sentence', { text: say(line.says).replace(/[.。]$/, '') }),
+      )
+      .filter((text, i, texts) => text !== texts[i - 1]);
+    const text = (all.length > mostLines ? [...all.slice(0, mostLines), '…'] : all).join(' ');
+    return text === '' ? '' : `<p class="course">${t(`export.handout.${label}`, { text })}</p>\n`;
+  };
   const print = printer({ theme: 'light', t }, easel);
   const moments = keyMoments(run, trace, range);
   const cellsIn = (world: AnyWorld): readonly Cell[] =>
@@ -59,15 +69,15 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     return `<section>\n${heading}\n<p>${text}</p>\n${picture}`;
   };
   const chapters = chaptersIn(run, range);
-  const heads = headsOf(chapters, trace).map(({ claim }, i) => {
-    const [title, says] = [say(chapters[i]?.title ?? null), say(claim.says)];
-    return says.startsWith(title) ? `<li><b>${says}</b></li>` : `<li><b>${title}</b> ${says}</li>`;
-  });
+  const heads = chapters.map(({ title }) => `<li>${say(title)}</li>`);
+  const lines = linesOf(input);
+  const stepOf = (i: number): number => moments[i]?.scene.step ?? range.to + 1;
   const { name, variant } = protocolNameIn(entry, trace, t);
   const parts = [
     head(title, language, input.font),
     `<p class="protocol">${escaped(variant === '' ? name : t('export.handout.variant', { name, variant }))}</p>\n<h1>${escaped(title)}</h1>\n`,
-    `${summary === '' ? '' : `<p>${escaped(summary)}</p>\n`}<ol>${heads.join('')}</ol>\n<main>\n`,
+    `${summary === '' ? '' : `<p>${escaped(summary)}</p>\n`}<ol>${heads.join('')}</ol>\n`,
+    `${course('first', lines, range.from - 1, stepOf(0))}<main>\n`,
   ];
   const breathe = breather(work);
   for (const [i, moment] of moments.entries()) {
@@ -75,8 +85,8 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     const part = { run, trace, title: t(claim.says.id, claim.says.values) };
     parts.push(
       section(part, moment.now, claim, say(claim.because)),
-      ...moment.then.map((scene) => `<p>${told(scene)}</p>\n`),
       moment === firstOpen ? key(moment) : '',
+      course('then', lines, stepOf(i), stepOf(i + 1)),
       sectionEnd,
     );
     work.report((i + 1) / moments.length);
@@ -101,12 +111,14 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     parts.push(`<p class="screen"><a href="${escaped(link)}">${escaped(t('export.handout.open'))}</a></p>\n`);
   if (others.length > 0) parts.push(`<h3>${t('export.handout.others')}</h3>\n`);
   for (const other of others) {
-    parts.push(section(other, endOf(other.trace), other.end.claim, told(other.end)), sectionEnd);
+    parts.push(section(other, endOf(other.trace), other.end.claim, told(other.end.claim)), sectionEnd);
     await breathe();
   }
   return [...parts, '</body>\n</html>\n'];
 }
 
+/** More between two pictures would make a book of a handout. */
+const mostLines = 20;
 const sectionEnd = '</section>\n';
 const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:";
 
@@ -130,13 +142,17 @@ const looks = `
 body { max-width: 178mm; margin: 0 auto; padding: 6mm 4mm; font: 12pt/1.3 ${narrowSans}; color: #1a2130; background: #fff; }
 h1 { margin: 0 0 1mm; font-size: 22pt; line-height: 1.15; }
 h3 { margin: 0; font-size: 12pt; }
-ol, ul { columns: 2; column-gap: 8mm; margin: 1mm 0 5mm; padding: 0; font-size: 10pt; list-style: none; }
+ul { columns: 2; column-gap: 8mm; }
+ol, ul { margin: 1mm 0 3mm; padding: 0; font-size: 10pt; list-style: none; }
 ol { padding-bottom: 2mm; border-bottom: 0.3mm solid #b9b8b0; }
 li { break-inside: avoid; }
+ol li { display: inline; font-weight: 600; }
+ol li + li::before { content: ' › '; }
 a { color: inherit; }
-.typed { color: inherit; font-size: 10pt; overflow-wrap: anywhere; }
+.typed, .course { color: inherit; font-size: 10pt; overflow-wrap: anywhere; }
+.course { margin: 2mm 0; }
 h3 { break-after: avoid; }
-section { margin: 0 0 5mm; break-inside: avoid; }
+section { margin: 0 0 3mm; break-inside: avoid; }
 section > svg { width: 92%; }
 body > section > svg { width: 66%; }
 h2 { margin: 0; font-size: 17pt; line-height: 1.2; }
@@ -148,7 +164,6 @@ svg { display: block; width: 100%; height: auto; }
 .key svg { display: inline; width: 6mm; margin: 0 1.5mm 0 4mm; vertical-align: -0.8mm; }
 @media print {
   body { max-width: none; padding: 0; }
-  main > section:nth-child(4) { break-before: page; }
   .screen { display: none; }
   svg { print-color-adjust: exact; -webkit-print-color-adjust: exact; }
 }

@@ -1,4 +1,5 @@
 import { type Instant, instant, stepIndex } from '../kernel/ids';
+import type { Claim } from '../kernel/story';
 import { at, slice, vectorOf } from '../kernel/vector';
 import type { AnyTrace } from '../player/contract';
 import { instantOf } from '../player/timeline';
@@ -7,13 +8,12 @@ import { type Chapter, chaptersOf } from '../story/chapters';
 import { instantAt, secondAt } from '../story/reading';
 import type { Scene } from '../story/telling';
 import type { StepRange } from '../trace-formats/step-range';
+import type { StagePart } from './stage-svg';
 
 export interface KeyMoment {
   readonly scene: Scene;
   /** The instant of its picture. */
   readonly now: Instant;
-  /** The key sentences after it that have no picture of their own. */
-  readonly then: readonly Scene[];
 }
 
 /** Three fit on a page. */
@@ -45,20 +45,43 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
     chosen.push(highest(others, weigh));
   }
   const end = instantOf(trace, stepIndex(range.to));
-  const isFirst = isFirstIn(scenes);
-  return scenes.flatMap((scene, i) => {
-    if (!chosen.includes(scene)) return [];
-    const next = scenes.findIndex((other, k) => k > i && chosen.includes(other));
-    const then = scenes.slice(i + 1, next < 0 ? scenes.length : next).filter(isFirst);
-    return [{ scene, now: middleOf(run, scene.at, scenes[i + 1]?.at ?? end), then }];
+  return scenes.flatMap((scene, i) =>
+    chosen.includes(scene) ? [{ scene, now: middleOf(run, scene.at, scenes[i + 1]?.at ?? end) }] : [],
+  );
+}
+
+/** A sentence of a run in short. Only a key sentence has its reason. */
+export interface Line extends Pick<Claim, 'says' | 'because'> {
+  readonly step: number;
+}
+
+/** A run in short: every act, the key sentences, and one sentence of each chapter. */
+export function linesOf({ run: { chapters }, trace, entry }: StagePart): readonly Line[] {
+  const scenes = chapters.flatMap((chapter) => chapter.scenes);
+  const [heads, isFirst] = [headsOf(chapters, trace), isFirstIn(scenes)];
+  const acts = [...slice(trace.interventions)];
+  const told = scenes
+    .filter((scene) => heads.includes(scene) || isFirst(scene) || acts.some(({ step }) => step === scene.step))
+    .map((scene) => ({
+      step: scene.step,
+      says: scene.claim.says,
+      because: isFirst(scene) ? scene.claim.because : null,
+    }));
+  // The story passes over a request or a crash if it has something more important to say. It sums up acts on links by itself.
+  const untold = acts.flatMap(({ act, step }) => {
+    const isMissing = 'process' in act && ranks[act.type] && !told.some((line) => line.step === step);
+    const done = isMissing ? at(trace.steps, step) : undefined;
+    const [says] = done === undefined ? [] : entry.portrait.narrate(trace, done);
+    return says === undefined ? [] : [{ step, says, because: null }];
   });
+  return [...told, ...untold].sort((a, b) => a.step - b.step);
 }
 
 /**
  * The sentence that fits the title of each chapter. Of equal ones, the last says how the chapter ends. If several sentences
  * bear the title, a key sentence without it has another subject, such as a read in a chapter about a write.
  */
-export function headsOf(chapters: readonly Chapter[], trace: AnyTrace): readonly Scene[] {
+function headsOf(chapters: readonly Chapter[], trace: AnyTrace): readonly Scene[] {
   const rankOf = rankIn(
     trace,
     chapters.flatMap(({ scenes }) => scenes),

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
 import { toArray } from '../../src/kernel/vector';
-import { keyMoments } from '../../src/pictures/key-moments';
+import { keyMoments, linesOf } from '../../src/pictures/key-moments';
 import { createPlayer } from '../../src/player/create-player';
 import type { PlayerStore } from '../../src/player/player';
 import { stillClock } from '../../src/player/player-fixture';
@@ -53,7 +53,8 @@ describe('the sentences of the shipped scenarios', () => {
     }
     const trace = currentTrace(player.getState());
     const moments = keyMoments(toldRun(player.getState()), trace, { from: 0, to: trace.steps.length - 1 });
-    const printed = moments.flatMap(({ scene, then }) => [scene, ...then]).map(({ claim }) => claim.says.id);
+    const lines = linesOf({ run: toldRun(player.getState()), trace, entry: player.getState().entry, title: '' });
+    const printed = lines.map(({ says }) => says.id);
     expect(moments.length).toBeLessThanOrEqual(6);
     expect(printed).toEqual(
       expect.arrayContaining(scenes.filter(({ claim }) => claim.isKey).map(({ claim }) => claim.says.id)),
