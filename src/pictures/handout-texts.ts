@@ -1,10 +1,10 @@
 import type { Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
-import { last } from '../kernel/vector';
+import { at, last } from '../kernel/vector';
 import { sharedSteps } from '../player/branches';
 import type { AnyTrace, PlayerState } from '../player/contract';
-import { actsAfter, ownActs } from '../player/own-acts';
-import { toldRun } from '../player/told-run';
+import { actsAfter } from '../player/own-acts';
+import { sceneAt, toldRun } from '../player/told-run';
 import type { Scene } from '../story/telling';
 import { isLocal } from '../views/share/is-local';
 
@@ -19,22 +19,25 @@ export interface OtherBranch {
   readonly title: string;
   readonly trace: AnyTrace;
   readonly run: ReturnType<typeof toldRun>;
+  /** The handout tells what happens after this step. The end alone would seem to follow from the title. */
+  readonly after: number;
   readonly end: Scene;
 }
 
 /** More would make a book of a handout. */
 const mostBranches = 6;
 
-/** The newest other branches of a run, each with the acts that only it has. The original run lacks those of the current branch. */
+/** The newest other branches of a run, each named after its first act. The original run is told from where the current branch leaves it. */
 export function otherBranches(state: PlayerState, t: Translate): readonly OtherBranch[] {
   const others = state.branches.filter(({ id }) => id !== state.branch).slice(-mostBranches);
   return others.flatMap(({ id, parent, trace }) => {
     const branch = { ...state, branch: id };
     const run = toldRun(branch);
     const end = last(run.telling.scenes);
-    const acts = parent === null ? [] : actsAfter(branch, parent.step).map(({ says }) => t(says.id, says.values));
-    const title = acts.length > 0 ? acts.join(' ') : t('export.handout.without', { act: ownActs(state, t)[0] ?? '' });
-    return end === undefined ? [] : [{ title, trace, run, end }];
+    const [first] = parent === null ? [] : actsAfter(branch, parent.step);
+    const title = first === undefined ? t('branches.first') : t(first.says.id, first.says.values);
+    const shared = at(run.telling.scenes, sceneAt(run, sharedSteps(state)))?.step ?? 0;
+    return end === undefined ? [] : [{ title, trace, run, after: first?.step ?? shared - 1, end }];
   });
 }
 

@@ -123,11 +123,11 @@ describe('a handout', () => {
     expect(others.map(({ title }) => title)).toEqual(['S3 dies.']);
     player.getState().chooseBranch(1);
     expect(otherBranches(player.getState(), createTranslator('en')).map(({ title }) => title)).toEqual([
-      'Original run, without “S3 dies.”',
+      'Original run',
     ]);
     const html = await made({ ...troubled, others });
     expect(html.split('<h3>Other branches</h3>')[1]).toMatch(
-      /^\n<section>\n<h2>S3 dies.<\/h2>\n<p><b>.*<\/b>.*<\/p>\n<svg /,
+      /^\n<section>\n<h2>S3 dies.<\/h2>\n<p class="course">.*<\/p>\n<p><b>.*<\/b>.*<\/p>\n<svg /,
     );
   });
 

@@ -40,7 +40,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const say = (sentence: Sentence | null): string =>
     sentence === null ? '' : escaped(t(sentence.id, sentence.values));
   const told = ({ says, because }: Omit<Line, 'step'>): string => `<b>${say(says)}</b> ${say(because)}`;
-  const course = (label: string, lines: readonly Line[], after: number, before: number): string => {
+  const course = (label: 'first' | 'then' | null, lines: readonly Line[], after: number, before: number): string => {
     const all = lines
       .filter(({ step }) => step > after && step < before)
       // A request has no full stop.
@@ -49,7 +49,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
       )
       .filter((text, i, texts) => text !== texts[i - 1]);
     const text = (all.length > mostLines ? [...all.slice(0, mostLines), '…'] : all).join(' ');
-    return text === '' ? '' : `<p class="course">${t(`export.handout.${label}`, { text })}</p>\n`;
+    return text === '' ? '' : `<p class="course">${label ? t(`export.handout.${label}`, { text }) : text}</p>\n`;
   };
   const print = printer({ theme: 'light', t }, easel);
   const moments = keyMoments(run, trace, range);
@@ -63,10 +63,16 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     const parts = marks.map(({ id, mark }) => `${print(createElement('svg', { viewBox: markView }, mark))}${t(id)}`);
     return `<p class="key">${parts.join(' ')}</p>\n`;
   };
-  const section = (part: Omit<StagePart, 'entry'>, now: Instant, { tone }: Claim, text: string): string => {
+  const section = (
+    part: Omit<StagePart, 'entry'>,
+    now: Instant,
+    { tone }: Claim,
+    text: string,
+    before = '',
+  ): string => {
     const picture = print(createElement(PrintedStage, { ...part, entry, now }));
     const heading = `<h2${tone === 'broken' ? ' class="broken"' : ''}>${escaped(part.title)}</h2>`;
-    return `<section>\n${heading}\n<p>${text}</p>\n${picture}`;
+    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}`;
   };
   const chapters = chaptersIn(run, range);
   const heads = chapters.map(({ title }) => `<li>${say(title)}</li>`);
@@ -111,7 +117,9 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     parts.push(`<p class="screen"><a href="${escaped(link)}">${escaped(t('export.handout.open'))}</a></p>\n`);
   if (others.length > 0) parts.push(`<h3>${t('export.handout.others')}</h3>\n`);
   for (const other of others) {
-    parts.push(section(other, endOf(other.trace), other.end.claim, told(other.end.claim)), sectionEnd);
+    const { claim, step } = other.end;
+    const before = course(null, linesOf({ ...other, entry }), other.after, step);
+    parts.push(section(other, endOf(other.trace), claim, told(claim), before), sectionEnd);
     await breathe();
   }
   return [...parts, '</body>\n</html>\n'];

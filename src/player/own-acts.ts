@@ -8,14 +8,10 @@ import { currentTrace } from './selectors';
 
 /** What a run is about. If the user has acted, the summary lists the acts, because that of the scenario no longer fits. */
 export function headingOf(state: PlayerState, t: Translate): Pick<PlayerState, 'title' | 'summary'> {
-  const acts = ownActs(state, t);
+  const acts = actsAfter(state, sharedSteps(state)).map(({ says }) => t(says.id, says.values));
   const { title, summary } = state;
   return { title, summary: acts.length > 0 ? acts.join(' ') : summary };
 }
-
-/** What the user has done in the current branch. */
-export const ownActs = (state: PlayerState, t: Translate): readonly string[] =>
-  actsAfter(state, sharedSteps(state)).map(({ says }) => t(says.id, says.values));
 
 /** More would not fit above a picture. */
 const mostActs = 5;

@@ -4,6 +4,7 @@ import { instant } from '../../../kernel/ids';
 import { inFlight } from '../../../kernel/intervene';
 import { slice } from '../../../kernel/vector';
 import { handout } from '../../../pictures/handout';
+import { otherBranches } from '../../../pictures/handout-texts';
 import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { type BuildOffer, defaultDraft, readDraft } from '../../../player/cluster-draft';
 import { createPlayer } from '../../../player/create-player';
@@ -53,6 +54,19 @@ describe('the page with two-phase commit', () => {
     // The sentence after it is about the same moment, so the votes get the picture.
     expect(html).toContain('<h2>All have said Yes. C has not decided.</h2>');
     expect(html).toContain('</b> P1 has already paid. If P2 and P3 aborted now, its money would be lost.');
+  });
+
+  it('says in the handout of a branch that the original run blocks too, until P1 is back', async () => {
+    const player = createPlayer(commitRegistry, stillClock(), { scenario: 's-2pc-5' });
+    player.getState().toStart();
+    for (let i = 0; i < 3; i++) player.getState().nextScene();
+    player.getState().command('crash C');
+    const input = handoutInput(player);
+    const others = otherBranches(player.getState(), input.t);
+    const [, original] = (await handout({ ...input, others }, easel, work)).join('').split('Other branches');
+    expect(original).toMatch(
+      /<h2>Original run<\/h2>\n.*All have said Yes.*C tells only P1, and dies.*P1 dies.*blocked.*P1 is back.*\n<p><b>All three have committed/,
+    );
   });
 
   it('has a picture of the votes in the handout about a dead coordinator, not only of the request', async () => {
