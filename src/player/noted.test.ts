@@ -60,8 +60,9 @@ describe('the notes for a speaker', () => {
       expect.objectContaining({ question: { says: 'Why is 1.1 not committed yet?', because } }),
     );
     const rule = {
+      name: expect.stringMatching(/^How S\d decides$/),
       says: 'Newest epoch first, then the newest zxid; the larger id only breaks a tie.',
-      because: expect.stringMatching(/^Without this rule: .*no server would win/),
+      because: expect.stringMatching(/^Otherwise: .*no server would win/),
     };
     expect(runs).toContainEqual(expect.objectContaining({ rule }));
   });

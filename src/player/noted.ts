@@ -2,9 +2,10 @@ import { createStore } from 'zustand/vanilla';
 import type { Translate } from '../i18n/translator';
 import type { Explainer, Question, Sentence } from '../kernel/describe';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { rewind } from '../kernel/run';
+import { actorOf, rewind } from '../kernel/run';
 import { type Claim, isWhatIf, type WhatIf } from '../kernel/story';
 import { at, last } from '../kernel/vector';
+import { nameIn } from '../kernel/world';
 import { chaptersOf } from '../story/chapters';
 import { type Scene, tell } from '../story/telling';
 import { runLine } from './command-line';
@@ -30,8 +31,8 @@ export interface NotedRun {
   readonly nextChapter: string | null;
   /** The question that the audience sees, and its answer, which they do not see. */
   readonly question?: NotedSentence | null;
-  /** The rule behind the current sentence, and what would happen without it. */
-  readonly rule?: NotedSentence | null;
+  /** The rule behind the current sentence, and what would happen otherwise. Its `name` says who follows it. */
+  readonly rule?: (NotedSentence & { readonly name: string }) | null;
   /** The same in each language. A cover has no chapters. */
   readonly chapter?: string;
 }
@@ -144,17 +145,26 @@ function outcomeOf({ entry, step, ...state }: PlayerState, { commands }: WhatIf,
 const mostTitles = 5;
 
 /** A rule that decided when this sentence became true. */
-function ruleBehind({ entry, ...state }: PlayerState, { step }: Scene, t: Translate): NotedSentence | null {
+function ruleBehind(
+  { entry, ...state }: PlayerState,
+  { step }: Scene,
+  t: Translate,
+): NonNullable<NotedRun['rule']> | null {
   const { protocol, portrait } = entry;
   const trace = currentTrace(state);
   const decided = at(trace.steps, step);
   const explainer = explaining.getState()[protocol.id];
-  if (decided === undefined || explainer === undefined) return null;
+  const actor = decided === undefined ? null : actorOf(decided);
+  if (decided === undefined || actor === null || explainer === undefined) return null;
   for (const effect of decided.effects) {
     if (effect.type !== 'because') continue;
     const { rule, facts } = effect;
     const { id, values } = explainer.otherwise(trace, decided, rule, facts);
-    return { says: t(`${portrait.catalogue}.rule.${rule}`, facts), because: `${t('why.otherwise')} ${t(id, values)}` };
+    return {
+      name: t('presenter.notes.rule', { name: nameIn(trace, actor) }),
+      says: t(`${portrait.catalogue}.rule.${rule}`, facts),
+      because: `${t('why.otherwise')} ${t(id, values)}`,
+    };
   }
   return null;
 }

@@ -106,7 +106,7 @@ function Run({ run, state, ask }: RunProps): JSX.Element {
         </Part>
       ) : null}
       {run.rule ? (
-        <Part name={t('presenter.notes.rule')} id="rule">
+        <Part name={run.rule.name} id="rule">
           <Noted sentence={run.rule} />
         </Part>
       ) : null}

@@ -25,7 +25,7 @@ export function Rule({ rule, facts }: RuleProps): JSX.Element {
   );
 }
 
-/** The other values, and what would happen without the rule. */
+/** The other values, and what would happen otherwise. */
 export function RuleDetails({ step, rule, facts }: RuleProps & { readonly step: Step<ProtocolTypes> }): JSX.Element {
   const t = useWords();
   const trace = usePlayer(currentTrace);
