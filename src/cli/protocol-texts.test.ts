@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { languages } from '../i18n/languages';
-import { hasText } from '../i18n/translator';
+import { createTranslator, hasText } from '../i18n/translator';
 import { readScript } from '../scenario/read-script';
 import { entries } from './entries';
 import { shippedScenarios } from './shipped';
@@ -37,4 +37,12 @@ describe('every protocol', () => {
       expect([...ids].filter((id) => !hasText(language, id))).toEqual([]);
     },
   );
+
+  // The notes of a speaker show a rule alone, without the step that it decided.
+  it('has no rule that begins with a pronoun', () => {
+    const t = createTranslator('en');
+    const rules = [...ids].filter((id) => /\.rule\.[\w-]+$/.test(id));
+    expect(rules.length).toBeGreaterThan(100);
+    expect(rules.filter((id) => /^Its? /.test(t(id)))).toEqual([]);
+  });
 });

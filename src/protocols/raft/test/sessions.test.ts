@@ -69,7 +69,7 @@ it.each([
   ],
   [
     ['session', 'set x 1 as C2 1'],
-    ['S1 refuses command 1 of C2.', 'The server no longer knows whether it has executed this command.'],
+    ['S1 refuses command 1 of C2.', 'A server refuses a command if it no longer knows whether it has executed it.'],
   ],
   [['session', 'increment x as C1 1'], []],
 ])('says why a command was not executed: %s', (requests, answer) => {
