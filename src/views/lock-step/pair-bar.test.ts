@@ -40,6 +40,12 @@ describe('the sentence about two runs', () => {
     expect(differenceText([dead], t)).toBe('C differs: “dead” in run 1, “waits” in run 2.');
   });
 
+  it('leaves out the others if the bar has only one line', () => {
+    expect(differenceText([dead, living], t, [[], []], true)).toBe(
+      'P1 differs: “aborted” in run 1, “committed” in run 2.',
+    );
+  });
+
   it('leaves out a role that says the same as the rest', () => {
     const called = { id: 'story.plain', values: { text: 'Follower' } };
     const syncing = between('S1', { called, ...saying('follows S5') }, { called, ...saying('catches up') });

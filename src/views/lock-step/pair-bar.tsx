@@ -32,7 +32,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       {hasControls ? <PlayButtons /> : null}
       {pair.offer === null ? (
         <p data-testid="differences" data-count={now?.length}>
-          {now === null || isActed ? null : differenceText(now, t, networks)}{' '}
+          {now === null || isActed ? null : differenceText(now, t, networks, !hasControls)}{' '}
           {acts.map((own, side) =>
             own.length === 0 || !(hasControls || isActed) ? null : (
               // biome-ignore lint/suspicious/noArrayIndexKey: the sides are in a fixed order
@@ -89,11 +89,12 @@ function OfferText({ offer: { to, text } }: { readonly offer: Offer }): JSX.Elem
 /** The role of a process says nothing new if the process also says what it does. */
 const briefly = (place: Place): Place => (place.stance.length > 0 ? { ...place, called: null } : place);
 
-/** One sentence: the status of one process in both runs, and the names of the others that differ. */
+/** One sentence: the status of one process in both runs, and the names of the others that differ. A projector has no room for them. */
 export function differenceText(
   differences: readonly Difference[],
   t: Translate,
   networks: Two<Cut['pairs']> = [[], []],
+  isShort = false,
 ): string {
   if (differences.length === 0) {
     const cut = networks.findIndex(({ length }, i) => length > 0 && networks[1 - i]?.length === 0) + 1;
@@ -106,12 +107,16 @@ export function differenceText(
   });
   // What the living do says more than who is dead.
   const clearest = told.find(({ isClear, isUp }) => isClear && isUp) ?? told.find(({ isClear }) => isClear);
-  const others = told.filter((each) => each !== clearest).map(({ name }) => name);
-  if (clearest === undefined)
-    return diskText(differences, t) ?? t('lock-step.differ', { names: others, count: others.length });
-  const { name, first, second } = clearest;
-  return t('lock-step.differs', { name, first, second, others, count: others.length });
+  const names = differences.map(({ name }) => name);
+  const say: Say = (id, name, values) => {
+    const others = names.filter((other) => other !== name && !isShort);
+    return t(`lock-step.${id}`, { ...values, name, others, count: others.length });
+  };
+  if (clearest !== undefined) return say('differs', clearest.name, { first: clearest.first, second: clearest.second });
+  return diskText(differences, t, say) ?? t('lock-step.differ', { names, count: names.length });
 }
+
+type Say = (id: string, name: string, values: Parameters<Translate>[1]) => string;
 
 /** More would not fit. */
 const [mostParts, mostActs] = [3, 2];
@@ -129,22 +134,19 @@ export function actsText(acts: Acts, state: PlayerState, t: Translate): string {
  * What one process has on disk in only one of the runs, or what it has there instead. If it has the same in both, what it knows to
  * be committed. A doubt about a write would contradict a headline that calls it committed. Null if all disks are the same.
  */
-function diskText(differences: readonly Difference[], t: Translate): string | null {
+function diskText(differences: readonly Difference[], t: Translate, say: Say): string | null {
   for (const { name, places } of differences) {
     const [ours = [], theirs = []] = places.map((place) =>
       describeDisk({ ...place, cells: place.cells.map((cell) => ({ ...cell, committed: true })) }, t, true),
     );
     const first = ours.filter((part) => !theirs.includes(part)).slice(0, mostParts);
     const second = theirs.filter((part) => !ours.includes(part)).slice(0, mostParts);
-    const others = differences.flatMap((other) => (other.name === name ? [] : [other.name]));
-    const values = { name, others, count: others.length };
-    if (first.length > 0 && second.length > 0) return t('lock-step.differs', { ...values, first, second });
+    if (first.length > 0 && second.length > 0) return say('differs', name, { first, second });
     if (first.length + second.length > 0)
-      return t('lock-step.only', { ...values, parts: [...first, ...second], number: first.length > 0 ? 1 : 2 });
+      return say('only', name, { parts: [...first, ...second], number: first.length > 0 ? 1 : 2 });
     const [known = [], alsoKnown = []] = places.map(({ cells }) => cells.filter(({ committed }) => committed));
     const [number, more] = known.length > alsoKnown.length ? [1, known] : [2, alsoKnown];
-    if (known.length !== alsoKnown.length)
-      return t('lock-step.knows', { ...values, number, entry: more.at(-1)?.label ?? '' });
+    if (known.length !== alsoKnown.length) return say('knows', name, { number, entry: more.at(-1)?.label ?? '' });
   }
   return null;
 }
