@@ -1,4 +1,4 @@
-import { type JSX, useId, useState } from 'react';
+import { type JSX, useId } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Registry, ScenarioSource } from '../../player/contract';
 import { headingIn } from '../../player/heading';
@@ -16,19 +16,23 @@ export function ScenarioChoice({ registry, groups, choose }: ScenarioChoiceProps
   const language = usePlayer((state) => state.language);
   const { scenarios } = registry;
   const id = useId();
-  const [chosen, setChosen] = useState('');
-  const change = (wanted: string): void => {
-    setChosen(wanted);
-    choose(scenarios.find((scenario) => scenario.id === wanted) ?? null);
-  };
+  const change = (wanted: string): void => choose(scenarios.find((scenario) => scenario.id === wanted) ?? null);
+  const asked = groups.flatMap((group) => group.scenarios).filter(({ parts }) => parts.fields.question);
+  const others = groups.map((group) => ({
+    ...group,
+    scenarios: group.scenarios.filter((one) => !asked.includes(one)),
+  }));
+  const listed = [{ name: 'find.questions', scenarios: asked }, ...others].filter(
+    (group) => group.scenarios.length > 0,
+  );
   return (
     <div>
       <label htmlFor={id}>{t('lock-step.dialog.scenario')}</label>
-      <select id={id} className="field" name="scenario" value={chosen} onChange={({ target }) => change(target.value)}>
+      <select id={id} className="field" name="scenario" defaultValue="" onChange={({ target }) => change(target.value)}>
         <option value="" disabled>
           {t('lock-step.dialog.choose')}
         </option>
-        {groups.map(({ name, scenarios: members }) => (
+        {listed.map(({ name, scenarios: members }) => (
           <optgroup key={name} label={t(name)}>
             {members.map((scenario) => (
               <option key={scenario.id} value={scenario.id}>
