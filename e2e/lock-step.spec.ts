@@ -86,7 +86,8 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   await expect(compare).toHaveCount(0);
   await page.keyboard.press('k');
   await compare.click();
-  await expect(run(page, 2)).toContainText('Original run');
+  // Both runs have the same scenario, so its title would only push out what tells them apart.
+  await expect(run(page, 2).locator('.pair-title')).toHaveText('2 Original run');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('pair')).toHaveCount(0);
   await expect(page.getByTestId('presenter')).toBeVisible();

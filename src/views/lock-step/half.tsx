@@ -1,7 +1,7 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { lookAt, type Pair, type Side } from '../../player/pair';
-import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
+import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
+import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../player/use-player';
 import { branchName } from '../branches/branch-name';
 import { compactMeasures, type Measures } from '../story/measures';
 import { StoryPart } from '../story/story-part';
@@ -37,11 +37,11 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
       >
         {isShort ? (
           <ShortStory page={page} height={page.kind === 'phone' ? 176 : page.height / 2 - 62} time={time}>
-            <RunTitle side={side} />
+            <RunTitle side={side} pair={pair} />
           </ShortStory>
         ) : (
           <>
-            <RunTitle side={side} />
+            <RunTitle side={side} pair={pair} />
             <StoryPart measures={measures} answer={answer}>
               <StoryTime shared={time} />
             </StoryPart>
@@ -52,17 +52,18 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
   );
 }
 
-/** Its number, the scenario, and the branch if there are several. */
-function RunTitle({ side }: { readonly side: Side }): JSX.Element {
+/** Its number, the scenario, and the branch if there are several. A scenario that both runs share would push out the branch. */
+function RunTitle({ side, pair }: Pick<HalfProps, 'side' | 'pair'>): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const title = usePlayer((state) => state.title);
+  const isShared = useRun(pair.runs[otherSide(side)], (state) => state.title) === title;
   const branch = usePlayer(({ branches, branch }) =>
     branches.length === 1 ? undefined : branches.find(({ id }) => id === branch),
   );
   return (
     <p className="pair-title">
-      <strong>{side + 1}</strong> {title}
+      <strong>{side + 1}</strong> {isShared && branch ? null : title}
       {branch === undefined ? null : <strong> {branchName(branch, player.getState(), t)}</strong>}
     </p>
   );
