@@ -107,3 +107,20 @@ test('on a projector, both runs have sentences of at least 24 px', async ({ page
   expect(sizes).toHaveLength(6);
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
 });
+
+test('each label of the dialog has room while presenting', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page);
+  await page.keyboard.press('s');
+  await expect(page.getByTestId('presenter')).toBeVisible();
+  await page.keyboard.press('v');
+  await page.getByRole('radio', { name: 'another setup' }).check();
+  const labels = page.locator('.draft-field > label > span:visible');
+  await expect(labels.first()).toBeVisible();
+  const cramped = await labels.evaluateAll((all) =>
+    all
+      .filter((label) => label.scrollWidth > label.clientWidth || label.clientHeight > 80)
+      .map((label) => label.textContent),
+  );
+  expect(cramped).toEqual([]);
+});
