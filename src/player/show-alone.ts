@@ -25,6 +25,7 @@ export function showAlone<P extends ProtocolTypes>(
   const { show, openDialog } = player.getState();
   // The player knows no protocol.
   const run = trace as unknown as AnyTrace;
-  openDialog(null);
   show({ ...madeRunOf(run, entry, title), step, playhead: instantOf(run, step) }, {});
+  // Only now, or the history of the browser would forget the dialog that opened the run.
+  openDialog(null);
 }

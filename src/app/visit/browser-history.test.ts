@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { PlayerStore } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
+import { currentTrace } from '../../player/selectors';
+import { showAlone } from '../../player/show-alone';
 import { sourceOf } from '../../player/source-fixture';
 import { followHistory } from './browser-history';
 
@@ -47,6 +49,20 @@ describe('the Back button', () => {
     state().openDialog(null);
     tab.go(-1);
     expect(tab.hasLeft()).toBe(true);
+  });
+
+  it('returns to the overview that opened the run, and then to the run before', () => {
+    const { scenario, entry, step } = state();
+    state().openDialog('picker');
+    state().openDialog('overview-costs');
+    showAlone(player, { entries: [entry] }, { trace: currentTrace(state()), step }, 'one write');
+    tab.go(-1);
+    expect(state().dialog).toBe('overview-costs');
+    tab.go(1);
+    expect(state()).toMatchObject({ dialog: null, title: 'one write' });
+    tab.go(-2);
+    expect(state().dialog).toBeNull();
+    expect(state().scenario).toBe(scenario);
   });
 
   it('returns to the run before, with what the user did there', () => {

@@ -24,8 +24,8 @@ export function followHistory(player: PlayerStore, { history, addEventListener }
   player.subscribe((state) => {
     const [run, { dialog }, before] = [numberOf(state), state, spot];
     if (isTurning || (run === before.run && dialog === before.dialog)) return;
-    // What replaces a dialog also takes its place in the history.
-    const isNew = before.dialog === null;
+    // What replaces a dialog also takes its place in the history. But users return to an overview to watch another of its runs.
+    const isNew = before.dialog === null || (run !== before.run && before.dialog.startsWith('overview-'));
     spot = { at: before.at + (isNew ? 1 : 0), run, dialog };
     if (isNew) history.pushState(spot, '');
     else history.replaceState(spot, '');

@@ -1,6 +1,6 @@
 import { type CSSProperties, type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../i18n/use-words';
-import type { PlayerState, Registry } from '../../../../player/contract';
+import type { PlayerState, Registry, ScenarioSource } from '../../../../player/contract';
 import { covering } from '../../../../player/noted';
 import { currentTrace } from '../../../../player/selectors';
 import { showAlone } from '../../../../player/show-alone';
@@ -35,7 +35,7 @@ interface View {
 }
 
 /** The user may watch a run and then open the comparison again. It should look the same. */
-let lastView: View | null = null;
+let last: { readonly view: View; readonly behind: ScenarioSource } | null = null;
 
 /** The same fault at the same moment in two-phase and in three-phase commit. */
 export function Comparison({ registry }: { readonly registry: Registry }): JSX.Element {
@@ -49,7 +49,7 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
   const moments = rows[view.row]?.moments ?? [];
   const places = rows.map((row, i) => (i === view.row ? view.place : sameMoment(moments, view.place, row.moments)));
   const show = (next: View): void => {
-    lastView = next;
+    last = { view: next, behind: player.getState().scenario };
     setView(next);
   };
   const chooseVariant = (row: number, variant: VariantName): void => {
@@ -154,7 +154,8 @@ function firstView(state: PlayerState): View {
   const { setup } = currentTrace(state);
   const id = state.entry.portrait.variant(setup)?.id;
   const isWatched = (name: VariantName): boolean => id === `atomic-commit.variant.${name}`;
-  if (lastView?.variants.some(isWatched)) return lastView;
+  // The Back button of the browser also returns to the run that was behind the comparison.
+  if (last?.behind === state.scenario || last?.view.variants.some(isWatched)) return last.view;
   return viewOf(
     'coordinatorDies',
     variantsOf.map((names) => names.find(isWatched) ?? names[0]),

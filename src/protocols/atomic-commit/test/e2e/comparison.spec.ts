@@ -45,6 +45,16 @@ test('the search leads to the comparison, and a field opens its run', async ({ p
   await expect(page.getByTestId('claim')).toHaveText('C tells only P1 and P2, and dies.');
 });
 
+test('Back returns from a run to the comparison, as the user left it', async ({ page }) => {
+  await page.keyboard.type('/2pc or 3pc');
+  await page.getByTestId('find-overview-commit').click();
+  await dialog(page).getByRole('button', { name: 'P1 dies' }).click();
+  await result(page, 'book').getByRole('button', { name: 'Watch it' }).click();
+  await expect(dialog(page)).toHaveCount(0);
+  await page.goBack();
+  await expect(dialog(page).getByRole('button', { pressed: true })).toHaveText('P1 dies');
+});
+
 for (const locale of ['en-US', 'zh-CN'])
   for (const [width, height] of [
     [1280, 720],
