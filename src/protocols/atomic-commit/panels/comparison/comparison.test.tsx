@@ -60,7 +60,7 @@ describe.each(languages)('the comparison in %s', (language) => {
     }
   });
 
-  it('opens with its result', () => {
+  it('opens with the difference between the protocols, and with its result', () => {
     installPlayer(createPlayer(commitRegistry, stillClock(), { scenario: 'cell-b1' }));
     const markup = renderToStaticMarkup(
       <WordsContext value={t}>
@@ -70,6 +70,7 @@ describe.each(languages)('the comparison in %s', (language) => {
     expect(markup).not.toMatch(/atomic-commit\.|undefined/);
     expect(markup.match(/data-outcome="disagrees" data-testid="result-book"/)).not.toBeNull();
     expect(markup).toMatch(language === 'en' ? /commits after \d+ ms/ : /\d ms 后提交/);
+    expect(markup).toMatch(/>[^<]*2PC[^<]*3PC[^<]*(disagree|不一致)[^<]*<\/p><h1/);
     expect(markup.match(/checked=""/g)).toHaveLength(2);
   });
 });

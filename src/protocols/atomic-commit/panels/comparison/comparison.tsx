@@ -85,7 +85,6 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
     showAlone(player, registry, run, claimAt(rows[row]?.moments[place]));
     if (!isStartByHand()) player.getState().play();
   };
-
   return (
     <Cover
       id="overview-commit"
@@ -102,6 +101,7 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
       }
       first=".compare-field input:checked"
     >
+      <p className="compare-difference">{t('atomic-commit.panel.compare.difference')}</p>
       <h1 data-testid="fault" style={{ '--ems': textWidth(claim, 1, true) } as CSSProperties}>
         {claim}
       </h1>
