@@ -85,6 +85,13 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
     showAlone(player, registry, run, claimAt(rows[row]?.moments[place]));
     if (!isStartByHand()) player.getState().play();
   };
+  // The buttons follow three-phase commit, because it has more moments.
+  const stepButton = (name: 'earlier' | 'later', place: number): JSX.Element => (
+    <button type="button" disabled={!rows[1]?.moments[place]} onClick={() => show({ ...view, row: 1, place })}>
+      {t(`atomic-commit.panel.compare.${name}`)}
+    </button>
+  );
+
   return (
     <Cover
       id="overview-commit"
@@ -144,6 +151,10 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
             </li>
           ))}
         </ul>
+        <div className="compare-steps">
+          {stepButton('earlier', (places[1] ?? 0) - 1)}
+          {stepButton('later', (places[1] ?? 0) + 1)}
+        </div>
       </section>
     </Cover>
   );

@@ -91,7 +91,7 @@ async function tooLong(cover: Element): Promise<readonly string[]> {
     for (const field of cover.querySelectorAll<HTMLElement>('fieldset:last-of-type input')) {
       field.click();
       await new Promise(requestAnimationFrame);
-      const isCut = (cover.querySelector('ul:last-child')?.getBoundingClientRect().bottom ?? Infinity) > innerHeight;
+      const isCut = (cover.querySelector('.compare-fields')?.getBoundingClientRect().bottom ?? Infinity) > innerHeight;
       if (isCut || cover.scrollHeight > cover.clientHeight) found.push(cover.querySelector('h1')?.textContent ?? '');
     }
   }
@@ -116,6 +116,22 @@ for (const height of [844, 640])
     expect(heights.size).toBeGreaterThan(1);
     expect(places.size).toBe(1);
   });
+
+test('on a phone, two buttons that a thumb can hit go through the moments', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.keyboard.press('/');
+  await page.getByTestId('all-runs').click();
+  await page.getByTestId('open-overview-commit').click();
+  for (const [name, claim] of [
+    ['Later', 'to two of three'],
+    ['Earlier', 'to one of three'],
+  ] as const) {
+    const button = dialog(page).getByRole('button', { name });
+    expect((await button.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+    await button.click();
+    await expect(dialog(page).getByTestId('fault')).toContainText(claim);
+  }
+});
 
 test('the notes of the speaker show both results', async ({ page }) => {
   await page.keyboard.press('s');
