@@ -134,17 +134,24 @@ const comparing =
   /\b(vs|versus|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|[不异]同|对比|比较/i;
 const mostComparisons = 3;
 
+const protocolsIn = ({ findables }: SearchIndex): ReadonlySet<string> =>
+  new Set(findables.flatMap(({ protocol }) => protocol ?? []));
+
+function hasOnlyNames(query: string, names: readonly string[]): boolean {
+  const forms = names.flatMap(namesOf).join('');
+  return termsOf(query).every((word) => forms.includes(stem(word)));
+}
+
 /**
  * What compares the named protocols. If nothing does, the first question about each of them is near. Null if the query asks
  * something else.
  */
 function comparisons(index: SearchIndex, query: string, found: readonly string[]): Found | null {
   const { findables } = index;
-  const names = namesIn(query, new Set(findables.flatMap(({ protocol }) => protocol ?? [])));
+  const names = namesIn(query, protocolsIn(index));
   // "Paxos Commit" does not mean Paxos.
   const asked = names.filter((name) => !names.some((other) => other !== name && other.includes(name)));
-  const forms = asked.flatMap(namesOf).join('');
-  const isOnlyNames = /\band\b|[和与跟]/i.test(query) && termsOf(query).every((word) => forms.includes(stem(word)));
+  const isOnlyNames = /\band\b|[和与跟]/i.test(query) && hasOnlyNames(query, asked);
   if (asked.length < 2 || !(isOnlyNames || comparing.test(query))) return null;
   const isAbout = (texts: readonly string[]): boolean =>
     asked.every((name) => namesIn(texts.join(' '), [name]).length > 0);
@@ -163,8 +170,8 @@ function comparisons(index: SearchIndex, query: string, found: readonly string[]
 }
 
 /** "Why does 2PC block, and 3PC?" asks two questions. So does "Why an odd number and a majority?" */
-function questionsIn({ findables }: SearchIndex, query: string): readonly string[] {
-  const protocols = new Set(findables.flatMap(({ protocol }) => protocol ?? []));
+function questionsIn(index: SearchIndex, query: string): readonly string[] {
+  const protocols = protocolsIn(index);
   const split = (separator: RegExp): readonly string[] => query.split(separator).filter((part) => part.trim() !== '');
   const parts = split(/[?？]|[,，;；](?:\s*and\b)?|\band (?=how|what|why)/i);
   if (parts.length > 1 && parts.every((part, i) => isQuestion(part) || (i > 0 && namesIn(part, protocols).length > 0)))
@@ -177,14 +184,11 @@ function questionsIn({ findables }: SearchIndex, query: string): readonly string
 }
 const asksWhy = /^(why|how)\b|为什么|怎么|如何/i;
 
-function searchWhole(
-  { findables, words }: SearchIndex,
-  query: string,
-  { least = 'one word', protocol }: Options,
-): Found {
+function searchWhole(index: SearchIndex, query: string, { least = 'one word', protocol }: Options): Found {
+  const { findables, words } = index;
   const name = plain(query);
   const named = findables.filter(({ names }) => names.some((each) => plain(each) === name));
-  const protocols = new Set(findables.flatMap((each) => each.protocol ?? []));
+  const protocols = protocolsIn(index);
   const asked = namesIn(query, protocols);
   const main = findables.find((each) => each.protocol)?.protocol;
   const shareOfProtocol = protocolsMeant(asked, protocol ?? main, main);
@@ -259,8 +263,10 @@ const protocolsMeant =
     if (protocol === undefined)
       return named.length === 0 ? handicap.otherProtocol : named.some((each) => mentions(findable, each)) ? 1 : 0;
     // A run of one protocol says little about the difference between two.
+    if (named.some((each) => each === protocol)) return named.length > 1 ? handicap.oneOfSeveral : 1;
+    // "Why not Paxos?" is about the current protocol too, if one of its runs has Paxos in its title.
     if (named.length > 0)
-      return !named.some((each) => each === protocol) ? 0 : named.length > 1 ? handicap.oneOfSeveral : 1;
+      return protocol === current && namesIn(findable.names.join(' '), named).length > 0 ? handicap.oneOfSeveral : 0;
     if (protocol === null || protocol === current) return 1;
     return protocol === main ? handicap.mainProtocol : handicap.otherProtocol;
   };

@@ -205,6 +205,9 @@ describeSearch([
   ['为什么是奇数个节点', 'ops-1'],
   ['为什么节点数是奇数', 'ops-1'],
   ['why odd nodes', 'ops-1'],
+  ['ZAB和Paxos的区别', 'bc-6'],
+  ['How is ZooKeeper different from Paxos?', 'bc-6'],
+  ['为什么不用paxos', 'bc-6', 'ZooKeeper'],
 ]);
 
 it.each([
@@ -226,8 +229,8 @@ describeSearch(
   [
     ['Who sends the commit message in ZAB?', 'bc-1'],
     ['谁发 COMMIT 消息？', 'bc-1'],
-    ['Why does ZooKeeper not use Paxos?', 'bc-1'],
-    ['为什么 ZooKeeper 不用 Paxos？', 'bc-1'],
+    ['Why does ZooKeeper not use Paxos?', 'bc-6'],
+    ['为什么 ZooKeeper 不用 Paxos？', 'bc-6'],
   ],
   searchWith([costs]),
 );

@@ -41,8 +41,6 @@ describe('the search over the shipped runs and the actions of the page', () => {
   });
 
   it.each([
-    'ZAB 和 Paxos 的区别',
-    'How is ZooKeeper different from Paxos?',
     'ZooKeeper 和 etcd 的区别',
     'TCC 和 2PC 的区别',
     'How does Kafka use ZooKeeper?',
