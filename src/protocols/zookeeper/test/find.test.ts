@@ -208,6 +208,16 @@ describeSearch([
   ['ZAB和Paxos的区别', 'bc-6'],
   ['How is ZooKeeper different from Paxos?', 'bc-6'],
   ['为什么不用paxos', 'bc-6', 'ZooKeeper'],
+  ['服务器有哪几种状态', 'ops-2'],
+  ['Server工作状态', 'ops-2'],
+  ['有哪些角色', 'ops-2'],
+  ['What are the server states?', 'ops-2'],
+  ['假死', 'rec-9'],
+  ['如何保证事务的顺序一致性', 'bc-4'],
+  ['FIFO', 'bc-4'],
+  ['数据同步有哪几种方式', 'rec-7-drill'],
+  ['选票包含什么', 'fle-3', 'ZooKeeper'],
+  ['What does a vote contain?', 'fle-3', 'ZooKeeper'],
 ]);
 
 it.each([
