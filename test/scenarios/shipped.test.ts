@@ -63,6 +63,14 @@ describe('the shipped scenarios', () => {
     },
   );
 
+  // The page shows the summary at the end of the run, in a box with little room.
+  it.each(shipped)('$id has a short summary', ({ script: { summary } }) => {
+    const chinese = summary['zh-CN'] ?? '';
+    const halfWide = chinese.match(/[ -~]/g)?.length ?? 0;
+    expect(summary.en?.length).toBeLessThanOrEqual(230);
+    expect(chinese.length - halfWide / 2).toBeLessThanOrEqual(100);
+  });
+
   it.each(shipped)('$id matches its golden transcript', async ({ script, golden }) => {
     expect(failuresOf(script)).toEqual([]);
     const lines = transcript(script, perform(script), plain);

@@ -70,7 +70,7 @@ describe('the exact words of the ZooKeeper story', () => {
     expect(toldIn(...settled(5), 'crash S5', 'start S5', 'run settled')).toContain('S5 leads epoch 2.');
     const textOf = (id: string) => readFileSync(new URL(`../../scenarios/${id}.txt`, import.meta.url), 'utf8');
     expect(textOf('fle-6')).toMatch(/A leader is not elected while it is dead.*宕机期间，Leader 不会再当选/);
-    expect(textOf('main-leader-dies')).toContain('an old leader that returns now is a follower');
+    expect(textOf('main-leader-dies')).toContain('an old leader that returns now follows');
     expect(textOf('main-leader-dies')).toContain('旧 Leader 这时恢复就当 Follower');
   });
 
