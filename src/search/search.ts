@@ -117,6 +117,8 @@ interface Options {
  * of each would come before them.
  */
 export function search(index: SearchIndex, query: string, options: Options = {}): Found {
+  const withCurrent = comparisonsWithCurrent(index, query, options);
+  if (withCurrent !== null) return withCurrent;
   const found = searchWhole(index, query, options);
   const questions = questionsIn(index, query);
   const answers = questions
@@ -133,6 +135,18 @@ export function search(index: SearchIndex, query: string, options: Options = {})
 const comparing =
   /\b(vs|versus|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|[不异]同|对比|比较/i;
 const mostComparisons = 3;
+
+/**
+ * "Compare with 2PC" names one side, and the current run is the other one. The action that compares runs comes first. Null if the
+ * query asks something else.
+ */
+function comparisonsWithCurrent(index: SearchIndex, query: string, { protocol }: Options): Found | null {
+  const [other, ...more] = namesIn(query, protocolsIn(index));
+  if (protocol === undefined || other === undefined || other === protocol || more.length > 0) return null;
+  if (!comparing.test(query) || !hasOnlyNames(query.replace(comparing, ' '), [other])) return null;
+  const actions = index.findables.filter((each) => each.protocol === null && comparing.test(`${each.texts}`));
+  return { ids: [...actions.map(({ id }) => id), ...search(index, `${protocol} vs ${other}`).ids], isAnswer: true };
+}
 
 const protocolsIn = ({ findables }: SearchIndex): ReadonlySet<string> =>
   new Set(findables.flatMap(({ protocol }) => protocol ?? []));

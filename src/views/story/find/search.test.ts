@@ -79,6 +79,18 @@ describe('the search over the shipped runs and the actions of the page', () => {
     expect(ask(query).ids.slice(0, 2).toSorted()).toEqual(['bc-1', 'main-leader-dies']);
   });
 
+  it.each(['compare with two-phase commit', '和两阶段提交对比'])(
+    'takes "%s" for a comparison with the current run',
+    (query) => {
+      const { ids, isAnswer } = ask(query, 'ZooKeeper');
+      expect([...ids.slice(0, 2), isAnswer]).toEqual(['beside', 'bc-5', true]);
+    },
+  );
+
+  it('does not take a question about comparing for a comparison of runs', () => {
+    expect(ask('How does ZooKeeper compare votes?', 'Raft').ids).not.toContain('beside');
+  });
+
   it('offers a cluster of its own for a number of servers', () => {
     for (const query of ['seven servers', '7 servers', '7 台服务器']) expect(namesCluster(query)).toBe(true);
     for (const query of ['why 5 servers', '5 台能挂几台', 'servers']) expect(namesCluster(query)).toBe(false);
