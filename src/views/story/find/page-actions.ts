@@ -22,7 +22,7 @@ const caps: ReadonlyMap<string, string> = new Map(
   Object.entries(keyBindings).map(([key, action]) => [action, capsOf(key).join(' ')]),
 );
 
-const perform: Readonly<Record<Exclude<ActionName, 'open'>, (player: PlayerStore) => void>> = {
+const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (player: PlayerStore) => void>> = {
   present: () => presenting.begin(Date.now()),
   notes: () => presenting.begin(Date.now(), { withNotes: true }),
   share: (player) => player.getState().openDialog('share'),

@@ -30,6 +30,9 @@ describe('the search over the shipped runs and the actions of the page', () => {
     ['notes', 'notes'],
     ['workbench', 'workbench'],
     ['put two runs side by side', 'beside'],
+    ['earlier runs', 'own'],
+    ['saved runs', 'own'],
+    ['保存的推演', 'own'],
   ])('finds for "%s" first %s', (query, id) => {
     expect(ask(query).ids[0]).toBe(id);
   });

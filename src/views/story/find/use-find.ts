@@ -10,6 +10,7 @@ import type { Said } from '../../../story/said';
 import type { Overview } from '../../inspector/panel';
 import { openWithPartner } from '../../lock-step/put-beside';
 import { ask } from '../talk/asking';
+import { ownRuns } from './all-runs';
 import { chooseFile } from './earlier-runs';
 import type { FindPageProps } from './find-page';
 import { type PageAction, take } from './page-actions';
@@ -41,9 +42,7 @@ export interface Find {
 }
 
 /** The search that opened the last run. The next visit continues there, so that the user can read another result. */
-let last: { readonly query: string; readonly group: string | null; readonly run: Choice } = {
-  ...{ query: '', group: null, run: '' },
-};
+let last: Pick<Find, 'query' | 'group'> & { readonly run: Choice } = { query: '', group: null, run: '' };
 
 /** What the entrance lists: the questions, the runs of a group, or what fits the typed words. */
 export function useFind({ workshop, overviews, typed, earlier }: FindPageProps): Find {
@@ -106,8 +105,10 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
     }
     if (typeof choice === 'string') return command(choice) ? openDialog(null) : setRefused(true);
     if ('labelId' in choice) return openDialog(choice.id);
-    if ('action' in choice)
+    if ('action' in choice) {
+      if (choice.action === 'own') return openGroup(ownRuns);
       return choice.action === 'open' ? chooseFile(earlier.openFile) : take(choice.action, player);
+    }
     openDialog(null);
     if (!('because' in choice)) return ask(player, choice);
     dismissNotice();
