@@ -15,6 +15,8 @@ describe('the search over the shipped runs and the actions of the page', () => {
     ['How do I share this?', 'share'],
     ['copy link', 'share'],
     ['handout', 'export'],
+    ['export trace', 'export'],
+    ['open a trace', 'open'],
     ['picture', 'export'],
     ['怎么打印', 'export'],
     ['open a trace', 'open'],
