@@ -44,3 +44,10 @@ it('a narrow card has no word where it shows an entry that is being written', ()
   const writing = '---\nservers: 6\n---\nrun settled\nslow disk S1 100x\nS6 create /a\nrun 50ms\n';
   expect(stageOf(writing).match(/>Follower</g)).toHaveLength(4);
 });
+
+it.each([
+  ['', 1],
+  ['S1 create /a\nrun settled\n', 0],
+])('the first card names its disk until the log needs the room', (write, count) => {
+  expect(stageOf(`---\nservers: 5\n---\nrun settled\n${write}`).split('>disk<')).toHaveLength(count + 1);
+});

@@ -67,8 +67,15 @@ export function Disk(props: CardProps): JSX.Element {
   const isBetween = written > 2 * sizes.name && written < 0.4 * box.width;
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);
   const way = hasTwoLines && !isStacked && texts.length > 0 ? textY + sizes.kept * 0.6 : line;
+  // The first card names this half, until its room is needed.
+  const isNamed = box.place === 0 && row.form === 'wide' && box.width > 180 && cells.width + marks.width === 0;
   return (
     <>
+      {isNamed && place.kept !== null && (
+        <text className="card-kept" x={x + 2} y={y + sizes.kept * 0.34} fontSize={sizes.kept}>
+          <tspan fontWeight="700">{words('story.stage.disk')}</tspan>
+        </text>
+      )}
       {texts.map(({ text, size }, i) => (
         <text
           key={text}

@@ -186,7 +186,7 @@ function serving({ past, step, world, actor }: Event): Claim | null {
     chapter: first ? say('chapter.serves', { name }) : null,
     about: about(id),
     next: ifDies(world, id),
-    terms: [say('term.epoch')],
+    terms: [say('term.epoch'), say('term.disk')],
   });
 }
 
