@@ -8,6 +8,9 @@ export default defineConfig({
     isolate: false,
     // By default one core stays idle, which is half of a small machine.
     maxWorkers: '100%',
+    // Node imports the modules itself. So `vi.mock` and `import.meta.glob` do not work in unit tests.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    execArgv: [`--import=${new URL('scripts/register-hooks.mjs', import.meta.url)}`, '--enable-source-maps'],
     setupFiles: ['src/cli/provide-texts.ts'],
     // Long enough for thousands of random runs on a slow machine.
     testTimeout: 240_000,

@@ -1,0 +1,32 @@
+/**
+ * Module hooks with which Node imports the sources in unit tests. Vitest's own runner makes every use of an import a call
+ * of a getter, and tsx names every closure at run time. Both slow a simulation down.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { transformWithOxc } from 'vite';
+
+/** @param {string} url */
+const isTypeScript = (url) => /\.tsx?($|\?)/.test(url);
+
+/** @type {import('node:module').ResolveHook} */
+export async function resolve(specifier, context, nextResolve) {
+  // Node does not find the names that the CommonJS build of this package exports.
+  if (specifier === 'gifenc') return { ...(await nextResolve('gifenc/dist/gifenc.esm.js', context)), format: 'module' };
+  const { parentURL = '' } = context;
+  const endings = specifier.startsWith('.') && isTypeScript(parentURL) ? ['.ts', '.tsx', '/index.ts'] : [];
+  const found = endings.map((ending) => new URL(specifier + ending, parentURL)).find(existsSync);
+  return found === undefined ? nextResolve(specifier, context) : { url: found.href, shortCircuit: true };
+}
+
+/** @type {import('node:module').LoadHook} */
+export async function load(url, context, nextLoad) {
+  if (url.endsWith('.css')) return { format: 'module', source: '', shortCircuit: true };
+  if (!isTypeScript(url)) return nextLoad(url, context);
+  const path = fileURLToPath(url);
+  const { code, map } = await transformWithOxc(readFileSync(path, 'utf8'), path);
+  // With the map, a failed test names the right line.
+  const encoded = Buffer.from(JSON.stringify({ ...map, sourcesContent: [] })).toString('base64');
+  const source = `${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}`;
+  return { format: 'module', source, shortCircuit: true };
+}
