@@ -10,7 +10,15 @@ export default defineConfig({
     maxWorkers: '100%',
     // Node imports the modules itself. So `vi.mock` and `import.meta.glob` do not work in unit tests.
     experimental: { viteModuleRunner: false, nodeLoader: false },
-    execArgv: [`--import=${new URL('scripts/register-hooks.mjs', import.meta.url)}`, '--enable-source-maps'],
+    execArgv: [
+      `--import=${new URL('scripts/register-hooks.mjs', import.meta.url)}`,
+      '--enable-source-maps',
+      // Every protocol makes V8 optimize the kernel again. With less inlining, that takes a fraction of the time.
+      '--max-inlined-bytecode-size-cumulative=100',
+      // Most worlds are soon garbage. With more room, V8 copies fewer of them.
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+    ],
     setupFiles: ['src/cli/provide-texts.ts'],
     // Long enough for thousands of random runs on a slow machine.
     testTimeout: 240_000,
