@@ -12,6 +12,8 @@ export default defineConfig({
     experimental: { viteModuleRunner: false, nodeLoader: false },
     execArgv: [
       `--import=${new URL('scripts/register-hooks.mjs', import.meta.url)}`,
+      // Vitest would run a setup file again for each test file.
+      `--import=${new URL('src/cli/provide-texts.ts', import.meta.url)}`,
       '--enable-source-maps',
       // Every protocol makes V8 optimize the kernel again. With less inlining, that takes a fraction of the time.
       '--max-inlined-bytecode-size-cumulative=100',
@@ -19,7 +21,6 @@ export default defineConfig({
       '--min-semi-space-size=64',
       '--max-semi-space-size=64',
     ],
-    setupFiles: ['src/cli/provide-texts.ts'],
     // Long enough for thousands of random runs on a slow machine.
     testTimeout: 240_000,
     hookTimeout: 240_000,

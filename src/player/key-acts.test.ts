@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import '../cli/provide-texts';
 import { createTranslator } from '../i18n/translator';
 import { processId } from '../kernel/ids';
 import type { KeyAct } from './contract';

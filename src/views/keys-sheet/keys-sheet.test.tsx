@@ -1,6 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import '../../cli/provide-texts';
 import { createTranslator } from '../../i18n/translator';
 import { KeysLists } from './keys-sheet';
 

@@ -1,6 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import '../../cli/provide-texts';
 import { installPlayer, player } from '../../player/player';
 import { entry, playerOf, stillClock } from '../../player/player-fixture';
 import { BesideDialog } from './beside-dialog';

@@ -1,6 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import '../../cli/provide-texts';
 import { createTranslator } from '../../i18n/translator';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';

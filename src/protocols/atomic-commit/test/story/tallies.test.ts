@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import '../../../../cli/provide-texts';
 import { createTranslator } from '../../../../i18n/translator';
 import type { Sentence } from '../../../../kernel/describe';
 import { stepIndex } from '../../../../kernel/ids';

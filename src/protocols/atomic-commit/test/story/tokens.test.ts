@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import '../../../../cli/provide-texts';
 import { languages } from '../../../../i18n/languages';
 import { createTranslator } from '../../../../i18n/translator';
 import { toArray } from '../../../../kernel/vector';
