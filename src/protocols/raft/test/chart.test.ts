@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../cli/shipped';
-import { worldAt } from '../../../kernel/run';
-import { toArray } from '../../../kernel/vector';
 import { perform } from '../../../scenario/play';
+import { changes } from '../../../trace-formats/moments';
 import { exitsOf } from '../../../views/inspector/states';
 import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
@@ -33,10 +32,11 @@ it('draws every transition that a server takes in a shipped run', () => {
   for (const path of paths) {
     const trace = traceOf(readFileSync(path, 'utf8'));
     const chart = portrait.chart('server', trace.setup);
-    for (const { index, occurrence } of toArray(trace.steps)) {
+    for (const { step, ...worlds } of changes(trace)) {
+      const { occurrence } = step;
       if (occurrence.type !== 'event') continue;
-      const [before, after] = [index - 1, index].map((at) =>
-        stateOf(worldAt(trace, at).processes.find(({ id }) => id === occurrence.process)),
+      const [before, after] = [worlds.before, worlds.after].map(({ processes }) =>
+        stateOf(processes.find(({ id }) => id === occurrence.process)),
       );
       if (before === undefined || before === after) continue;
       expect(exitsOf(chart, [before]).map(({ name }) => name)).toContain(after);
