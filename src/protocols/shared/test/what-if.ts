@@ -3,6 +3,8 @@ import type { ProtocolTypes } from '../../../kernel/protocol';
 import { type Claim, isWhatIf } from '../../../kernel/story';
 import { isRunning, nameIn, type World } from '../../../kernel/world';
 
+const shipped = shippedScenarios();
+
 /** The commands that a claim offers, but that the user cannot carry out now. */
 export const impossibleIn = <P extends ProtocolTypes>(world: World<P>, { next }: Claim): readonly string[] =>
   next !== null && isWhatIf(next) ? next.commands.filter((command) => !isPossible(world, command)) : [];
@@ -10,7 +12,7 @@ export const impossibleIn = <P extends ProtocolTypes>(world: World<P>, { next }:
 function isPossible<P extends ProtocolTypes>(world: World<P>, command: string): boolean {
   const [verb, name] = command.split(' ');
   const process = world.processes.find(({ id }) => nameIn(world, id) === name);
-  if (verb === 'open') return shippedScenarios().some(({ id }) => id === name);
+  if (verb === 'open') return shipped.some(({ id }) => id === name);
   if (verb === 'crash') return isRunning(process);
   // An earlier command starts the process if it is down.
   if (verb === 'timer' || verb === 'isolate') return process !== undefined;

@@ -65,6 +65,9 @@ function isFirstWrite({ says }: Claim, { processes, setup }: World<ZooKeeper>): 
   return committed === undefined || epochOf(committed.zxid) < (newest?.stable.currentEpoch ?? 0);
 }
 
+const lasting = { ...lastingTruths, ...lastingReasons };
+const first = { ...firstTruths, ...firstReasons };
+
 function falseAt(world: World<ZooKeeper>, claim: Claim | null, isFirst: boolean): readonly string[] {
   if (claim === null) return [];
   const { says, because } = claim;
@@ -72,7 +75,7 @@ function falseAt(world: World<ZooKeeper>, claim: Claim | null, isFirst: boolean)
     // A sentence and its reason can name different servers.
     const values = { ...says.values, ...because?.values, ...own };
     const isTrue = (truths: Readonly<Record<string, Truth>>): boolean => truths[id]?.(world, values) ?? true;
-    return isTrue({ ...lastingTruths, ...lastingReasons }) && (!isFirst || isTrue({ ...firstTruths, ...firstReasons }));
+    return isTrue(lasting) && (!isFirst || isTrue(first));
   };
   return [says, because].flatMap((sentence) =>
     sentence === null || holds(sentence) ? [] : [`false: ${text(sentence, 'en')} (${sentence.id})`],
