@@ -4,9 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
 import type { ProtocolTypes } from '../../src/kernel/protocol';
-import { perform } from '../../src/scenario/play';
+import { type Performance, perform } from '../../src/scenario/play';
 import { readScript } from '../../src/scenario/read-script';
-import type { Script } from '../../src/scenario/script';
 import { transcript } from '../../src/scenario/transcript';
 import { plain } from './entry';
 
@@ -72,8 +71,9 @@ describe('the shipped scenarios', () => {
   });
 
   it.each(shipped)('$id matches its golden transcript', async ({ script, golden }) => {
-    expect(failuresOf(script)).toEqual([]);
-    const lines = transcript(script, perform(script), plain);
+    const performance = perform(script);
+    expect(failuresOf(performance)).toEqual([]);
+    const lines = transcript(script, performance, plain);
     const isAboutConnections = script.covers.some((item) => item.startsWith('NET-'));
     const shown = isAboutConnections ? lines : lines.filter((line) => !isHandshake(line));
     await expect(`${shown.join('\n')}\n`).toMatchFileSnapshot(golden);
@@ -82,15 +82,15 @@ describe('the shipped scenarios', () => {
   // A scenario must not depend on the random latencies of one seed.
   it.each(shipped)('$id ends the same way with other seeds', ({ script }) => {
     const failures = [2, 3, 4, 5, 6, 7, 8].flatMap((seed) =>
-      failuresOf({ ...script, setup: { ...script.setup, seed } }).map((what) => `seed ${seed}: ${what}`),
+      failuresOf(perform({ ...script, setup: { ...script.setup, seed } })).map((what) => `seed ${seed}: ${what}`),
     );
     expect(failures).toEqual([]);
   });
 });
 
 /** Lists everything that went wrong in a scenario. */
-function failuresOf(script: Script<ProtocolTypes>): readonly string[] {
-  const { refused, unreached, failedExpectations, brokenInvariants } = perform(script);
+function failuresOf(performance: Performance<ProtocolTypes>): readonly string[] {
+  const { refused, unreached, failedExpectations, brokenInvariants } = performance;
   const stopped = [refused, unreached].flatMap((problem) => (problem === null ? [] : [`line ${problem.line}`]));
   const failed = failedExpectations.map(
     ({ command, outcome }) => `${command.text}: ${outcome.type === 'expected' ? outcome.found : ''}`,
