@@ -117,8 +117,9 @@ it('finds both two-phase commit and Paxos by what their phases are called', () =
 });
 
 it('finds the comparison with English words on a Chinese page', () => {
+  const askInChinese = searchWith(overviews, 'zh-CN');
   for (const query of ['compare 2PC and 3PC', 'difference between 2PC and 3PC']) {
-    const { ids, isAnswer } = searchWith(overviews, 'zh-CN')(query);
+    const { ids, isAnswer } = askInChinese(query);
     expect([ids[0], isAnswer]).toEqual([comparison, true]);
   }
 });

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { searchWith } from '../../../views/story/find/search-fixture';
-import { describeRunQuestions, describeSearch } from '../../shared/test/find';
+import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/test/find';
 import { explanations } from '../explain';
 
 describeSearch([
@@ -61,9 +60,8 @@ describeSearch([
 ]);
 
 it('offers at most three results for a comparison', () => {
-  const found = searchWith([]);
-  expect(found('compare two-phase commit and Paxos Commit').ids[0]).toBe('paxos-commit-same-crash');
-  expect(found('compare Paxos, Raft, ZooKeeper and two-phase commit').ids).toHaveLength(3);
+  expect(searchRuns('compare two-phase commit and Paxos Commit').ids[0]).toBe('paxos-commit-same-crash');
+  expect(searchRuns('compare Paxos, Raft, ZooKeeper and two-phase commit').ids).toHaveLength(3);
 });
 
 describeRunQuestions(

@@ -6,7 +6,7 @@ import { saidUntil } from '../../../story/said';
 import { tell } from '../../../story/telling';
 import { offeredBy, searchQuestions } from '../../../views/story/find/run-questions';
 import { searchWith } from '../../../views/story/find/search-fixture';
-import { describeRunQuestions, describeSearch } from '../../shared/test/find';
+import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/test/find';
 import { scriptOf } from '../../shared/test/script';
 import { explanations } from '../explain';
 
@@ -95,7 +95,7 @@ it.each([
   'How does Raft make sure that committed entries survive?',
   'Can Raft lose a committed entry?',
 ])('finds for "%s" when an entry is committed, and who can win', (query) => {
-  const { ids, isAnswer } = searchWith([])(query);
+  const { ids, isAnswer } = searchRuns(query);
   expect(isAnswer).toBe(true);
   expect(ids.slice(0, 2).toSorted()).toEqual(['raft-election', 'raft-figure-8']);
 });

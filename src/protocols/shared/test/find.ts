@@ -14,8 +14,11 @@ import { scriptOf } from './script';
 /** What a user types, the run that answers it, and the name of the current protocol if it matters. */
 type Question = readonly [query: string, id: string, protocol?: string];
 
+/** The search without overviews. All tests share it, because its index takes long to build. */
+export const searchRuns = searchWith([]);
+
 /** Checks that the search of the page puts the right run first and knows that it is an answer. */
-export function describeSearch(questions: readonly Question[], ask = searchWith([])): void {
+export function describeSearch(questions: readonly Question[], ask = searchRuns): void {
   describe('the search of the page', () => {
     for (const [query, id, protocol] of questions)
       it(`finds for "${query}" ${protocol === undefined ? '' : `in a run of ${protocol} `}first ${id}`, () => {

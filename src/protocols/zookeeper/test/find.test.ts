@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { searchWith } from '../../../views/story/find/search-fixture';
-import { describeRunQuestions, describeSearch } from '../../shared/test/find';
+import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/test/find';
 import { explanations } from '../explain';
 
 describeSearch([
@@ -225,7 +225,7 @@ it.each([
   'Leader 宕机后怎么选新 Leader',
   'How is a new leader elected after the leader crashes?',
 ])('finds for "%s" the elections of ZooKeeper and Raft', (query) => {
-  const { ids } = searchWith([])(query);
+  const { ids } = searchRuns(query);
   expect(ids[0]).toBe('fle-1');
   expect(ids.slice(0, 4)).toContain('raft-election');
 });
@@ -248,7 +248,7 @@ describeSearch(
 it.each(['为什么集群要奇数台、过半才行？', 'Why must a cluster be odd and need a majority?'])(
   'finds for "%s" an answer to each part',
   (query) => {
-    expect(searchWith([])(query).ids.slice(0, 2)).toEqual(['ops-1', 'fle-7']);
+    expect(searchRuns(query).ids.slice(0, 2)).toEqual(['ops-1', 'fle-7']);
   },
 );
 
