@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../cli/shipped';
 import { searchWith } from '../../../views/story/find/search-fixture';
-import { describeRunQuestions, describeSearch } from '../../shared/test/find';
+import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/test/find';
 import { explanations } from '../explain';
 
 const comparison = 'overview-commit';
@@ -152,5 +152,13 @@ it.each(['Paxos 和两阶段提交的区别', 'Paxos vs two-phase commit'])(
     expect(ids.at(-1)).toBe('overview-costs');
     // No run compares these two.
     expect(isAnswer).toBe(false);
+  },
+);
+
+it.each(['compare with two-phase commit', '和两阶段提交对比'])(
+  'takes "%s" for a comparison with the current run',
+  (query) => {
+    const { ids, isAnswer } = searchRuns(query, 'ZooKeeper');
+    expect([...ids.slice(0, 2), isAnswer]).toEqual(['beside', 'bc-5', true]);
   },
 );

@@ -84,14 +84,6 @@ describe('the search over the shipped runs and the actions of the page', () => {
     expect(ask(query).ids.slice(0, 2).toSorted()).toEqual(['bc-1', 'main-leader-dies']);
   });
 
-  it.each(['compare with two-phase commit', '和两阶段提交对比'])(
-    'takes "%s" for a comparison with the current run',
-    (query) => {
-      const { ids, isAnswer } = ask(query, 'ZooKeeper');
-      expect([...ids.slice(0, 2), isAnswer]).toEqual(['beside', 'bc-5', true]);
-    },
-  );
-
   it('does not take a question about comparing for a comparison of runs', () => {
     expect(ask('How does ZooKeeper compare votes?', 'Raft').ids).not.toContain('beside');
   });
