@@ -7,7 +7,6 @@ import type { Departure, LeaderRole, LearnerHandler, ServerContext } from './sta
 import {
   because,
   initTime,
-  isWritingEpoch,
   know,
   type Mutable,
   ownRole,
@@ -133,9 +132,9 @@ export const hasEpochQuorum = (context: ServerContext): boolean => {
 
 /** No quorum has answered in time, in discovery or synchronization. */
 export const giveUpWaiting = (turn: Turn): void => {
-  // The wait for the ACKs of NEWLEADER begins only after this write.
-  if (isWritingEpoch(turn.context)) return startTimer(turn, 'quorumWait', initTime(turn.context));
-  const { self, config } = turn.context;
+  const { self, config, asked, durable } = turn.context;
+  // The wait for the ACKs of NEWLEADER begins only once the epoch is on disk (QuorumPeer.setCurrentEpoch).
+  if (asked.currentEpoch > durable.currentEpoch) return startTimer(turn, 'quorumWait', initTime(turn.context));
   const { epochIsFixed, registered, epochAcks, newLeaderAcks } = leaderOf(turn.context);
   const have = hasEpochQuorum(turn.context) ? newLeaderAcks : epochIsFixed ? epochAcks : registered;
   // A leader counts itself once the new epoch is on its own disk.

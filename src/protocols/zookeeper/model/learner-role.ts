@@ -7,7 +7,6 @@ import {
   because,
   initTime,
   isInForce,
-  isWritingEpoch,
   know,
   ownRole,
   reach,
@@ -29,8 +28,8 @@ export function changeRole(turn: Turn, part: Partial<LearnerRole>): void {
 }
 
 export function send(turn: Turn, packet: Packet): void {
-  const { leader, connection } = learnerOf(turn.context);
-  if (connection !== null) sendPacket(turn, leader, connection, packet);
+  const { leader, connection, isClosed } = learnerOf(turn.context);
+  if (connection !== null && !isClosed) sendPacket(turn, leader, connection, packet);
 }
 
 /** Every packet from the leader restarts the read timeout. */
@@ -84,19 +83,25 @@ export function leaderHungUp(
   { connection }: Extract<ConnectionEvent<'quorum'>, { type: 'disconnected' }>,
 ): void {
   if (connection !== learnerOf(turn.context).connection) return;
-  changeRole(turn, { isClosed: true, owed: [] });
+  changeRole(turn, { isClosed: true });
   noticeClosed(turn);
 }
 
-/** The learner finds a closed connection when it next reads from it, which is after it has written its epoch. */
+/**
+ * Whether the learner waits for its disk before it answers its leader. In ZooKeeper the main thread waits here, and only this
+ * thread reads from the leader and starts an election. So a server never votes with an epoch or a log that a crash could take back.
+ */
+const isBlocked = (context: ServerContext): boolean => learnerOf(context).owed.length > 0;
+
+/** The learner finds a closed connection when it next reads from it. */
 export function noticeClosed(turn: Turn): void {
-  if (learnerOf(turn.context).isClosed && !isWritingEpoch(turn.context)) leave(turn, 'leaderGone', {});
+  if (learnerOf(turn.context).isClosed && !isBlocked(turn.context)) leave(turn, 'leaderGone', {});
 }
 
 /** The leader was silent or unreachable for too long. */
 export function leaderFellSilent(turn: Turn): void {
   // The read timeout applies only while the learner reads.
-  if (isWritingEpoch(turn.context)) return hearLeader(turn);
+  if (isBlocked(turn.context)) return hearLeader(turn);
   leave(turn, learnerOf(turn.context).connection === null ? 'leaderUnreachable' : 'leaderSilent', {});
 }
 

@@ -116,12 +116,6 @@ export function persistEpoch(turn: Turn, currentEpoch: Epoch): void {
   turn.effects.push({ type: 'persist', stable: turn.context.asked });
 }
 
-/**
- * Whether the disk is still writing a new `currentEpoch`. The main thread of ZooKeeper waits for that write, and only this thread
- * starts an election. So a server never votes with an epoch that a crash could take back (QuorumPeer.setCurrentEpoch).
- */
-export const isWritingEpoch = ({ asked, durable }: ServerContext): boolean => asked.currentEpoch > durable.currentEpoch;
-
 /** Whether a safety rule is on. Users turn one off to see what it prevents. */
 export const isInForce = (turn: Turn, rule: SafetyRule): boolean => holds(turn.context.rulesOff, rule);
 

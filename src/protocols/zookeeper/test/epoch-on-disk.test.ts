@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { processId } from '../../../kernel/ids';
 import { worldAt } from '../../../kernel/run';
 import { toArray } from '../../../kernel/vector';
 import { processOf } from '../../../kernel/world';
@@ -20,4 +21,11 @@ it.each([
   expect(player.getState().problem).toBeNull();
   expect(started?.step).toBeGreaterThan(toArray(trace.interventions).at(-1)?.step ?? Number.NaN);
   expect(server?.disk.stable.currentEpoch).toBe(2);
+});
+
+it('a server that rejoins its epoch begins no election while it writes a snapshot', () => {
+  const missed = 'run settled\ncrash S2\nS3 create /a\nrun settled\nslow disk S2 1000x\nstart S2';
+  const acts = 'run until S2 receives NEWLEADER\ncrash S3\nrun electionStarted S2';
+  const { head } = currentTrace(playerOf(`---\nservers: 3\n---\n${missed}\n${acts}\n`).getState()) as ZooKeeperTrace;
+  expect(processOf(head.world, processId(2))?.disk.stable.history.length).toBe(1);
 });
