@@ -127,7 +127,7 @@ describe('the answer to "Why can P2 not decide alone?"', () => {
     const answer = question === undefined ? [] : explainer.answer(trace, trace.head.world, question);
     const t = createTranslator('en');
     const said = answer.map(({ sentence }) => t(sentence.id, sentence.values));
-    expect(said.slice(0, 2)).toEqual(['P2 must not guess, because it could do the opposite.', second]);
+    expect(said.slice(0, 2)).toEqual(['P2 must not guess, or it could contradict the others.', second]);
   });
 });
 

@@ -37,7 +37,7 @@ test('the search leads to the comparison, and a field opens its run', async ({ p
     /C sends COMMIT to two of three/,
   );
 
-  await result(page, 'alone').getByRole('combobox').selectOption('all ask each other');
+  await result(page, 'alone').getByRole('combobox').selectOption('all may ask each other');
   await expect(result(page, 'asking')).toContainText('All commit');
 
   await fields(page, 'book').getByRole('radio', { checked: true }).press('Enter');
