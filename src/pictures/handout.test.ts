@@ -49,7 +49,7 @@ describe('a handout', () => {
       'S5 still thinks it leads, but can commit nothing new.',
       'Two servers think they lead.',
       'S5 returns old data: /a is “old”.',
-      'S5 has dropped write 1.2.',
+      'S5 now drops write 1.2.',
       'S4 follows S3, and has the same log.',
     ]);
     // Without these, 1.2 would just appear and the cut would just vanish.

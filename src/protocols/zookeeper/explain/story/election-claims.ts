@@ -38,11 +38,17 @@ export function electionClaim(past: Past<ZooKeeper>): Claim | null {
 function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): Claim | null {
   const winner = candidate === null ? undefined : processOf(world, candidate);
   if (winner?.status !== 'up' || leaderKnownTo(winner) !== null || hasCounted(world, winner.id)) return null;
-  const followers = votersUp(world).filter((id) => leaderKnownTo(processOf(world, id)) === winner.id);
+  const followers = votersUp(world).filter((id) => isChosenBy(world, id, winner.id));
   if (followers.length === 0 || !isQuorum(config, votersUp(world))) return null;
   return claim(say('claim.unled', { leader: nameIn(world, winner.id) }), news, {
     ...{ because: say('because.unled'), about: about(winner.id, ...followers) },
   });
+}
+
+/** Whether a server has chosen its leader in the present round of that leader. One that has stepped down is in a later round. */
+export function isChosenBy(world: World<ZooKeeper>, id: ProcessId, leader: ProcessId): boolean {
+  const [own = 0, theirs = 0] = [id, leader].map((each) => contextOf(processOf(world, each))?.election.round);
+  return leaderKnownTo(processOf(world, id)) === leader && own >= theirs;
 }
 
 /** The servers have elected one that died before it could lead, and try to connect to it. */

@@ -193,7 +193,10 @@ function serving({ past, step, world, actor }: Event): Claim | null {
 /** A serving leader gives up a learner that does not answer. */
 function disconnects({ world, actor }: Event, learner: ProcessId): Claim | null {
   const { config, leader } = overviewOf(world);
-  if (leader?.id !== actor || !isQuorum(config, reachedBy(world, actor))) return null;
+  if (leader?.id !== actor) return null;
+  // The same step can also give up other learners.
+  const others = reachedBy(world, actor).filter((id) => id === actor || leader.role.learners[id] !== undefined);
+  if (!isQuorum(config, others)) return null;
   const values = { name: nameIn(world, actor), learner: nameIn(world, learner) };
   return claim(say('claim.disconnects', values), news, {
     ...{ because: say('because.disconnects', values), about: about(actor, learner) },

@@ -94,7 +94,10 @@ function cellsOf(
   world: World<ZooKeeper>,
 ): Pick<Place, 'cells' | 'earlier'> {
   const { history: onDisk } = server.disk.stable;
-  const history = logOf(server);
+  // A truncation takes time. Until it is done, the disk still has the end of the log.
+  const isCutting =
+    onDisk.length > logOf(server).length && sharedLength(onDisk, logOf(server)) === logOf(server).length;
+  const history = isCutting ? onDisk : logOf(server);
   const received = receivedAfter(context, history);
   const length = history.length + received.length;
   const earlier = Math.max(0, length - shownCells);

@@ -10,7 +10,7 @@ import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
 import { epochOf, shortZxid, type Zxid, zxidOf } from '../../model/zxid';
 import { contextOf, placeOf, voteOf } from '../ensemble';
-import { hasCounted } from './election-claims';
+import { hasCounted, isChosenBy } from './election-claims';
 import { isCut, type Lead, type Overview, overviewOf } from './overview';
 import { say } from './say';
 
@@ -32,7 +32,8 @@ function votes(world: World<ZooKeeper>, { candidate, config, leads, electors }: 
   const have = config.voters.filter(
     (id) =>
       voteOf(processOf(world, id))?.leader === candidate &&
-      (electors.includes(id) || placeOf(processOf(world, id))?.phase === 'discovery'),
+      (electors.includes(id) ||
+        (placeOf(processOf(world, id))?.phase === 'discovery' && isChosenBy(world, id, candidate))),
   );
   const counters = have.filter((id) => hasCounted(world, id));
   const isEnough = isQuorum(config, have);

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../kernel/describe';
+import type { Question, Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { RuleId } from '../../../../kernel/protocol';
 import type { Claim, WhatIf } from '../../../../kernel/story';
@@ -14,6 +14,7 @@ import { whyNotLasting } from './basis';
 import { whatMayFail, whyMajority } from './majority';
 import { findWrite, isCut, isFirst, isOpen, overviewOf } from './overview';
 import { say } from './say';
+import { sendersTo } from './tallies';
 
 /** Whether a leader runs that can commit something now. */
 export function canCommit(world: World<ZooKeeper>): boolean {
@@ -28,16 +29,28 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
   if (leader === null || processOf(world, leader.id)?.status !== 'up' || canCommit(world)) return null;
   const within = reachedBy(world, leader.id);
   const name = nameIn(world, leader.id);
-  return claim(say('claim.cutOff', { name }), news, {
-    because:
-      config.groups === null
-        ? say('because.cutOff', { have: within.length, of: config.voters.length })
-        : whyMajority(config),
+  const told = claim(say('claim.cutOff', { name }), news, {
     isKey: true,
     about: about(leader.id),
     next: remedy(world),
   });
+  if (config.groups !== null) return { ...told, because: whyMajority(config) };
+  // Earlier writes can have ACKs from before the cut.
+  const coming = sendersTo(world, leader.id);
+  const stuck = leader.role.outstanding.find(({ txn, acks }) =>
+    [...acks, ...(coming.get(txn.zxid) ?? [])].every((id) => within.includes(id)),
+  )?.txn.zxid;
+  if (stuck === undefined)
+    return { ...told, because: say('because.cutOff', { have: within.length, of: config.voters.length }) };
+  const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };
+  return { ...told, because: say('because.stuck', values), next: whyOpen(leader.id, stuck) };
 }
+
+const whyOpen = (leader: ProcessId, zxid: Zxid): Question => ({
+  kind: 'notCommitted',
+  about: { type: 'entry', process: leader, key: String(zxid) },
+  asked: say('ask.notCommitted', { zxid: shortZxid(zxid) }),
+});
 
 /** Whether the leader needs no quorum, because the user has turned that rule off. */
 export const commitsAlone = ({ setup }: World<ZooKeeper>): boolean => setup.rulesOff.includes('majority-commits');
@@ -149,11 +162,7 @@ export function pendingClaim(world: World<ZooKeeper>): Claim | null {
     because: say('because.unheard', values),
     chapter: writeChapter(world, zxid),
     about: about(...have),
-    next: {
-      kind: 'notCommitted',
-      about: { type: 'entry', process: leader.id, key: String(zxid) },
-      asked: say('ask.notCommitted', { zxid: shortZxid(zxid) }),
-    },
+    next: whyOpen(leader.id, zxid),
     terms: [say('term.zxid')],
   });
 }

@@ -20,6 +20,11 @@ describe('the story of a ZooKeeper run with several faults', () => {
     expect(since).not.toContain('S7 has the best vote so far, so others vote for it.');
   });
 
+  it('says that a write on the wrong side of a split cannot get its ACKs', () => {
+    const split = ['---', 'servers: 5', '---', 'run settled', 'partition S4 S5 / S1 S2 S3', 'run 1s'];
+    expect(toldIn(...split, 'S5 create /a', 'run 1s')).toContain('Write 1.1 needs three ACKs, but can get only two.');
+  });
+
   it('speaks of no cut and no other writer if there is one server and one client', () => {
     const said = toldIn('---', 'servers: 1', '---', 'run settled', 'S1 create /a', 'S1 set /a "z" version 9', 'run 1s');
     expect(said.join()).not.toMatch(/One servers|at the cut|Another write/);
@@ -243,7 +248,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
 
   it('says which death costs the majority', () => {
     const said = toldIn(...observed, ...['S6', 'S5', 'S4', 'S3'].map((name) => `crash ${name}`));
-    expect(said.at(-1)).toBe('Three servers are left, but a majority needs four.');
+    expect(said.at(-1)).toBe('Only three servers answer, but a majority needs four.');
   });
 
   it('does not ask who leads if one server has lost a leader that serves', () => {

@@ -27,7 +27,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
   it('counts the servers that can answer a leader', () => {
     const cuts = ['S1', 'S2', 'S3', 'S4'].map((name) => `cut ${name} -> S7`);
     const said = toldIn('---', 'servers: 7', '---', 'run settled', ...cuts, 'S7 create /a', 'run 1s');
-    expect(said.at(-1)).toBe('Only three of the seven servers can answer it, counting itself.');
+    expect(said.at(-1)).toBe('Write 1.1 needs four ACKs, but can get only three.');
   });
 
   const paused = ['run settled', 'crash leader', 'run until any receives NEWLEADER', 'pause leader'];
@@ -55,7 +55,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
   it('does not call a paused server down', () => {
     const said = toldIn('run settled', 'pause S1', 'crash S2 S3', 'run 30s');
     expect(said).toContain('Only two servers run. Neither can lead.');
-    expect(toldIn('run settled', 'pause S5', 'crash S1 S2 S3 S4').at(-1)).toMatch(/^No server is left/);
+    expect(toldIn('run settled', 'pause S5', 'crash S1 S2 S3 S4').at(-1)).toMatch(/^No server answers/);
   });
 
   it('says that the ACK of a leader counts, but not that it is among the first', () => {

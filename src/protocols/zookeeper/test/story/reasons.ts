@@ -32,6 +32,8 @@ function connected(world: ZooKeeperWorld, name: unknown): readonly ProcessId[] {
 /** What must be true as long as the page gives a reason. The values are those of the claim and its reason. */
 export const lastingReasons: Readonly<Record<string, Truth>> = {
   'zookeeper.story.because.cutOff': (world, { name, have }) => answering(world, name).length === have,
+  'zookeeper.story.because.stuck': (world, { name, have, need }) =>
+    answering(world, name).length === have && Number(have) < Number(need),
   // The winner counts its votes a moment later than the first server.
   'zookeeper.story.because.counted': (world, { name, leader }) =>
     isFinalizing(world, name) || isFinalizing(world, leader),

@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { performanceOf } from '../../../../../test/scenarios/entry';
+import { story } from '../../explain/story/story';
+import { serverIn } from '../run-fixture';
+import { toldIn } from './told-in';
+
+describe('the story of a ZooKeeper run with slow disks', () => {
+  const three = ['---', 'servers: 3', '---', 'run settled'];
+  const stalled = ['slow disk S1 5000x', 'slow disk S2 5000x', 'S3 create /b "x"'];
+
+  it('does not call the others a majority if the leader gives up both followers at once', () => {
+    expect(toldIn(...three, ...stalled, 'run 11100ms').join()).not.toContain('the others are still a majority');
+  });
+
+  it('does not say that a leader which has stepped down is elected and does not know it', () => {
+    const said = toldIn(...three, 'S3 create /a "x"', 'run settled', ...stalled, 'run 40s');
+    expect(said).toContain('S2 steps down.');
+    expect(said).not.toContain('S2 is elected, but does not know it yet.');
+  });
+
+  it('shows dropped writes until the disk has dropped them', () => {
+    const newer = '{log: [1.1..1.2], currentEpoch: 2}';
+    const disks = `disks: {S1: {log: [1.1..1.4]}, S2: ${newer}, S3: ${newer}}`;
+    const lines = ['---', 'servers: 3', disks, '---', 'slow disk S1 100x', 'run until S1 receives TRUNC', 'run 10ms'];
+    const { world } = performanceOf(lines.join('\n')).trace.head;
+    expect(story.place(serverIn(world, 1), world).cells).toHaveLength(4);
+  });
+});
