@@ -1,0 +1,21 @@
+import type { Story } from '../../../../kernel/story';
+import type { ZooKeeper } from '../../model/state';
+import { claims } from './claims';
+import { overviewOf } from './overview';
+import { place } from './place';
+import { say } from './say';
+import { sequel } from './sequel';
+import { tallies } from './tallies';
+import { tokens } from './tokens';
+import { canCommit } from './write-claims';
+
+/** What the first picture needs of the story. The user cannot write yet. */
+export const firstStory: Story<ZooKeeper> = {
+  ...{ claims, place, tokens, tallies, sequel, write: () => null, nodes: () => [] },
+  period(world) {
+    const { leader } = overviewOf(world);
+    return leader !== null && canCommit(world)
+      ? say('period.epoch', { epoch: leader.role.epoch })
+      : say('period.vacant');
+  },
+};
