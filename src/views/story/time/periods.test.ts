@@ -19,7 +19,7 @@ const words = {
 };
 
 describe('the labels above the lanes', () => {
-  it('never touch the playhead or each other, and never repeat the one before', () => {
+  it('never touch the playhead or each other, and never repeat only the name of the one before', () => {
     const starts = fc.uniqueArray(fc.integer({ min: 1, max: end }), { maxLength: 12 });
     const instants = fc.integer({ min: 0, max: end });
     fc.assert(
@@ -39,13 +39,26 @@ describe('the labels above the lanes', () => {
         // The past is drawn at the step, and the present label moves on.
         const labels = [presentLabel(period, now, places), ...pastLabels(periods, step, places)];
         const playhead = positionOf(places.scale, now);
-        for (const [i, { x, width, name }] of labels.entries()) {
+        for (const [i, { x, width, name, lasted }] of labels.entries()) {
           expect(x > playhead || x + width < playhead).toBe(true);
           const before = labels[i + 1];
           if (before !== undefined) expect(before.x + before.width).toBeLessThanOrEqual(x);
-          expect(before?.name).not.toBe(name);
+          if (i === 0 || lasted === null) expect(before?.name).not.toBe(name);
         }
       }),
     );
+  });
+
+  it('tell how long each of two periods with the same name took', () => {
+    const names = ['down', 'epoch 1', 'down', 'epoch 2'];
+    const periods = vectorOf(
+      [0, 200_000, 201_000, 800_000].map((start, i) => ({
+        at: instant(start),
+        name: { id: names[i] ?? '', values: {} },
+      })),
+    );
+    const layout = timeLayout(measure({ width: 1440, height: 900 }, false), ['S1']);
+    const scale = timeScale({ seconds: [0, 30], instants: [instant(0), instant(end)], squeezed: [] }, [0, 30], layout);
+    expect(pastLabels(periods, end, { scale, layout, words }).map(({ name }) => name)).toEqual(['down', 'down']);
   });
 });

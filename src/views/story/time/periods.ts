@@ -56,7 +56,7 @@ export function pastLabels(periods: Vector<Period>, now: number, places: PeriodP
   // A label right of the playhead jumps to the left edge as soon as it has room there.
   const isAfter = present.x + present.width > positionOf(scale, now);
   const labels = labelsUntil(period.at, periods, (isAfter ? firstLabel : present.x) - space, places);
-  return labels[0]?.name === present.name ? labels.slice(1) : labels;
+  return labels.filter((_, i) => labels.slice(0, i + 1).some(({ name }) => name !== present.name));
 }
 
 /** The labels of the periods before an instant that have room left of a position. */
@@ -79,8 +79,8 @@ export function labelsUntil(
     const width = textWidth(name, type.period);
     const wholeWidth = width + durationWidth(lasted, type.duration);
     if (width > room) continue;
-    // Between two periods with the same name, a short one can lack room. Then one label is enough.
-    if (labels.at(-1)?.name === name) labels.pop();
+    // Between two periods with the same name, a short one can lack room. Then the name alone says nothing new.
+    if (labels.at(-1)?.name === name && labels.at(-1)?.lasted === null) labels.pop();
     labels.push(wholeWidth > room ? { x, width, name, lasted: null } : { x, width: wholeWidth, name, lasted });
     free = x - space;
   }
