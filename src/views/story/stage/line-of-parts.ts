@@ -24,7 +24,7 @@ type Part = Sentence | Token;
 /**
  * Puts the parts of a line next to each other. `was` is the former name on its first mark, and stands struck out before it:
  * an audience understands that without reading. If there is not enough room, `was` goes first, then the words. A line without
- * marks keeps its first words.
+ * marks keeps its first words, a little smaller if necessary.
  */
 export function lineOf(
   parts: readonly Part[],
@@ -34,7 +34,8 @@ export function lineOf(
   words: Translate,
 ): Line {
   const least = parts.some(isToken) ? parts.filter(isToken) : parts.slice(0, 1);
-  const attempts = [lay(parts, was, sizes, words), lay(parts, null, sizes, words), lay(least, null, sizes, words)];
+  const smaller = [1, 0.9, 0.8].map((scale) => lay(least, null, { ...sizes, font: sizes.font * scale }, words));
+  const attempts = [lay(parts, was, sizes, words), lay(parts, null, sizes, words), ...smaller];
   return attempts.find(({ width }) => width <= room) ?? lay([], null, sizes, words);
 }
 

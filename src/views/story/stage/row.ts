@@ -53,7 +53,7 @@ function gapsOf(form: CardForm, { kind, gap }: Measures): readonly [number, numb
   if (kind === 'phone') return form === 'column' ? [2, 8, 14] : [gap, 14, 26];
   switch (form) {
     case 'wide':
-      return [gap, 44, 112];
+      return [gap, 44, kind === 'compact' ? 44 : 112];
     case 'narrow':
       return [16, 44, 96];
     default:
