@@ -51,3 +51,8 @@ it.each([
 ])('the first card names its disk until the log needs the room', (write, count) => {
   expect(stageOf(`---\nservers: 5\n---\nrun settled\n${write}`).split('>disk<')).toHaveLength(count + 1);
 });
+
+it('the stage shows each vote only once at a cut', () => {
+  const split = '---\nservers: 5\n---\nrun settled\npartition S4 S5 / S1 S2 S3\nrun serving\n';
+  expect(stageOf(split).match(/data-type="NOTIFICATION"/g)).toHaveLength(1);
+});

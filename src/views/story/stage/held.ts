@@ -36,6 +36,12 @@ export function heldIn({ world, row, story, wayOf, size }: Sky): readonly HeldMe
         .at(-1);
       if (shown === undefined) continue;
       const way = wayOf(from, to);
+      // Every server that looks for a leader writes to all others. So many votes would hide what happens on the other side.
+      if (
+        shown.token.form === 'ballot' &&
+        waiting.some(({ token }) => token.form === 'ballot' && token.label === shown.token.label)
+      )
+        continue;
       waiting.push({ ...shown, way, ...stopOn(way, row, markWidth(shown.token, size)) });
     }
   return withoutOverlaps(waiting, size * heldScale);
