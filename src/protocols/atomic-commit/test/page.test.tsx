@@ -103,6 +103,13 @@ describe('the page with two-phase commit', () => {
     expect(flying()).toBe(3);
   });
 
+  it('draws the questions of a participant in doubt, also those to a dead coordinator', () => {
+    const part = handoutInput(transfer('run until C sends COMMIT\ncrash C\nrun 1s'));
+    const lost = [...slice(part.run.telling.flights)].find(({ lost, tokens }) => lost && tokens[0]?.caption);
+    const svg = renderToStaticMarkup(<PrintedStage {...part} now={instant((lost?.sentAt ?? 0) + 1)} />);
+    expect(svg).toContain('data-type="DECISION-REQUEST"');
+  });
+
   it('names a message, and says what its sign means', () => {
     const player = transfer('run until P1 sends VOTE\nrun 1ms\ncrash C\nrun until P1 sends DECISION-REQUEST');
     installPlayer(player);

@@ -2,11 +2,12 @@ import { unordered } from '../../../kernel/agenda';
 import type { MessageId, ProcessId } from '../../../kernel/ids';
 import type { ProtocolTypes } from '../../../kernel/protocol';
 import type { Story, Token } from '../../../kernel/story';
-import { lowerBound, slice } from '../../../kernel/vector';
+import { at, lowerBound, slice } from '../../../kernel/vector';
 import { positionOf } from '../../../kernel/world';
 import type { AnyWorld } from '../../../player/contract';
 import type { ToldRun } from '../../../player/told-run';
 import { instantAt, secondAt } from '../../../story/reading';
+import type { Telling } from '../../../story/telling';
 import type { Measures } from '../measures';
 import { markWidth } from './mark';
 import { type Row, rowOf, type Seat } from './row';
@@ -146,9 +147,11 @@ export function textsOf({ telling }: ToldRun, seats: readonly Seat[], measures: 
   const mentioned = new Set(subjects.map((subject) => subject.type === 'message' && subject.id));
   const positions = new Map<ProcessId, number>(seats.map(({ id }, i) => [id, i]));
   const candidates = [...slice(telling.flights)]
-    .filter(({ tokens, lost }) => tokens.length > 0 && !lost)
+    // A cut stops a message halfway, but one to a dead process flies all the way.
+    .filter(({ tokens, lost }) => tokens.length > 0 && !(lost && telling.cuts.length > 0))
     .map(({ id, from, to, sentAt, at: end, tokens, changed }): Candidate => {
-      const weight = (mentioned.has(id) ? 4 : 0) + (changed ? 2 : 0) + (tokens[0]?.final ? 1 : 0);
+      const isMeant = mentioned.has(id) || isBetween(telling, from, to, sentAt);
+      const weight = (isMeant ? 4 : 0) + (changed ? 2 : 0) + (tokens[0]?.final ? 1 : 0);
       return { id, from: positions.get(from) ?? 0, to: positions.get(to) ?? 0, sentAt, at: end, tokens, weight };
     });
   return textsFor(candidates, ({ from, to, sentAt, at: end, tokens }, instant, hasCaption) => {
@@ -165,6 +168,13 @@ export function textsOf({ telling }: ToldRun, seats: readonly Seat[], measures: 
       height: side === 0 ? 2.5 * height : height,
     };
   });
+}
+
+/** Whether the sentence at an instant is mainly about the sender of a message, and also about its receiver. */
+function isBetween({ scenes }: Telling, from: ProcessId, to: ProcessId, when: number): boolean {
+  const { about = [] } = at(scenes, lowerBound(scenes, (scene) => scene.at > when) - 1)?.claim ?? {};
+  const [first, ...others] = about.map((subject) => subject.type === 'process' && subject.id);
+  return first === from && others.includes(to);
 }
 
 /** About how much wider than its marks a message with a caption is, as a multiple of their height. */

@@ -44,6 +44,12 @@ describe('messages with text', () => {
     expect(six.map(({ id }) => id).map(textsFor(six, areaAt))).toEqual([...Array(5).fill('marks'), 'none']);
   });
 
+  it('have the same caption only once', () => {
+    const tokens = [{ ...token, caption: { says: { id: 'ask', values: {} }, name: '' } }];
+    const two = [0, 9].map((i) => ({ id: i as MessageId, from: i, to: i, sentAt: 0, at: 50, tokens, weight: 1 }));
+    expect(two.map(({ id }) => id).map(textsFor(two, areaAt))).toEqual(['caption', 'marks']);
+  });
+
   it('are those that change something, if there is not enough room for all', () => {
     const flight = { from: 0, to: 5, sentAt: 0, at: 50, tokens: [token] };
     const [idle, useful] = [1 as MessageId, 2 as MessageId];

@@ -63,13 +63,18 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
   }
   const texts = new Map(chosen.map(({ id }) => [id, 'marks' as 'marks' | 'caption']));
   for (const candidate of chosen.filter(({ tokens }) => tokens[0]?.caption !== undefined)) {
-    texts.set(candidate.id, 'caption');
     const areaWithCaption: AreaAt = (one, instant) => areaAt(one, instant, texts.get(one.id) === 'caption');
     const rivals = rivalsOf(candidate, chosen);
+    // One caption explains a whole broadcast.
+    if (rivals.some((rival) => texts.get(rival.id) === 'caption' && captionOf(rival) === captionOf(candidate)))
+      continue;
+    texts.set(candidate.id, 'caption');
     if (rivals.some((rival) => doMeet(candidate, rival, areaWithCaption))) texts.set(candidate.id, 'marks');
   }
   return texts;
 }
+
+const captionOf = ({ tokens }: Candidate): string => JSON.stringify(tokens[0]?.caption);
 
 /** The others that are in flight at the same time. */
 const rivalsOf = (candidate: Candidate, chosen: readonly Candidate[]): readonly Candidate[] =>

@@ -136,8 +136,9 @@ function asks(
     ...{ name: nameIn(past, process), coordinator: nameIn(past, coordinator) },
     all: cooperation && participants.length > 1 ? 'yes' : 'no',
   };
+  const peers = values.all === 'yes' ? participants.filter((id) => id !== process) : [];
   return claimOf('asks', values, {
-    about: about(process, coordinator),
+    about: about(process, coordinator, ...peers),
     why: isTwoPhase(past.setup.config) ? 'asks.because' : null,
   });
 }
