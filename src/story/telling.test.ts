@@ -30,3 +30,10 @@ describe('telling a run in parts', () => {
     expect(plain(part.value)).toEqual(plain(tell(run(), entry.story)));
   });
 });
+
+it('a run without acts shows no lost messages, although its servers close connections that they do not need', () => {
+  const opened = openScenario(sourceOf('seven', '---\nservers: 7\n---\nrun settled'), { entries: [entry] });
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
+  expect(toArray(opened.trace.steps).some(({ occurrence }) => occurrence.type === 'lost')).toBe(true);
+  expect(toArray(tell(opened.trace, entry.story).flights).filter(({ lost }) => lost)).toEqual([]);
+});

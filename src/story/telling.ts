@@ -136,7 +136,9 @@ function tellStep<P extends ProtocolTypes>(
   const past = rewind(trace, step.index, { world, ghost: null });
   const draft = withMoment({ ...before, world }, past, story);
   const changed = draft.tallies !== before.tallies || draft.telling.lanes !== before.telling.lanes;
-  const flight = flightOf(step, before.world, story, changed);
+  // A protocol can close a connection that it does not need. Before any act, a cross for its messages would look like a fault.
+  const isHarmless = step.occurrence.type === 'lost' && past.interventions.length === 0;
+  const flight = isHarmless ? null : flightOf(step, before.world, story, changed);
   const beats = push(draft.telling.beats, step.at);
   const flights = flight === null ? draft.telling.flights : push(draft.telling.flights, flight);
   const cuts = step.occurrence.type === 'act' ? cutsAt(draft.telling.cuts, world) : draft.telling.cuts;
