@@ -80,5 +80,6 @@ function halfOf({ kind, width, height }: Measures): Measures {
     ...{ ...part, top: part.top + (isProjected ? 44 : 20) },
   });
   const time = isProjected ? { top: 474, head: 36, pitch: 27, bar: 19 } : lower(half.time);
-  return { ...half, sky: lower(half.sky), card: lower(half.card), time };
+  const sky = isProjected ? { ...half.sky, top: 174 } : lower(half.sky);
+  return { ...half, sky, card: lower(half.card), time };
 }
