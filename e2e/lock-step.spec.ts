@@ -82,7 +82,7 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   }
   await page.getByRole('button', { name: 'End the comparison' }).click();
   await expect(page.getByTestId('pair')).toHaveCount(0);
-  const compare = page.getByRole('button', { name: 'Compare with original' });
+  const compare = page.getByRole('button', { name: 'Compare with before' });
   await expect(compare).toHaveCount(0);
   await page.keyboard.press('k');
   await compare.click();

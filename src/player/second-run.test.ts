@@ -6,7 +6,7 @@ import { isChanged } from './branches';
 import type { Registry } from './contract';
 import { createPlayer } from './create-player';
 import { entry, stillClock } from './player-fixture';
-import { answersFor, originalRun, runOfBranch, runOfScenario, sameRunIn } from './second-run';
+import { answersFor, formerRun, runOfBranch, runOfScenario, sameRunIn } from './second-run';
 import { currentTrace } from './selectors';
 import { sourceOf } from './source-fixture';
 import { lastStep } from './timeline';
@@ -110,12 +110,25 @@ it('the original run lacks an act at its end, which has started no branch', () =
   first.getState().command('crash leader');
   expect(first.getState().branches).toHaveLength(1);
   expect(isChanged(first.getState())).toBe(true);
-  const { branches, branch } = originalRun(first.getState(), workshop).getState();
+  const { branches, branch } = formerRun(first.getState(), workshop).getState();
   expect(branch).toBe(0);
   expect(branches.map(({ trace }) => trace.interventions.length)).toEqual([
     deedsOf(first).length - 1,
     deedsOf(first).length,
   ]);
+});
+
+it('the former run of a branch is the one that it has left, not the first', () => {
+  const first = begin();
+  first.getState().toStart();
+  for (const name of ['S1', 'S2']) {
+    first.getState().stepForward();
+    first.getState().command(`isolate ${name}`);
+    first.getState().command('run 1s');
+    first.getState().stepBack();
+    first.getState().stepBack();
+  }
+  expect([first.getState().branch, formerRun(first.getState(), workshop).getState().branch]).toEqual([2, 1]);
 });
 
 it('a scenario with a mistake is reported', () => {

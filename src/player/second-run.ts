@@ -50,11 +50,11 @@ export function runOfBranch(state: PlayerState, branch: number, workshop: Worksh
   return runOfMade({ ...made, ...onBranch(state, branch) }, { breakpoints }, workshop, state);
 }
 
-/** Opens the run without the changes of the user. An act at its end has started no branch, so the second run has one for it. */
-export function originalRun(state: PlayerState, workshop: Workshop): PlayerStore {
-  const { branches, branch, scriptEnd } = state;
-  const { trace } = currentBranch({ branches, branch: 0 });
-  if (branch > 0) return runOfBranch(state, 0, workshop);
+/** Opens the run that the user has left. An act at the end of a scenario has started no branch, so the second run has one for it. */
+export function formerRun(state: PlayerState, workshop: Workshop): PlayerStore {
+  const { trace, parent } = currentBranch(state);
+  if (parent !== null) return runOfBranch(state, parent.branch, workshop);
+  const { scriptEnd } = state;
   const split = [
     { id: 0, name: '', trace: rewind(trace, scriptEnd), parent: null },
     { id: 1, name: '', trace, parent: { branch: 0, step: scriptEnd } },

@@ -1,19 +1,19 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { isChanged } from '../../player/branches';
-import { originalRun, type Workshop } from '../../player/second-run';
+import { formerRun, type Workshop } from '../../player/second-run';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { outlines, Sign } from '../story/time/time-buttons';
 import { useStoryMeasures } from '../story/use-story';
 
-/** Always visible: whether the run is paused, and in a run that the user has changed, a comparison with the original one. */
+/** Always visible: whether the run is paused, and in a run that the user has changed, a comparison with the one before. */
 export function PresenterSigns({ workshop }: { readonly workshop: Workshop }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const { kind } = useStoryMeasures();
   const isPlaying = usePlayer((state) => state.isPlaying);
-  const compare = (): void => putBeside(player, originalRun(player.getState(), workshop), workshop);
+  const compare = (): void => putBeside(player, formerRun(player.getState(), workshop), workshop);
   return (
     <div className="presenter-signs">
       {usePlayer(isChanged) ? (
