@@ -24,6 +24,11 @@ const troubled = inputOf(
 );
 
 describe('a handout', () => {
+  test('strikes out a former vote', async () => {
+    const player = playerOf('---\nservers: 5\n---\nrun settled\n');
+    expect(await made(handoutInput(player))).toContain('text-decoration="line-through"');
+  });
+
   test('has six moments, each with a picture, a claim and a reason', async () => {
     const html = await made(troubled);
     expect(html.split(/<section>\n<h2[^>]*>.*<\/h2>\n<p>.*<\/p>\n<svg /)).toHaveLength(7);

@@ -147,7 +147,7 @@ const head = (title: string, language: LanguageTag, font: string | null): string
 
 const looks = `
 @page { size: A4; margin: 14mm 16mm; }
-body { max-width: 178mm; margin: 0 auto; padding: 6mm 4mm; font: 12pt/1.3 ${narrowSans}; color: #1a2130; background: #fff; }
+body { max-width: 178mm; margin: 0 auto; padding: 6mm 4mm; font: 12pt/1.3 ${narrowSans}; color: #1a2130; background: #fff; text-rendering: geometricPrecision; }
 h1 { margin: 0 0 1mm; font-size: 22pt; line-height: 1.15; }
 h3 { margin: 0; font-size: 12pt; }
 ul { columns: 2; column-gap: 8mm; }

@@ -13,7 +13,7 @@ const painted: ReadonlySet<string> = new Set([
 /** Attributes with geometry. The others are only for the page. */
 const kept: ReadonlySet<string> = new Set([
   ...['d', 'x', 'y', 'x1', 'y1', 'x2', 'y2', 'cx', 'cy', 'r', 'rx', 'ry', 'dx', 'dy', 'width', 'height', 'transform'],
-  ...['viewBox', 'points', 'text-anchor', 'font-size', 'id', 'patternUnits', 'patternTransform'],
+  ...['viewBox', 'points', 'text-anchor', 'text-decoration', 'font-size', 'id', 'patternUnits', 'patternTransform'],
 ]);
 
 /** What an element inherits. */
