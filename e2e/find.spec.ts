@@ -170,3 +170,8 @@ test('an old error disappears when the user goes to another chapter', async ({ p
   await page.getByTestId('chapters').getByRole('button').first().click();
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
+
+test('a search for seven servers opens the form with seven', async ({ page }) => {
+  await page.keyboard.type('/seven servers\n');
+  await expect(page.getByTestId('dialog-builder').locator('[name=servers]')).toHaveValue('7');
+});

@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla';
 import type { Sentence } from '../kernel/describe';
 import { expectedSentence, type Problem } from '../kernel/dialect';
 import type { ProtocolEntry } from '../kernel/entry';
@@ -16,6 +17,15 @@ export const fieldsOf = ({ groups }: SetupForm): readonly FormField[] => groups.
 /** The initial answers: the default setup of the protocol. */
 export const defaultDraft = (form: SetupForm): Answers =>
   Object.fromEntries(fieldsOf(form).map((field) => [fieldKey(field), field.initial]));
+
+/** The number of processes that the user has searched for. The form of a new cluster begins with it. */
+export const wishedSize = createStore<number | null>()(() => null);
+
+/** The first number in a form is the size of the cluster. */
+export function draftOfSize(form: SetupForm, size: number | null): Answers {
+  const field = fieldsOf(form).find(({ kind }) => kind === 'number');
+  return { ...defaultDraft(form), ...(field && size !== null && { [fieldKey(field)]: String(size) }) };
+}
 
 export type ReadDraft =
   | {

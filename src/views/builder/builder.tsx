@@ -1,11 +1,11 @@
-import { type FormEvent, type JSX, useMemo, useState } from 'react';
+import { type FormEvent, type JSX, useEffect, useMemo, useState } from 'react';
 import type { LanguageTag } from '../../i18n/languages';
 import { createTranslator, type Translate } from '../../i18n/translator';
 import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
 import { type Answers, fieldKey } from '../../kernel/setup-form';
-import { type BuildOffer, defaultDraft, type ReadDraft, readDraft } from '../../player/cluster-draft';
+import { type BuildOffer, draftOfSize, type ReadDraft, readDraft, wishedSize } from '../../player/cluster-draft';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Modal } from '../modal/modal';
 import { openAndPlay } from '../open-and-play';
@@ -22,7 +22,11 @@ export function Builder({ offers }: { readonly offers: readonly BuildOffer[] }):
   // Keep one draft for each protocol, so that the user can switch back without losing it.
   const [drafts, setDrafts] = useState<Readonly<Record<string, Answers>>>({});
   const offer = offers.find(({ entry }) => entry.protocol.id === chosen) ?? offers[0];
-  const draft = useMemo(() => drafts[chosen] ?? (offer ? defaultDraft(offer.form) : {}), [drafts, chosen, offer]);
+  const draft = useMemo(
+    () => drafts[chosen] ?? (offer ? draftOfSize(offer.form, wishedSize.getState()) : {}),
+    [drafts, chosen, offer],
+  );
+  useEffect(() => () => wishedSize.setState(null), []);
   const read = useReadDraft(offer, draft);
   if (offer === undefined || read === null) return null;
   const problems = read.ok ? [] : read.problems;

@@ -50,7 +50,11 @@ export const pageActions: readonly PageAction[] = (Object.keys(english.actions) 
   words: [english.actions[action], chinese.actions[action]],
 }));
 
-/** Whether a query is only the size of a cluster, such as "seven servers" or "7 台". */
-export const namesCluster = (query: string): boolean =>
-  /^\s*(\d+|one|two|three|four|five|six|seven|eight|nine)[\s-]+(servers?|nodes?)( cluster)?\s*$/i.test(query) ||
-  /^\s*[\d一两三四五六七八九]+\s*台(服务器)?\s*$/.test(query);
+const numbers = ['one|一', 'two|两', 'three|三', 'four|四', 'five|五', 'six|六', 'seven|七', 'eight|八', 'nine|九'];
+
+/** The size of a cluster, if a query is only that, such as "seven servers" or "7 台". */
+export function clusterSize(query: string): number | null {
+  const [, word = ''] =
+    /^\s*(\w+|\p{Script=Han})(?:[\s-]+(?:servers?|nodes?)(?: cluster)?|\s*台(?:服务器)?)\s*$/iu.exec(query) ?? [];
+  return Number(word) || numbers.findIndex((names) => names.split('|').includes(word.toLowerCase())) + 1 || null;
+}

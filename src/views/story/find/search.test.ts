@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../i18n/translator';
 import { search } from '../../../search/search';
-import { namesCluster, pageActions } from './page-actions';
+import { clusterSize, pageActions } from './page-actions';
 import { besideHits } from './run-questions';
 import { indexOf, searchWith } from './search-fixture';
 
@@ -89,8 +89,9 @@ describe('the search over the shipped runs and the actions of the page', () => {
   });
 
   it('offers a cluster of its own for a number of servers', () => {
-    for (const query of ['seven servers', '7 servers', '7 台服务器']) expect(namesCluster(query)).toBe(true);
-    for (const query of ['why 5 servers', '5 台能挂几台', 'servers']) expect(namesCluster(query)).toBe(false);
+    for (const query of ['seven servers', '7 servers', '7 台服务器', '七台']) expect(clusterSize(query)).toBe(7);
+    for (const query of ['why 5 servers', '5 台能挂几台', 'servers', 'dead servers'])
+      expect(clusterSize(query)).toBeNull();
   });
 
   it('finds nothing for letters that are no word', () => {

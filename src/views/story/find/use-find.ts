@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Question } from '../../../kernel/describe';
+import { wishedSize } from '../../../player/cluster-draft';
 import { isDeed, isMistaken } from '../../../player/command-line';
 import type { PlayerState, Registry, ScenarioSource } from '../../../player/contract';
 import { groupsOf, type ScenarioGroup } from '../../../player/scenario-groups';
@@ -13,7 +14,7 @@ import { ask } from '../talk/asking';
 import { ownRuns } from './all-runs';
 import { chooseFile } from './earlier-runs';
 import type { FindPageProps } from './find-page';
-import { type PageAction, take } from './page-actions';
+import { clusterSize, type PageAction, take } from './page-actions';
 import { besideHits, useAskThere, useOffered, useRunQuestions } from './run-questions';
 import { useSearch } from './use-search';
 
@@ -106,6 +107,7 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
     if (typeof choice === 'string') return command(choice) ? openDialog(null) : setRefused(true);
     if ('labelId' in choice) return openDialog(choice.id);
     if ('action' in choice) {
+      if (choice.action === 'build') wishedSize.setState(clusterSize(query));
       if (choice.action === 'own') return openGroup(ownRuns);
       return choice.action === 'open' ? chooseFile(earlier.openFile) : take(choice.action, player);
     }

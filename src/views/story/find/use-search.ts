@@ -7,7 +7,7 @@ import { usePlayer } from '../../../player/use-player';
 import { addTo, emptyIndex, type Findable, isQuestion, type SearchIndex, search } from '../../../search/search';
 import type { Overview } from '../../inspector/panel';
 import { inParts } from './in-parts';
-import { namesCluster, type PageAction, pageActions } from './page-actions';
+import { clusterSize, type PageAction, pageActions } from './page-actions';
 
 /** A longer list does not help. A better word does. */
 const mostHits = 9;
@@ -35,7 +35,7 @@ export function useSearch(registry: Registry, overviews: readonly Overview[], qu
     // Usually nothing is left, because typing takes longer.
     while (!rest.next().done);
     const found = search(index, query, { protocol });
-    const isCluster = namesCluster(query);
+    const isCluster = clusterSize(query) !== null;
     const ids = [...new Set([...(isCluster ? ['build'] : []), ...found.ids])];
     const isAnswer = isCluster || found.isAnswer;
     const hits = ids
