@@ -31,11 +31,20 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
   const { click, until } = await openPage(await addressIn(browser.stderr), baseURL);
 
   const said = `document.querySelector('[data-testid=claim]')?.textContent`;
-  await until(`${said}?.includes('S5 leads epoch 1')`);
+  /** Watches the run play to its next sentence. The rest would take a minute, so it then clicks through the sentences. */
+  const readToEnd = async (): Promise<void> => {
+    const { value } = await until(said);
+    const isOver = `document.querySelector('[data-testid=over]') !== null`;
+    await until(`${said} !== ${JSON.stringify(value)} || ${isOver}`);
+    while ((await until(`String(${isOver})`)).value === 'false') await click('[data-testid=nextScene]');
+  };
+  await readToEnd();
+  await until(`document.querySelector('[data-process=S5][data-role=leads]')`);
   await click('[data-process=S5]');
   await click('[data-verb=crash]');
   await until(`${said}.includes('S5 dies')`);
   // The story goes on until the new leader has committed a write.
+  await readToEnd();
   await until(`${said}.includes('2.1 is committed')`);
 });
 
