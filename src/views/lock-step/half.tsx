@@ -77,7 +77,8 @@ function halfOf({ kind, width, height }: Measures): Measures {
   const isProjected = kind === 'projector';
   const half = compactMeasures(width / 2, height - others[isProjected ? 'projector' : 'laptop']);
   const lower = <Part extends { readonly top: number }>(part: Part): Part => ({
-    ...{ ...part, top: part.top + (isProjected ? 44 : 20) },
+    ...part,
+    top: part.top + (isProjected ? 44 : 20),
   });
   const time = isProjected ? { top: 474, head: 36, pitch: 27, bar: 19 } : lower(half.time);
   const sky = isProjected ? { ...half.sky, top: 174 } : lower(half.sky);
