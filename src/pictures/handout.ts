@@ -4,6 +4,7 @@ import type { Sentence } from '../kernel/describe';
 import { type Instant, stepIndex } from '../kernel/ids';
 import type { Cell, Claim } from '../kernel/story';
 import type { AnyWorld } from '../player/contract';
+import { withFullStop } from '../player/own-acts';
 import { worldOf } from '../player/selectors';
 import { endOf, stepAt } from '../player/timeline';
 import type { StepRange } from '../trace-formats/step-range';
@@ -43,10 +44,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const course = (label: 'first' | 'then' | null, lines: readonly Line[], after: number, before: number): string => {
     const all = lines
       .filter(({ step }) => step > after && step < before)
-      // A request has no full stop.
-      .map((line) =>
-        line.because ? told(line) : t('export.handout.sentence', { text: say(line.says).replace(/[.。]$/, '') }),
-      )
+      .map((line) => (line.because ? told(line) : withFullStop(say(line.says), t)))
       .filter((text, i, texts) => text !== texts[i - 1]);
     const text = (all.length > mostLines ? [...all.slice(0, mostLines), '…'] : all).join(' ');
     return text === '' ? '' : `<p class="course">${label ? t(`export.handout.${label}`, { text }) : text}</p>\n`;

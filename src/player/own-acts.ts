@@ -8,13 +8,14 @@ import { currentTrace } from './selectors';
 
 /** What a run is about. If the user has acted, the summary lists the acts, because that of the scenario no longer fits. */
 export function headingOf(state: PlayerState, t: Translate): Pick<PlayerState, 'title' | 'summary'> {
-  const acts = actsAfter(state, sharedSteps(state)).map(({ says }) =>
-    // A request has no full stop.
-    t('export.handout.sentence', { text: t(says.id, says.values).replace(/[.。]$/, '') }),
-  );
+  const acts = actsAfter(state, sharedSteps(state)).map(({ says }) => withFullStop(t(says.id, says.values), t));
   const { title, summary } = state;
   return { title, summary: acts.length > 0 ? acts.join(' ') : summary };
 }
+
+/** A request has no full stop, but needs one between other sentences. */
+export const withFullStop = (text: string, t: Translate): string =>
+  t('export.handout.sentence', { text: text.replace(/[.。]$/, '') });
 
 /** More would not fit above a picture. */
 const mostActs = 5;
