@@ -110,6 +110,14 @@ describe('the page with two-phase commit', () => {
     expect(svg).toContain('data-type="DECISION-REQUEST"');
   });
 
+  it('has an arrow to every participant that the coordinator asks', () => {
+    const player = transfer();
+    player.getState().toStart();
+    player.getState().nextScene();
+    const svg = renderToStaticMarkup(<PrintedStage {...handoutInput(player)} now={player.getState().playhead} />);
+    expect(svg.match(/class="sky-arrow"/g)).toHaveLength(3);
+  });
+
   it('names a message, and says what its sign means', () => {
     const player = transfer('run until P1 sends VOTE\nrun 1ms\ncrash C\nrun until P1 sends DECISION-REQUEST');
     installPlayer(player);

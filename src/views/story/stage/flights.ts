@@ -28,6 +28,8 @@ export interface Flight {
   /** The page shows its marks completely while its centre is between these. */
   readonly between: Edges;
   readonly caption: CaptionPlace | null;
+  /** Whether it has only an arrow. Its mark is then in the crowd. */
+  readonly isFaint?: boolean;
 }
 
 type Edges = readonly [left: number, right: number];
@@ -83,6 +85,7 @@ export function flightsIn(sky: Sky, now: number): Flights {
     const { id, sentAt, at: end } = item;
     const { type } = item.parcel.message;
     const text = textOf(id);
+    const isFaint = text === 'none' || text === 'way';
     let way = wayOf(from, to);
     // Streams wait at a cut, so this is a datagram. If it still arrives, because the cut heals in time, it can have text.
     if (text === 'none' && world.links[from]?.[to]?.cut) {
@@ -92,9 +95,10 @@ export function flightsIn(sky: Sky, now: number): Flights {
       losses.push({ x, y: at(stopsAt).y });
     }
     const caption = text === 'caption' ? captionPlace(way, size, measures) : null;
-    const between: Edges = text === 'none' ? [0, measures.width] : edgesFor(tokens, sky);
+    const between: Edges = isFaint ? [0, measures.width] : edgesFor(tokens, sky);
     const flight = { id, type, to, sentAt, at: end, sunkAt: end, tokens, way, between, caption };
-    (text === 'none' ? crowd : named).push(flight);
+    if (isFaint) crowd.push(flight);
+    if (text !== 'none') named.push({ ...flight, isFaint });
   }
   // What the receiver sends at once would cover the message that has just arrived.
   const sinking = sinkingIn(sky, now).filter((one) => !named.some((next) => isCovered(one, next, size)));
@@ -124,7 +128,7 @@ function sinkingIn(sky: Sky, now: number): readonly Flight[] {
   const since = instantAt(reading, secondAt(reading, now) - sinkingSeconds);
   const [from, to] = [since, now].map((when) => lowerBound(telling.flights, (flight) => flight.at > when));
   return [...slice(telling.flights, from, to)]
-    .filter(({ id }) => textOf(id) !== 'none')
+    .filter(({ id }) => ['marks', 'caption'].includes(textOf(id)))
     .map(({ id, from: sender, to: receiver, sentAt, at: end, tokens }) => {
       const position = positionOf(world, receiver);
       const sunkAt = instantAt(reading, secondAt(reading, end) + sinkingSeconds);

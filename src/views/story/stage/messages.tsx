@@ -36,7 +36,7 @@ export const Messages = ({ flights, row, heights, size, now }: MessagesProps): J
     <g className="sky-messages">
       {flights.map((flight) => (
         <g key={flight.id} transform={translateTo(placeOf(flight, now))} data-type={flight.type}>
-          <Marks tokens={flight.tokens} height={size} caption={flight.caption} />
+          {!flight.isFaint && <Marks tokens={flight.tokens} height={size} caption={flight.caption} />}
         </g>
       ))}
     </g>

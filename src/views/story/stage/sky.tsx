@@ -50,7 +50,9 @@ export function Sky({ world, run, row, seats, steps, sizes, measures }: SkyProps
         </g>
       </svg>
       {/* The scenario language loads after the first picture, and then the rest of the player is there, too. */}
-      {dialect.requests.length > 0 && <SkyHand flights={[...named, ...crowd]} {...{ sky, losses }} />}
+      {dialect.requests.length > 0 && (
+        <SkyHand flights={[...named.filter(({ isFaint }) => !isFaint), ...crowd]} {...{ sky, losses }} />
+      )}
     </>
   );
 }

@@ -21,8 +21,9 @@ export interface Area {
   readonly height: number;
 }
 type AreaAt = (candidate: Candidate, instant: number, hasCaption: boolean) => Area;
-/** Whether the marks of a message have text, and whether a caption explains them. */
-export type TextOf = (id: MessageId) => 'none' | 'marks' | 'caption';
+/** Whether the marks of a message have text, and whether a caption explains them. `way` means no text, but an arrow. */
+type Text = 'none' | 'way' | 'marks' | 'caption';
+export type TextOf = (id: MessageId) => Text;
 
 /** Readers can follow only a few texts that move. */
 const mostTexts = 5;
@@ -34,7 +35,7 @@ const samples = 24;
  */
 export function textsFor(candidates: readonly Candidate[], areaAt: AreaAt): TextOf {
   const bursts = new Map(burstsOf(candidates).flatMap((burst) => burst.map(({ id }) => [id, burst] as const)));
-  const chosen = new Map<readonly Candidate[], ReadonlyMap<MessageId, 'marks' | 'caption'>>();
+  const chosen = new Map<readonly Candidate[], ReadonlyMap<MessageId, Text>>();
   return (id) => {
     const burst = bursts.get(id);
     if (burst === undefined) return 'none';
@@ -56,12 +57,12 @@ function burstsOf(candidates: readonly Candidate[]): readonly (readonly Candidat
   return bursts;
 }
 
-function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<MessageId, 'marks' | 'caption'> {
+function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<MessageId, Text> {
   const chosen: Candidate[] = [];
   for (const candidate of burst.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight)) {
     if (hasRoom(candidate, rivalsOf(candidate, chosen), areaAt)) chosen.push(candidate);
   }
-  const texts = new Map(chosen.map(({ id }) => [id, 'marks' as 'marks' | 'caption']));
+  const texts = new Map(chosen.map(({ id }) => [id, 'marks' as Text]));
   for (const candidate of chosen.filter(({ tokens }) => tokens[0]?.caption !== undefined)) {
     const areaWithCaption: AreaAt = (one, instant) => areaAt(one, instant, texts.get(one.id) === 'caption');
     const rivals = rivalsOf(candidate, chosen);
@@ -71,6 +72,9 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
     texts.set(candidate.id, 'caption');
     if (rivals.some((rival) => doMeet(candidate, rival, areaWithCaption))) texts.set(candidate.id, 'marks');
   }
+  // With arrows to only some receivers of a broadcast, the others would seem to get nothing. An election has too many votes for that.
+  for (const one of burst.filter(({ tokens }) => tokens[0]?.form !== 'ballot'))
+    if (!texts.has(one.id) && rivalsOf(one, chosen).some((other) => areAlike(one, other))) texts.set(one.id, 'way');
   return texts;
 }
 
@@ -91,7 +95,7 @@ function hasRoom(candidate: Candidate, rivals: readonly Candidate[], areaAt: Are
 
 function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {
   const [from, to] = [Math.max(a.sentAt, b.sentAt), Math.min(a.at, b.at)];
-  const isLenient = areOneBroadcast(a, b);
+  const isLenient = a.sentAt === b.sentAt && areAlike(a, b);
   for (let i = 0; i <= samples; i++) {
     const instant = from + ((to - from) * i) / samples;
     if (areTouching(areaAt(a, instant, false), areaAt(b, instant, false), isLenient)) return true;
@@ -99,8 +103,7 @@ function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {
   return false;
 }
 
-const areOneBroadcast = (a: Candidate, b: Candidate): boolean =>
-  a.from === b.from && a.sentAt === b.sentAt && a.tokens[0]?.wave === b.tokens[0]?.wave;
+const areAlike = (a: Candidate, b: Candidate): boolean => a.from === b.from && a.tokens[0]?.wave === b.tokens[0]?.wave;
 
 /** The messages of a broadcast say the same, so they may overlap a little where they start. */
 export function areTouching(a: Area, b: Area, isLenient = false): boolean {
