@@ -134,6 +134,14 @@ test('a finger scrolls over the time line without moving the run, and drags it s
   await expect.poll(() => stepNumber(page)).toBeLessThan(end);
 });
 
+test('a leader keeps its crown while it writes to its disk', async ({ page }) => {
+  await openPage(page);
+  await toEnd(page);
+  await command(page, 'leader create /crown');
+  await expect(leaders(page).locator('.card-way-down')).toHaveCount(1);
+  await expect(leaders(page).locator('.card-sign')).toHaveCount(1);
+});
+
 test('the phase and the terms of a commit protocol stay readable', async ({ page }) => {
   await page.goto('/#scenario=main-skeen&step=0');
   const isInside = (inner: string, outer: string): Promise<boolean> =>

@@ -64,7 +64,9 @@ export function Disk(props: CardProps): JSX.Element {
   const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? 20 : 23) : y;
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
-  const isBetween = written > 2 * sizes.name && written < 0.4 * box.width;
+  // A narrow card has no words meanwhile, so the entry can move away from the name.
+  const aside = row.form === 'narrow' ? Math.max(0, Math.min(2.3 * sizes.name, room - height * 0.7) - written) : 0;
+  const isBetween = aside > 0 || (written > 2 * sizes.name && written < 0.4 * box.width);
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);
   const way = hasTwoLines && !isStacked && texts.length > 0 ? textY + sizes.kept * 0.6 : line;
   // The first card names this half, until its room is needed.
@@ -93,7 +95,7 @@ export function Disk(props: CardProps): JSX.Element {
           {slot + 1}
         </text>
       ))}
-      <Cells {...{ cells, x, y, line, way }} {...aboveLine(cells.height, free)} />
+      <Cells {...{ cells, x, y, line, way, aside }} {...aboveLine(cells.height, free)} />
     </>
   );
 }
@@ -112,13 +114,15 @@ interface CellsProps {
   readonly line: number;
   /** Where the way down begins, so that it does not cross the text. */
   readonly way: number;
+  /** How far to the right of its place an entry stands while it is being written. */
+  readonly aside: number;
   /** The size of an entry that is still being written, and how far its centre is above the line. */
   readonly size: number;
   readonly up: number;
 }
 
 /** An entry that is still being written has a dotted way down. */
-const Cells = ({ cells: { places, earlier, height }, x, y, line, way, size, up }: CellsProps): JSX.Element => (
+const Cells = ({ cells: { places, earlier, height }, x, y, line, way, aside, size, up }: CellsProps): JSX.Element => (
   <>
     {earlier > 0 && (
       <text className="card-kept" x={x} y={y + height * 0.2} fontSize={height * 0.6}>
@@ -126,7 +130,11 @@ const Cells = ({ cells: { places, earlier, height }, x, y, line, way, size, up }
       </text>
     )}
     {places.map(({ cell, x: middle }) => (
-      <At key={cell.slot} x={x + middle} y={cell.where === 'memory' ? line - up : y}>
+      <At
+        key={cell.slot}
+        x={x + middle + (cell.where === 'memory' ? aside : 0)}
+        y={cell.where === 'memory' ? line - up : y}
+      >
         {cell.where === 'memory' && (
           <path
             className={`card-way-down ${eraClass(cell.era)}`}

@@ -116,7 +116,10 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
         {name}
       </text>
       {(line.pieces.length === 0 || marks.length > 0) && <RoleAbove {...{ box, sizes, place, words, top }} />}
-      {!isWriting && sign !== null && <Sign d={sign} x={x} y={y} size={24} />}
+      {/* Without its crown, the real leader would look less important than a stale one. */}
+      {sign !== null && (
+        <Sign d={sign} {...(isWriting ? { x: box.x + box.width - 9, y: top + 9, size: 14 } : { x, y, size: 24 })} />
+      )}
       {!isWriting && sign === null && <Pieces line={line} x={x - line.width / 2} y={y} />}
     </>
   );
