@@ -172,6 +172,11 @@ test('an old error disappears when the user goes to another chapter', async ({ p
 });
 
 test('a search for seven servers opens the form with seven', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.keyboard.type('/seven servers\n');
   await expect(page.getByTestId('dialog-builder').locator('[name=servers]')).toHaveValue('7');
+  // The run waits, but its whole story is there.
+  await page.getByTestId('build').click();
+  await page.keyboard.press('End');
+  await expect(page.getByTestId('claim')).toHaveText('S7 leads epoch 1.');
 });

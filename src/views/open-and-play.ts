@@ -9,9 +9,11 @@ export const isStartByHand = (): boolean => prefersCalm() || presenting.get().is
 
 /** Replaces the current run with a scenario, closes the dialog, and plays the run. */
 export function openAndPlay(player: PlayerStore, scenario: ScenarioSource): void {
-  const { open, openDialog, play, isWorkbench } = player.getState();
+  const { open, openDialog, play, pause, isWorkbench } = player.getState();
   openDialog(null);
   open(scenario);
   if (!isWorkbench) beginStory(player);
-  if (!isStartByHand()) play();
+  // A new cluster has no commands. Only playing computes its story, so it must begin to play even if it then waits.
+  if (!isStartByHand() || scenario.parts.lines.length === 0) play();
+  if (isStartByHand()) pause();
 }
