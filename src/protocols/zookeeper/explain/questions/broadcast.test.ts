@@ -67,8 +67,8 @@ describe('why a proposal is not committed', () => {
     const [killed, firstCut] = [...apart.interventions.tail].map(({ step }) => step);
     const found = situationNow(apart, whole).answerTo('notCommitted');
     expect(the(found, 'commit.acks').count).toEqual({ have: 2, need: 3 });
-    expect(idsOf(found)).toEqual(['commit.acks', 'majority', 'isDown', 'isCutOff']);
-    expect(found?.slice(2).map(({ step }) => step)).toEqual([killed, firstCut]);
+    expect(idsOf(found)).toEqual(['commit.acks', 'isDown', 'isCutOff', 'majority']);
+    expect(found?.slice(1, 3).map(({ step }) => step)).toEqual([killed, firstCut]);
     expect(the(found, 'isCutOff').sentence.values).toEqual({ who: ['S2', 'S3'], count: 2, other: 'S5' });
   });
 
@@ -76,7 +76,7 @@ describe('why a proposal is not committed', () => {
     const apart = goOn(settled, cutOff(5, 1), cutOff(5, 2), cutOff(5, 3), create(5, '/b'), 100);
     const along = answersAlong(apart, whole, 'notCommitted', before);
     expect(along.length).toBeGreaterThan(3);
-    for (const { findings } of along) expect(idsOf(findings)).toEqual(['commit.acks', 'majority', 'isCutOff']);
+    for (const { findings } of along) expect(idsOf(findings)).toEqual(['commit.acks', 'isCutOff', 'majority']);
   });
 
   it('names the current cut, but no healed one', () => {

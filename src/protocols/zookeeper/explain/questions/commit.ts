@@ -58,14 +58,17 @@ function whyOpen(inquiry: Inquiry, { leader, proposal }: Open): readonly Finding
   const irrelevant = isQuorum(config, able) ? [] : able;
   const missing = soonestFirst(inquiry, self, zxid).filter((sid) => ![...acks, ...irrelevant].includes(sid));
   const values = { zxid: shortZxid(zxid), have: acks.length, own: acks.includes(self), leader: self };
+  const reasons = missing.map((sid) =>
+    sid === self ? ownDisk(inquiry, leader, zxid) : whyNoAck(inquiry, leader, sid, zxid),
+  );
   return [
     finding('commit.acks', values, {
       holds: isQuorum(config, acks),
       count: countOf(leader, acks),
       step: proposed?.index ?? null,
     }),
-    majority(inquiry),
-    ...missing.map((sid) => (sid === self ? ownDisk(inquiry, leader, zxid) : whyNoAck(inquiry, leader, sid, zxid))),
+    // If the write can never get its quorum, that is the main reason.
+    ...(irrelevant.length > 0 ? [...reasons, majority(inquiry)] : [majority(inquiry), ...reasons]),
   ];
 }
 
