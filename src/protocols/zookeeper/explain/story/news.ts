@@ -18,6 +18,7 @@ import { isFirst, overviewOf } from './overview';
 import { answerClaim } from './request-claims';
 import { say } from './say';
 import { isLate } from './sync-claims';
+import { requestLabel } from './tokens';
 import { canCommit, commitClaim, commitsAlone, reachedBy } from './write-claims';
 
 /** An event that is worth a claim. */
@@ -228,8 +229,11 @@ function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim |
     if (earlier.milestone === 'serving' || earlier.step < act) break;
     if (earlier.milestone === 'leaderLost' && earlier.facts.leader === leader) return null;
   }
+  // Name the write, because the reader may have just sent another one elsewhere.
+  const lost = step.effects.find((effect) => effect.type === 'abandon');
+  const request = lost && at(world.requests, lost.request)?.request;
   return claim(say('claim.silent', { name: nameIn(world, actor), leader: nameIn(world, leader) }), news, {
-    because: say(hasClient({ step }) ? 'because.lostClient' : 'because.silent', { name: nameIn(world, actor) }),
+    because: request ? say('because.lostWrite', { request: requestLabel(request, 16) }) : say('because.silent'),
     ...{ chapter: seeking(world, actor, leader), about: about(actor, leader) },
   });
 }

@@ -73,9 +73,11 @@ function countsOf(world: World<ZooKeeper>, { id, role, context }: Lead): readonl
       slot: lowerBound(stable.history, (txn) => txn.zxid >= zxid),
       era: epochOf(zxid),
     }));
-  return placeOf(processOf(world, id))?.phase === 'discovery'
+  const confirming = senders.get(zxidOf(epoch, 0));
+  // The promises stay until the next count has begun. Otherwise the page would announce their majority over empty boxes.
+  return role.newLeaderAcks.length === 0 && confirming === undefined
     ? [count(say('tally.promises', { epoch }), role.epochAcks, senders.get('promise'))]
-    : [count(say('tally.sameLog', { name: nameIn(world, id) }), role.newLeaderAcks, senders.get(zxidOf(epoch, 0)))];
+    : [count(say('tally.sameLog', { name: nameIn(world, id) }), role.newLeaderAcks, confirming)];
 }
 
 /**

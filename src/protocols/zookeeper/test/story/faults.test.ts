@@ -25,6 +25,11 @@ describe('the story of a ZooKeeper run with several faults', () => {
     expect(toldIn(...split, 'S5 create /a', 'run 1s')).toContain('Write 1.1 needs three ACKs, but can get only two.');
   });
 
+  it('still counts the promises when it says that a majority has promised', () => {
+    const { world } = performanceOf('run settled\ncrash leader\nrun epochEstablished').trace.head;
+    expect(story.tallies(world)).toMatchObject([{ of: say('tally.promises', { epoch: 2 }), enough: true }]);
+  });
+
   it('speaks of no cut and no other writer if there is one server and one client', () => {
     const said = toldIn('---', 'servers: 1', '---', 'run settled', 'S1 create /a', 'S1 set /a "z" version 9', 'run 1s');
     expect(said.join()).not.toMatch(/One servers|at the cut|Another write/);
@@ -99,10 +104,10 @@ describe('the story of a ZooKeeper run with several faults', () => {
   });
 
   it.each([
-    ['one server runs. It cannot lead.', ['S1 S2 S3', 'S5']],
-    ['one server runs. It cannot lead.', ['S1 S2 S3 S5']],
-    ['one server runs. It cannot lead.', ['S1', 'S2', 'S3', 'S5']],
-    ['two servers run. Neither can lead.', ['S1 S2', 'S5']],
+    ['one server can vote. It cannot lead.', ['S1 S2 S3', 'S5']],
+    ['one server can vote. It cannot lead.', ['S1 S2 S3 S5']],
+    ['one server can vote. It cannot lead.', ['S1', 'S2', 'S3', 'S5']],
+    ['two servers can vote. Neither can lead.', ['S1 S2', 'S5']],
   ])('ends with the conclusion that only %s %j', (conclusion, deaths) => {
     const crashes = deaths.flatMap((names) => [...names.split(' ').map((name) => `crash ${name}`), 'run 1s']);
     for (const seed of [1, 2, 3, 4]) {
@@ -188,7 +193,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
   });
 
   it.each([
-    ['run 1ms', 'Six servers are left, and four are enough.'],
+    ['run 1ms', 'Six servers can still vote, and four are enough.'],
     ['partition S1 S2 / S3 S4 S5 S6 S7', 'S7 still reaches a majority, so it can commit.'],
     ['partition S1 S2 S3 / S4 S5 S6 S7', 'Its memory is gone. Its disk remains.'],
   ])('counts the servers that are left only if they can reach each other: %s', (before, because) => {
@@ -197,7 +202,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
   });
 
   it('says that no other server answers an old leader', () => {
-    expect(toldIn(...isolated, 'run settled')).toContain('No other server can answer it.');
+    expect(toldIn(...isolated, 'run settled')).toContain('No other server with a vote can answer it.');
   });
 
   const observed = ['---', 'servers: 7', 'observers: 2', 'seed: 3', '---', 'run settled'];
@@ -248,7 +253,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
 
   it('says which death costs the majority', () => {
     const said = toldIn(...observed, ...['S6', 'S5', 'S4', 'S3'].map((name) => `crash ${name}`));
-    expect(said.at(-1)).toBe('Only three servers answer, but a majority needs four.');
+    expect(said.at(-1)).toBe('Only three servers can vote, but a majority needs four.');
   });
 
   it('does not ask who leads if one server has lost a leader that serves', () => {
@@ -282,7 +287,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
   it('says of a server that reaches all but the leader why it does not follow, and what its client knows', () => {
     const said = toldIn('run settled', 'S1 create /a', 'run settled', 'cut S5 S1', 'S1 set /a "y"', 'run 15s');
     expect(said[said.indexOf('S1 has not heard from S5 for too long.') + 1]).toContain(
-      'A client had sent a write to S1',
+      'Its client cannot know whether “set /',
     );
     expect(said).toContain('No message from S5 arrives, so it must not follow S5.');
   });

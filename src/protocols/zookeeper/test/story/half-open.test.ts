@@ -20,7 +20,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
     const front = ['---', 'servers: 3', 'observers: 1', '---', 'run settled'];
     expect(toldIn(...front, 'cut S1 -> S3', 'cut S2 -> S3', 'run 2s').slice(-2)).toEqual([
       'S3 still thinks it leads, but can commit nothing new.',
-      'No other server can answer it.',
+      'No other server with a vote can answer it.',
     ]);
   });
 
@@ -36,7 +36,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
     const said = toldIn(...paused, 'run 25s');
     expect(said.slice(-2)).toEqual([
       'S3 has the best vote so far, so others vote for it.',
-      'Some do not know it. The others repeat it less and less often.',
+      'Some have not received this vote. It is sent again, but less and less often.',
     ]);
   });
 
@@ -54,8 +54,8 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
 
   it('does not call a paused server down', () => {
     const said = toldIn('run settled', 'pause S1', 'crash S2 S3', 'run 30s');
-    expect(said).toContain('Only two servers run. Neither can lead.');
-    expect(toldIn('run settled', 'pause S5', 'crash S1 S2 S3 S4').at(-1)).toMatch(/^No server answers/);
+    expect(said).toContain('Only two servers can vote. Neither can lead.');
+    expect(toldIn('run settled', 'pause S5', 'crash S1 S2 S3 S4').at(-1)).toMatch(/^No server can vote/);
   });
 
   it('says that the ACK of a leader counts, but not that it is among the first', () => {
