@@ -4,6 +4,8 @@ import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/t
 import { explanations } from '../explain';
 
 describeSearch([
+  ['network split client writes on the wrong side', 'rec-5', 'ZooKeeper'],
+  ['client writes on the wrong side of a network split', 'rec-5', 'ZooKeeper'],
   ['选举过程', 'fle-1'],
   ['how is a leader chosen', 'fle-1'],
   ['how is the leader picked', 'fle-1'],

@@ -95,7 +95,10 @@ describe('the lanes', () => {
     const run = deathAt('book', afterDeed('sends.PreCommit', 3));
     const { says, because } = resultOf(run);
     const inChinese = [says, because ?? says].map(({ id, values }) => createTranslator('zh-CN')(id, values));
-    expect(inChinese).toEqual(['参与者提交，C 却中止', '教科书版里 C 重启后不问别人，直接中止，其他人却已超时提交。']);
+    expect(inChinese).toEqual([
+      '参与者提交，C 却中止',
+      '教科书没规定重启后怎么办。这里 C 直接中止，其他人却已超时提交。',
+    ]);
     expect(lanesOf(run).map(({ name }) => name)).toEqual(['C', 'P1', 'P2', 'P3']);
   });
 });
