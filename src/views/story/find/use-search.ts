@@ -60,7 +60,8 @@ export function* fill(
 ): Generator<void> {
   for (const { action, words } of pageActions)
     addTo(index, { id: action, names: [t(`find.action.${action}`)], protocol: null, texts: [words] });
-  for (const source of registry.scenarios) yield addTo(index, findableOf(source, registry, t));
+  const { scenarios } = registry;
+  for (const source of scenarios) yield addTo(index, findableOf(source, registry, t));
   for (const overview of overviews) addTo(index, findableIn(overview, t));
 }
 
