@@ -8,6 +8,10 @@ describe('translator', () => {
     expect(createTranslator('zh-CN')('workbench.position', { step: 3, steps: 12 })).toBe('第 3 步，共 12 步');
   });
 
+  it('takes a sentence as it is', () => {
+    expect(createTranslator('en')({ id: 'workbench.position', values: { step: 3, steps: 12 } })).toBe('step 3 of 12');
+  });
+
   it('does not escape values, because React does', () => {
     expect(createTranslator('en')('commands.done', { command: 'S1 create /a "<x>"' })).toContain('S1 create /a "<x>"');
   });

@@ -8,8 +8,8 @@ export type CompiledCatalogue = Readonly<Record<string, Readonly<Record<string, 
 /** Values for the `{placeholders}` of a text. */
 export type TextValue = string | number | boolean | null | readonly (string | number)[];
 type Values = Readonly<Record<string, TextValue>>;
-/** The text of an id such as `stage.quorum`, which starts with its namespace. */
-export type Translate = (id: string, values?: Values) => string;
+/** The text of an id such as `stage.quorum`, which starts with its namespace. A sentence brings its own values. */
+export type Translate = (said: string | { readonly id: string; readonly values: Values }, values?: Values) => string;
 type Compile = (text: string) => CompiledMessage;
 
 interface Texts {
@@ -49,12 +49,13 @@ export function onTexts(listener: () => void): () => void {
 export function createTranslator(language: LanguageTag): Translate {
   const cached = translators.get(language);
   if (cached !== undefined) return cached;
-  const translate: Translate = (id, values = {}) => {
+  const translate: Translate = (said, values = {}) => {
+    if (typeof said !== 'string') return translate(said.id, said.values);
     const texts = known.get(language);
-    const text = texts !== undefined && Object.hasOwn(texts.byId, id) ? texts.byId[id] : undefined;
-    if (texts === undefined || text === undefined) return id;
+    const text = texts !== undefined && Object.hasOwn(texts.byId, said) ? texts.byId[said] : undefined;
+    if (texts === undefined || text === undefined) return said;
     const message = typeof text === 'string' ? texts.compile(text) : text;
-    return withNested(format(message, values, language), id, translate);
+    return withNested(format(message, values, language), said, translate);
   };
   translators.set(language, translate);
   return translate;

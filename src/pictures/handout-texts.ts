@@ -35,7 +35,7 @@ export function otherBranches(state: PlayerState, t: Translate): readonly OtherB
     const run = toldRun(branch);
     const end = last(run.telling.scenes);
     const [first] = parent === null ? [] : actsAfter(branch, parent.step);
-    const title = first === undefined ? t('branches.first') : t(first.says.id, first.says.values);
+    const title = first === undefined ? t('branches.first') : t(first.says);
     const shared = at(run.telling.scenes, sceneAt(run, sharedSteps(state)))?.step ?? 0;
     return end === undefined ? [] : [{ title, trace, run, after: first?.step ?? shared - 1, end }];
   });

@@ -38,8 +38,7 @@ export interface HandoutInput extends StagePart {
 /** An HTML file of two printed pages with the key moments of a run. It loads no files and runs no scripts. */
 export async function handout(input: HandoutInput, easel: Easel, work: Work): Promise<readonly string[]> {
   const { run, trace, entry, range, title, summary, link, typed, others, language, t } = input;
-  const say = (sentence: Sentence | null): string =>
-    sentence === null ? '' : escaped(t(sentence.id, sentence.values));
+  const say = (sentence: Sentence | null): string => (sentence === null ? '' : escaped(t(sentence)));
   const told = ({ says, because }: Omit<Line, 'step'>): string => `<b>${say(says)}</b> ${say(because)}`;
   const course = (label: 'first' | 'then' | null, lines: readonly Line[], after: number, before: number): string => {
     const all = lines
@@ -86,7 +85,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const breathe = breather(work);
   for (const [i, moment] of moments.entries()) {
     const { claim } = moment.scene;
-    const part = { run, trace, title: t(claim.says.id, claim.says.values) };
+    const part = { run, trace, title: t(claim.says) };
     parts.push(
       section(part, moment.now, claim, say(claim.because)),
       moment === firstOpen ? key(moment) : '',
@@ -106,7 +105,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     parts.push(`<h3>${t('export.handout.terms')}</h3>\n<ul><li>${[...terms].join('</li><li>')}</li></ul>\n`);
   if (typed !== null) {
     const { address, before } = typed;
-    const values = { address, act: before === null ? '' : t(before.id, before.values) };
+    const values = { address, act: before === null ? '' : t(before) };
     parts.push(
       `<p class="typed">${escaped(t(`export.handout.${before === null ? 'typed' : 'typedBefore'}`, values))}</p>\n`,
     );

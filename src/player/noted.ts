@@ -86,7 +86,7 @@ function notedRun(state: PlayerState, name: string, t: Translate, isIdle: boolea
   const chapterOf = (one: Scene | null): number =>
     run.chapters.findIndex(({ scenes }) => one !== null && scenes.includes(one));
   const chapter = chapterOf(scene);
-  const said = (sentence: Sentence | null | undefined): string => (sentence ? t(sentence.id, sentence.values) : '');
+  const said = (sentence: Sentence | null | undefined): string => (sentence ? t(sentence) : '');
   const noted = ({ claim }: Scene): NotedSentence => ({ says: said(claim.says), because: said(claim.because) });
   const { answer: latest } = covering.getState();
   const answer = latest?.trace === currentTrace(state) ? latest : null;
@@ -111,7 +111,7 @@ const askedIn = (next: Next): Sentence => (isWhatIf(next) ? next.asks : next.ask
 function explained(state: PlayerState, question: Question, t: Translate): string {
   const world = { ...worldAtPlayhead(state), now: state.playhead };
   const findings = explaining.getState()[state.entry.protocol.id]?.answer(currentTrace(state), world, question) ?? [];
-  return findings.map(({ sentence: { id, values } }) => t(id, values)).join(' ');
+  return findings.map(({ sentence }) => t(sentence)).join(' ');
 }
 
 /** Computing a run to its end takes a moment. So the notes do it once for each sentence, and only while nothing moves. */
@@ -136,10 +136,10 @@ function outcomeOf({ entry, step, ...state }: PlayerState, { commands }: WhatIf,
   if (trace === before) return '';
   const { scenes } = tell(finish(trace, entry), entry.story);
   const titles = chaptersOf(scenes).flatMap(({ title, scenes: [first] }) =>
-    title === null || first === undefined || first.step <= step ? [] : [t(title.id, title.values)],
+    title === null || first === undefined || first.step <= step ? [] : [t(title)],
   );
   const end = last(scenes)?.claim.says;
-  const outcome = end === undefined ? '' : t(end.id, end.values);
+  const outcome = end === undefined ? '' : t(end);
   return t('presenter.notes.then', { titles: titles.slice(0, mostTitles), outcome });
 }
 const mostTitles = 5;

@@ -8,7 +8,7 @@ import { currentTrace } from './selectors';
 
 /** What a run is about. If the user has acted, the summary lists the acts, because that of the scenario no longer fits. */
 export function headingOf(state: PlayerState, t: Translate): Pick<PlayerState, 'title' | 'summary'> {
-  const acts = actsAfter(state, sharedSteps(state)).map(({ says }) => withFullStop(t(says.id, says.values), t));
+  const acts = actsAfter(state, sharedSteps(state)).map(({ says }) => withFullStop(t(says), t));
   const { title, summary } = state;
   return { title, summary: acts.length > 0 ? acts.join(' ') : summary };
 }

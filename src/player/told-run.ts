@@ -82,7 +82,7 @@ export const saidIn = (language: Language, notes: readonly Note[]): readonly Sai
 export function readingAloud(trace: AnyTrace, telling: Telling, words: Translate): Reading {
   const [fastest, slowest] = trace.setup.timing.latency;
   const timeOf = ({ claim: { says, because } }: Scene): number =>
-    readingSeconds([says, because].map((each) => (each === null ? '' : words(each.id, each.values))).join(' '));
+    readingSeconds([says, because].map((each) => (each === null ? '' : words(each))).join(' '));
   return readingOf(telling, endOf(trace), Math.max((fastest + slowest) / 2, 1), timeOf);
 }
 

@@ -76,10 +76,10 @@ function refusalReport({ problem, notice, language }: Player): EmbedReport {
   const t = createTranslator(language);
   if (problem === null) {
     assert(notice !== null, 'a command that is refused gives notice of it');
-    return { type: 'error', id: notice.id, sentence: t(notice.id, notice.values) };
+    return { type: 'error', id: notice.id, sentence: t(notice) };
   }
   const { column, found, expected } = problem;
-  const wanted = t(expected.id, expected.values);
+  const wanted = t(expected);
   const kind = found === '' ? 'command-box.problem.missing' : 'command-box.problem.found';
   return { type: 'error', id: expected.id, sentence: t(kind, { column, found, expected: wanted }) };
 }

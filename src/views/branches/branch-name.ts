@@ -8,6 +8,6 @@ export function branchName({ name, parent, id, trace }: Branch, state: PlayerSta
   const [began] = commandsAfter(trace, parent.step, state.entry);
   // A new branch has the name of its command.
   const says = began?.text === name ? sentenceOfAct({ ...state, branch: id }, began.step) : null;
-  if (says !== null) return t(says.id, says.values).replace(/[.。]$/, '');
+  if (says !== null) return t(says).replace(/[.。]$/, '');
   return name || t('branches.numbered', { number: id });
 }

@@ -116,7 +116,7 @@ function Deleted(): JSX.Element | null {
   if (notice?.id !== 'branches.deleted') return null;
   return (
     <p role="status">
-      {t(notice.id, notice.values)}{' '}
+      {t(notice)}{' '}
       <button type="button" className="button" data-testid="restore" onClick={() => undo()}>
         {t('branches.restore')}
       </button>

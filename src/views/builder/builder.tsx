@@ -71,13 +71,9 @@ function useReadDraft(offer: BuildOffer | undefined, draft: Answers): ReadDraft 
 }
 
 /** The name of the cluster in every loaded language, so that it changes with the language of the page. */
-function titlesOf(
-  { id, values }: Sentence,
-  t: Translate,
-  spoken: readonly LanguageTag[],
-): Readonly<Record<string, string>> {
-  const titles = spoken.map((language) => [language, createTranslator(language)(id, values)]);
-  return { en: t(id, values), ...Object.fromEntries(titles) };
+function titlesOf(title: Sentence, t: Translate, spoken: readonly LanguageTag[]): Readonly<Record<string, string>> {
+  const titles = spoken.map((language) => [language, createTranslator(language)(title)]);
+  return { en: t(title), ...Object.fromEntries(titles) };
 }
 
 function Preview({ read }: { readonly read: ReadDraft }): JSX.Element {

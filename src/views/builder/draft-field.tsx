@@ -38,7 +38,7 @@ export function DraftField({ field, value, problem, onChange }: DraftFieldProps)
       )}
       {expected === null ? null : (
         <span className="draft-problem" id={problemId} data-testid={`problem-${name}`}>
-          {t('builder.expected', { expected: t(expected.id, expected.values) })}
+          {t('builder.expected', { expected: t(expected) })}
         </span>
       )}
     </div>

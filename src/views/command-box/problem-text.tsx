@@ -7,7 +7,7 @@ import { caretUnder } from './caret-under';
 export function ProblemText({ problem }: { readonly problem: CommandProblem }): JSX.Element {
   const t = useWords();
   const { place, line, column, found, expected } = problem;
-  const wanted = t(expected.id, expected.values);
+  const wanted = t(expected);
   return (
     <>
       {place === null ? null : <p>{t('command-box.problem.place', { file: place.file, line: place.line })}</p>}

@@ -40,5 +40,4 @@ export const searchText = (
   summary: StepSummary,
   [headline]: readonly Sentence[],
   { t, portrait, setup }: { readonly t: Translate; readonly portrait: Speaker; readonly setup: Setup<ProtocolTypes> },
-): string =>
-  `${stepTitle(summary, t, portrait)} ${stepPlace(summary, setup)} ${headline ? t(headline.id, headline.values) : ''}`;
+): string => `${stepTitle(summary, t, portrait)} ${stepPlace(summary, setup)} ${headline ? t(headline) : ''}`;

@@ -61,7 +61,7 @@ function ExportFooter({ exporter: { state, cancel } }: { readonly exporter: Expo
   return (
     <div className="export-footer" data-testid="export-footer" data-state={state.type}>
       <p role={state.type === 'failed' ? 'alert' : 'status'} data-testid="export-said">
-        {isBusy ? t('export.making', { what }) : said.map(({ id, values }) => t(id, values)).join(' ')}
+        {isBusy ? t('export.making', { what }) : said.map((sentence) => t(sentence)).join(' ')}
       </p>
       {isBusy && (
         <>

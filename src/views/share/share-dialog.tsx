@@ -25,7 +25,7 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
 export function Made({ made, ports }: { readonly made: MadeLink; readonly ports: SharePorts }): JSX.Element {
   const t = useWords();
   const title = usePlayer((state) => state.title);
-  if (!made.ok) return <p role="alert">{t(made.problem.id, made.problem.values)}</p>;
+  if (!made.ok) return <p role="alert">{t(made.problem)}</p>;
   const warnings = [...(isLocal(made.link) ? ['local'] : []), ...(made.isLong ? ['long'] : [])];
   return (
     <>

@@ -36,7 +36,7 @@ export function RuleDetails({ step, rule, facts }: RuleProps & { readonly step: 
       <FactList facts={facts} />
       {instead === null ? null : (
         <p>
-          <b>{t('why.otherwise')}</b> {t(instead.id, instead.values)}
+          <b>{t('why.otherwise')}</b> {t(instead)}
         </p>
       )}
     </>

@@ -51,8 +51,8 @@ function Explained({ step }: { readonly step: Step<ProtocolTypes> }): JSX.Elemen
   const far = earlier.length > mostCauses ? [...earlier.slice(0, mostCauses - 1), ...earlier.slice(-1)] : earlier;
   return (
     <>
-      <h3>{headline === undefined ? '' : t(headline.id, headline.values)}</h3>
-      {reason === undefined ? null : <p>{t(reason.id, reason.values)}</p>}
+      <h3>{headline === undefined ? '' : t(headline)}</h3>
+      {reason === undefined ? null : <p>{t(reason)}</p>}
       {rule === undefined ? null : <Rule {...rule} />}
       {cause === undefined ? null : (
         <p>
@@ -63,8 +63,8 @@ function Explained({ step }: { readonly step: Step<ProtocolTypes> }): JSX.Elemen
       <details>
         <summary>{t('why.more')}</summary>
         {rule === undefined ? null : <RuleDetails step={step} {...rule} />}
-        {others.map(({ id, values }) => (
-          <p key={id}>{t(id, values)}</p>
+        {others.map((said) => (
+          <p key={said.id}>{t(said)}</p>
         ))}
         {rules.map((each, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the reasons of a step never change, and one rule may fire twice

@@ -21,7 +21,7 @@ export function LaneWords({ lanes, marks, scale, layout }: LaneWordsProps): JSX.
   const t = useWords();
   const size = layout.bar * 0.62;
   const sayingOf = ({ stance }: Place): string =>
-    stance.map((part) => (isToken(part) ? part.label : t(part.id, part.values))).join(' ');
+    stance.map((part) => (isToken(part) ? part.label : t(part))).join(' ');
   const texts = lanes.flatMap((lane, i) =>
     partsOf(lane, sayingOf, scale, layout).map((part) => ({ ...part, lane: i })),
   );

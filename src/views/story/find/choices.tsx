@@ -82,13 +82,13 @@ function idOf(choice: Choice): string {
 const aboutIn = (choice: Exclude<Choice, ScenarioSource>, t: Translate): string | null => {
   if (typeof choice === 'string') return null;
   if ('aboutId' in choice) return t(choice.aboutId);
-  return 'because' in choice && choice.because !== null ? t(choice.because.id, choice.because.values) : null;
+  return 'because' in choice && choice.because !== null ? t(choice.because) : null;
 };
 
 function Line({ choice }: { readonly choice: Exclude<Choice, ScenarioSource> }): JSX.Element {
   const t = useWords();
   if (typeof choice === 'string') return <>{t('find.do', { what: choice })}</>;
-  if ('asked' in choice) return <>{t('find.about', { question: t(choice.asked.id, choice.asked.values) })}</>;
+  if ('asked' in choice) return <>{t('find.about', { question: t(choice.asked) })}</>;
   if ('labelId' in choice)
     return (
       <>
@@ -123,7 +123,7 @@ function Run({ source, registry, kind, isFirst }: RunProps): JSX.Element {
       ) : kind === 'title' || protocol === null ? null : (
         <span className="find-protocol">
           {t(protocol.name.id)}
-          {protocol.variant === null ? null : <small>{t(protocol.variant.id, protocol.variant.values)}</small>}
+          {protocol.variant === null ? null : <small>{t(protocol.variant)}</small>}
         </span>
       )}
       <StripPicture strip={strip} />

@@ -38,7 +38,7 @@ export function EarlierRunList({ earlier }: { readonly earlier: EarlierRuns }): 
       <button type="button" data-testid="open-file" onClick={() => chooseFile(earlier.openFile)}>
         {t('find.file')}
       </button>
-      {problem === null ? null : <p role="alert">{t(problem.id, problem.values)}</p>}
+      {problem === null ? null : <p role="alert">{t(problem)}</p>}
       <ul>
         {runs.map((run) => (
           <li key={run.id}>

@@ -9,9 +9,7 @@ export function Refusal(): JSX.Element | null {
   const notice = usePlayer((state) => state.notice);
   return (
     <p className="find-refusal" role="alert">
-      {problem !== null
-        ? t('find.refused', { needed: t(problem.expected.id, problem.expected.values) })
-        : notice !== null && t(notice.id, notice.values)}
+      {problem !== null ? t('find.refused', { needed: t(problem.expected) }) : notice !== null && t(notice)}
     </p>
   );
 }

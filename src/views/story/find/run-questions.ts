@@ -161,11 +161,11 @@ export function searchQuestions<T extends Question>(
 ): (query: string) => readonly T[] {
   const index = emptyIndex();
   const byKey = new Map(questions.map((question) => [questionKey(question), question]));
-  for (const [id, { asked }] of byKey) addTo(index, { id, names: [], texts: [[t(asked.id, asked.values)]] });
+  for (const [id, { asked }] of byKey) addTo(index, { id, names: [], texts: [[t(asked)]] });
   return (query) =>
     search(index, query, { least: 'more than half' })
       .ids.flatMap((key) => byKey.get(key) ?? [])
-      .filter((question) => canAnswer(query, t(question.asked.id, question.asked.values), 'because' in question))
+      .filter((question) => canAnswer(query, t(question.asked), 'because' in question))
       .slice(0, mostQuestions)
       .sort((a, b) => Number('because' in a) - Number('because' in b));
 }

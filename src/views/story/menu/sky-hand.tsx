@@ -156,7 +156,7 @@ function useMessage(world: AnyWorld, target: Target | undefined) {
   if (item?.parcel.type !== 'message') return { item: null, name: '', isStream: false };
   const { name, label } = portrait.message(item.parcel.message, world.setup);
   const says = target?.token.caption?.says;
-  const what = [name, label, says && `“${t(says.id, says.values)}”`].filter(Boolean).join(' ');
+  const what = [name, label, says && `“${t(says)}”`].filter(Boolean).join(' ');
   return {
     item,
     name: t('menu.message', { what, from: nameIn(world, item.from), to: nameIn(world, item.to) }),

@@ -40,9 +40,8 @@ export function AnswerTo({ asked, explainer }: AnswerProps & { readonly asked: Q
   const findings = best === null ? [] : explainer.answer(trace, world, best);
   const said = findings.filter(({ isTitle }) => !isTitle).map(({ sentence }) => sentence);
   const sentences = best === null ? lastReason(portrait, trace, world) : said;
-  const { id, values } = (best ?? asked).asked;
-  const question = t(id, values);
-  const [claim = t('why.nothing'), reason = '', ...others] = sentences.map(({ id, values }) => t(id, values));
+  const question = t((best ?? asked).asked);
+  const [claim = t('why.nothing'), reason = '', ...others] = sentences.map((sentence) => t(sentence));
   const because = [reason, ...others].join('\n');
   useEffect(() => {
     covering.setState({ answer: { trace, question, now: { says: claim, because } } });

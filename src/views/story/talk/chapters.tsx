@@ -55,7 +55,7 @@ export function Chapters(): JSX.Element {
   const signs = usePlayer(signRoom);
   const size = sizes[kind];
   const gap = 1.6 * size;
-  const titleOf = ({ title }: Chapter): string => (title === null ? '' : t(title.id, title.values));
+  const titleOf = ({ title }: Chapter): string => (title === null ? '' : t(title));
   const titles = run.chapters.map(titleOf);
   const widths = titles.map((title) => textWidth(title, size, true) + gap);
   // Around the name and its variant there are two spaces and a line.

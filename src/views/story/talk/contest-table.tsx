@@ -19,7 +19,7 @@ export function ContestTable({ contest: { winner, loser, rows } }: { readonly co
       <tbody>
         {rows.map((row) => (
           <tr key={row.name.id} className={row.decides ? 'is-deciding' : undefined}>
-            <th scope="row">{t(row.name.id, row.name.values)}</th>
+            <th scope="row">{t(row.name)}</th>
             <td>{row.winner}</td>
             <td>{row.sign}</td>
             <td>{row.loser}</td>

@@ -23,8 +23,7 @@ export const pursue = (player: PlayerStore, next: Next): void =>
 export function NextQuestion({ next }: { readonly next: Next }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const { id, values } = isWhatIf(next) ? next.asks : next.asked;
-  const text = t(id, values);
+  const text = t(isWhatIf(next) ? next.asks : next.asked);
   const shown = useRef<Shown<Asking>>({ now: null, before: null, sinceMs: 0 });
   // biome-ignore lint/correctness/useExhaustiveDependencies: for the reader, a question is its text
   useEffect(() => {

@@ -44,7 +44,7 @@ export function NoticeLine(): JSX.Element {
           <Expectation {...shown} expected={shown.expected} />
         ) : (
           // Most texts load after the first picture. Until then, the translator returns the id.
-          [t(shown.id, shown.values)].find((text) => text !== shown.id)
+          [t(shown)].find((text) => text !== shown.id)
         )}{' '}
         {scenario === undefined ? null : (
           <button type="button" onClick={() => player.getState().command(`open ${scenario}`)}>
@@ -61,7 +61,7 @@ export function NoticeLine(): JSX.Element {
 
 function ExpectationText({ id, values, expected }: Sentence & { readonly expected: Sentence }): JSX.Element {
   const t = useWords();
-  return <>{t(id, { ...values, expected: t(expected.id, expected.values) })}</>;
+  return <>{t(id, { ...values, expected: t(expected) })}</>;
 }
 
 /** Good news covers the chapters only until it has been read. */

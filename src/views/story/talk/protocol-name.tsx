@@ -33,6 +33,6 @@ export function protocolNameIn({ portrait, protocol }: ProtocolEntry, { setup }:
   const variant = portrait.variant(setup);
   return {
     name: t(`${portrait.catalogue}.name.${protocol.id}`),
-    variant: variant === null ? '' : t(variant.id, variant.values),
+    variant: variant === null ? '' : t(variant),
   };
 }

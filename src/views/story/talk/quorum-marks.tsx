@@ -33,7 +33,7 @@ export function QuorumMarks({ quorum, tally }: QuorumMarksProps): JSX.Element {
   const who = quorum.have.map(({ id }) => nameIn(world, id));
   return (
     <div>
-      {quorum.name === null ? null : <h3>{t(quorum.name.id, quorum.name.values)}</h3>}
+      {quorum.name === null ? null : <h3>{t(quorum.name)}</h3>}
       <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img">
         <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
         {needed.map((place, i) => (

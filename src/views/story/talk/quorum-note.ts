@@ -36,9 +36,9 @@ export function useQuorumNote(tally: Tally | null): QuorumNote {
     const unable = missing.filter(({ id }) => !canAnswer(world, id, tally.by));
     return have.length + missing.length - unable.length < need ? unable : [];
   });
-  const [first, second] = together(lacking.map(({ why }) => why)).map(({ sentence: { id, values } }) => t(id, values));
+  const [first, second] = together(lacking.map(({ why }) => why)).map(({ sentence }) => t(sentence));
   if (first !== undefined) return { note: second === undefined ? first : `${first} ${second}`, isGeneral: false };
-  if (tally.note !== null) return { note: t(tally.note.id, tally.note.values), isGeneral: false };
+  if (tally.note !== null) return { note: t(tally.note), isGeneral: false };
   const [quorum, ...others] = tally.quorums;
   const of = quorum === undefined ? 0 : quorum.have.length + quorum.missing.length;
   const isMajority = others.length === 0 && quorum?.need === Math.floor(of / 2) + 1 && of > 1;

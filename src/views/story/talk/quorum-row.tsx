@@ -33,7 +33,7 @@ export function QuorumRow({ tally, more = 0, next, term = '', reason, answer = '
       <div className="story-count">
         {tally === null ? null : (
           <section className="story-tally" data-testid="tally">
-            <h2>{t(tally.of.id, tally.of.values)}</h2>
+            <h2>{t(tally.of)}</h2>
             {tally.quorums.map((quorum, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: the quorums of a tally keep their order
               <QuorumMarks key={i} quorum={quorum} tally={tally} />

@@ -74,7 +74,7 @@ function PhoneHead(): JSX.Element {
           <strong className="story-name">
             <span>
               <span>{name}</span>
-              {chapter === null ? null : <em>{t(chapter.id, chapter.values)}</em>}
+              {chapter === null ? null : <em>{t(chapter)}</em>}
             </span>
             <small>{variant}</small>
           </strong>

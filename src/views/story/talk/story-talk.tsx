@@ -1,7 +1,6 @@
 import { type ComponentType, type JSX, useMemo } from 'react';
 import { loadFirstTexts } from '../../../i18n/load-texts';
 import { useWords } from '../../../i18n/use-words';
-import type { Sentence } from '../../../kernel/describe';
 import { hasCutLink } from '../../../kernel/world';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
@@ -55,15 +54,15 @@ function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boole
   const t = useWords();
   const measures = useStoryMeasures();
   const run = useToldRun();
-  const term = useMemo(() => termsAt(run, scene, ({ id, values }) => t(id, values)), [run, scene, t]);
-  const said = (sentence: Sentence | null): string => (sentence === null ? '' : t(sentence.id, sentence.values));
+  const term = useMemo(() => termsAt(run, scene, t), [run, scene, t]);
   const { says, because, tone, contest } = scene.claim;
   const world = usePlayer(worldAtPlayhead);
   const story = usePlayer(({ entry }) => entry.story);
   const { tally, more } = useMemo(() => shownTally(story.tallies(world)), [story, world]);
   const next = usePlayer(nextQuestion);
-  const claim = said(says);
-  const saying = sayingOf(claim, said(because), measures);
+  const claim = t(says);
+  const reason = because === null ? '' : t(because);
+  const saying = sayingOf(claim, reason, measures);
   // The row below the cards belongs to the tally.
   const isTermBeside = tally !== null && term !== '' && textWidth(term, termSize[measures.kind]) < saying.room - 40;
   return (
@@ -86,7 +85,7 @@ function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boole
           </div>
         }
         term={isTermBeside ? '' : term}
-        reason={said(because)}
+        reason={reason}
       />
       <SpokenClaim text={claim} />
     </>
