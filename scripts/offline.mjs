@@ -15,7 +15,7 @@ export const offline = {
     scope: './',
     display: 'standalone',
     theme_color: '#fffefb',
-    background_color: '#f3f2ed',
+    background_color: '#f4f2ec',
     categories: ['education'],
     icons: [
       { src: 'icons/icon-192.png', sizes: '192x192', type: 'image/png' },

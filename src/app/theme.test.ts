@@ -5,10 +5,7 @@ const eras = ['e1', 'e2', 'e3', 'e4', 'e5'];
 
 /** Text, and what it stands on. */
 const pairs: readonly (readonly [string, string])[] = [
-  ...['ink', 'ink-2', 'accent', 'error', 'unknown'].flatMap((text) =>
-    ['bg', 'panel', 'panel-2'].map((ground) => [text, ground] as const),
-  ),
-  ...['ink', 'ink-2', 'vote-ink', 'bad', ...eras].flatMap((text) =>
+  ...['ink', 'ink-2', 'error', 'vote-ink', 'bad', ...eras].flatMap((text) =>
     ['paper', 'ground'].map((ground) => [text, ground] as const),
   ),
   ...eras.flatMap((era) => [['on', era] as const, ['ink', `${era}-mid`] as const, ['ink-2', `${era}-soft`] as const]),
@@ -18,9 +15,6 @@ const pairs: readonly (readonly [string, string])[] = [
     ['on-vote', 'vote'],
     ['vote-ink', 'vote-soft'],
     ['ink', 'vote-mid'],
-  ] as const),
-  ...([
-    ['accent', 'accent-bg'],
     ['ink-dim', 'paper'],
   ] as const),
 ];
