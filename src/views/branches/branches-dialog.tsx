@@ -5,22 +5,19 @@ import { longestName } from '../../player/branching';
 import type { Branch } from '../../player/contract';
 import { runOfBranch, type Workshop } from '../../player/second-run';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { Button } from '../controls';
 import { putBeside } from '../lock-step/put-beside';
 import { Modal } from '../modal/modal';
 import { branchName } from './branch-name';
 import './branches.css';
 
-interface BranchesProps {
-  readonly workshop: Workshop;
-}
-
 /** All branches of the run. An act in the past starts another one, and the old future stays in its own. */
-export function BranchesDialog({ workshop }: BranchesProps): JSX.Element {
+export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): JSX.Element {
   const t = useWords();
   const branches = usePlayer((state) => state.branches);
   return (
     <Modal id="branches" title={t('branches.title')}>
-      <ul className="branches">
+      <ul>
         {inTreeOrder(branches).map(({ branch, depth }) => (
           <BranchRow key={branch.id} branch={branch} depth={depth} workshop={workshop} />
         ))}
@@ -31,7 +28,8 @@ export function BranchesDialog({ workshop }: BranchesProps): JSX.Element {
   );
 }
 
-interface BranchRowProps extends BranchesProps {
+interface BranchRowProps {
+  readonly workshop: Workshop;
   readonly branch: Branch;
   readonly depth: number;
 }
@@ -49,30 +47,28 @@ function BranchRow({ branch, depth, workshop }: BranchRowProps): JSX.Element {
     chooseBranch(id);
   };
   const button = (what: string, perform: () => void): JSX.Element => (
-    <button
-      type="button"
-      className="button quiet"
+    <Button
+      className="quiet"
       data-testid={`${what}-${id}`}
       aria-label={t(`branches.${what}.name`, { name })}
       onClick={perform}
     >
       {t(`branches.${what}`)}
-    </button>
+    </Button>
   );
   return (
-    <li style={{ paddingInlineStart: `${depth}em` }}>
+    <li className="field-row" style={{ paddingInlineStart: `${depth}em` }}>
       {isNaming ? (
         <NameField branch={branch} done={() => setNaming(false)} />
       ) : (
-        <button
-          type="button"
-          className="button quiet branch-name"
+        <Button
+          className="quiet branch-name is-wide"
           aria-current={isCurrent}
           data-testid={`branch-${id}`}
           onClick={choose}
         >
           {name}
-        </button>
+        </Button>
       )}
       {isCurrent
         ? null
@@ -94,7 +90,7 @@ function NameField({ branch, done }: { readonly branch: Branch; readonly done: (
   };
   return (
     <input
-      className="field branch-name"
+      className="field is-wide"
       data-testid="branch-name"
       aria-label={t('branches.name')}
       maxLength={longestName}
@@ -117,9 +113,9 @@ function Deleted(): JSX.Element | null {
   return (
     <p role="status">
       {t(notice)}{' '}
-      <button type="button" className="button" data-testid="restore" onClick={() => undo()}>
+      <Button data-testid="restore" onClick={() => undo()}>
         {t('branches.restore')}
-      </button>
+      </Button>
     </p>
   );
 }

@@ -5,8 +5,9 @@ import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
 import { type Answers, fieldKey } from '../../kernel/setup-form';
-import { type BuildOffer, draftOfSize, type ReadDraft, readDraft, wishedSize } from '../../player/cluster-draft';
+import { type BuildOffer, draftOfSize, readDraft, wishedSize } from '../../player/cluster-draft';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { Button } from '../controls';
 import { Modal } from '../modal/modal';
 import { openAndPlay } from '../open-and-play';
 import { FormGroup } from './form-group';
@@ -27,8 +28,12 @@ export function Builder({ offers }: { readonly offers: readonly BuildOffer[] }):
     [drafts, chosen, offer],
   );
   useEffect(() => () => wishedSize.setState(null), []);
-  const read = useReadDraft(offer, draft);
-  if (offer === undefined || read === null) return null;
+  const spoken = useSpokenLanguages();
+  const read = useMemo(
+    () => offer && readDraft(draft, offer, titlesOf(offer.form.title(draft), t, spoken)),
+    [offer, draft, t, spoken],
+  );
+  if (offer === undefined || read === undefined) return null;
   const problems = read.ok ? [] : read.problems;
   const build = (event: FormEvent): void => {
     event.preventDefault();
@@ -39,9 +44,9 @@ export function Builder({ offers }: { readonly offers: readonly BuildOffer[] }):
       id="builder"
       title={t('builder.title')}
       footer={
-        <button type="submit" form="builder-form" className="button primary" data-testid="build" disabled={!read.ok}>
+        <Button type="submit" form="builder-form" className="primary" data-testid="build" disabled={!read.ok}>
           {t('builder.build')}
-        </button>
+        </Button>
       }
     >
       <form id="builder-form" className="builder" onSubmit={build}>
@@ -55,18 +60,15 @@ export function Builder({ offers }: { readonly offers: readonly BuildOffer[] }):
             onChange={(field, answer) => setDrafts({ ...drafts, [chosen]: { ...draft, [fieldKey(field)]: answer } })}
           />
         ))}
-        <Preview read={read} />
+        <div className="draft-preview">
+          <h3>{t('builder.preview')}</h3>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: users must be able to scroll with keys */}
+          <pre data-testid="builder-preview" tabIndex={0}>
+            {read.ok ? read.text : t('builder.unfinished')}
+          </pre>
+        </div>
       </form>
     </Modal>
-  );
-}
-
-function useReadDraft(offer: BuildOffer | undefined, draft: Answers): ReadDraft | null {
-  const t = useWords();
-  const spoken = useSpokenLanguages();
-  return useMemo(
-    () => (offer === undefined ? null : readDraft(draft, offer, titlesOf(offer.form.title(draft), t, spoken))),
-    [offer, draft, t, spoken],
   );
 }
 
@@ -74,17 +76,4 @@ function useReadDraft(offer: BuildOffer | undefined, draft: Answers): ReadDraft 
 function titlesOf(title: Sentence, t: Translate, spoken: readonly LanguageTag[]): Readonly<Record<string, string>> {
   const titles = spoken.map((language) => [language, createTranslator(language)(title)]);
   return { en: t(title), ...Object.fromEntries(titles) };
-}
-
-function Preview({ read }: { readonly read: ReadDraft }): JSX.Element {
-  const t = useWords();
-  return (
-    <div className="draft-preview">
-      <h3>{t('builder.preview')}</h3>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: users must be able to scroll with keys */}
-      <pre data-testid="builder-preview" tabIndex={0}>
-        {read.ok ? read.text : t('builder.unfinished')}
-      </pre>
-    </div>
-  );
 }

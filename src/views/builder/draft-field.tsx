@@ -1,81 +1,65 @@
-import { type AriaAttributes, type JSX, useId } from 'react';
+import { type JSX, useId } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Problem } from '../../kernel/dialect';
 import type { FormField } from '../../kernel/setup-form';
 import { expectedOf } from '../../player/cluster-draft';
-
-type AnsweredField = Exclude<FormField, { kind: 'switch' }>;
+import { Check, verbatim } from '../controls';
 
 interface DraftFieldProps {
-  readonly field: AnsweredField;
+  readonly field: FormField;
   readonly value: string;
   readonly problem: Problem | null;
   readonly onChange: (value: string) => void;
 }
 
+/** A field of the form. A switch also shows its name in the front matter. */
 export function DraftField({ field, value, problem, onChange }: DraftFieldProps): JSX.Element {
   const t = useWords();
   const id = useId();
-  const [hintId, problemId] = [`${id}hint`, `${id}problem`];
-  const { path, label, hint } = field;
+  const { path, label } = field;
   const name = path.at(-1) ?? '';
+  if (field.kind === 'switch')
+    return (
+      <Check name={name} checked={value === 'on'} onChange={({ target }) => onChange(target.checked ? 'on' : 'off')}>
+        <span>
+          <code>{name}</code> {label === null ? null : t(label)} <span className="hint">{field.source}</span>
+        </span>
+      </Check>
+    );
+  // The label and the hint can mention the limits.
+  const limits = 'limits' in field ? { from: field.limits.from, to: field.limits.to } : {};
   const expected = problem === null ? null : expectedOf(problem);
-  const described = [hint === null ? [] : hintId, problem === null ? [] : problemId].flat().join(' ');
+  const control = {
+    ...{ id, name, value, className: 'field', 'aria-invalid': problem !== null, 'aria-describedby': `${id}about` },
+    onChange: ({ target }: { readonly target: { readonly value: string } }) => onChange(target.value),
+  };
   return (
-    <div className={field.kind === 'choice' ? 'draft-field is-choice' : 'draft-field'}>
+    <div className="draft-field">
       <label htmlFor={id}>
-        {label === null ? <code>{name}</code> : <span>{t(label, limitsOf(field))}</span>}
-        <AnswerInput
-          {...{ id, field, name, value, onChange }}
-          aria-invalid={problem !== null}
-          aria-describedby={described === '' ? undefined : described}
-        />
+        {label === null ? <code>{name}</code> : <span>{t(label, limits)}</span>}
+        {field.kind === 'choice' ? (
+          <select {...control}>
+            {field.choices.map(({ word, label }) => (
+              <option key={word} value={word}>
+                {label === null ? word : t(label)}
+              </option>
+            ))}
+          </select>
+        ) : (
+          <input {...control} {...verbatim} inputMode={inputModeOf(field)} />
+        )}
       </label>
-      {hint === null ? null : (
-        <span className="draft-hint" id={hintId}>
-          {t(hint, limitsOf(field))}
-        </span>
-      )}
-      {expected === null ? null : (
-        <span className="draft-problem" id={problemId} data-testid={`problem-${name}`}>
-          {t('builder.expected', { expected: t(expected) })}
-        </span>
-      )}
+      <div id={`${id}about`}>
+        {field.hint === null ? null : <p className="hint">{t(field.hint, limits)}</p>}
+        {expected === null ? null : (
+          <p className="problem" data-testid={`problem-${name}`}>
+            {t('builder.expected', { expected: t(expected) })}
+          </p>
+        )}
+      </div>
     </div>
   );
 }
 
-/** The limits that the label can mention. */
-const limitsOf = (field: AnsweredField): Readonly<Record<string, number>> =>
-  'limits' in field ? { from: field.limits.from, to: field.limits.to } : {};
-
-interface AnswerInputProps extends Omit<DraftFieldProps, 'problem'>, AriaAttributes {
-  readonly id: string;
-  readonly name: string;
-}
-
-function AnswerInput({ field, onChange, ...common }: AnswerInputProps): JSX.Element {
-  const t = useWords();
-  if (field.kind === 'choice')
-    return (
-      <select {...common} className="field" onChange={({ target }) => onChange(target.value)}>
-        {field.choices.map(({ word, label }) => (
-          <option key={word} value={word}>
-            {label === null ? word : t(label)}
-          </option>
-        ))}
-      </select>
-    );
-  return (
-    <input
-      {...common}
-      className="field"
-      inputMode={field.kind === 'number' && field.limits.from >= 0 ? numericMode(field.limits.isWhole) : 'text'}
-      autoComplete="off"
-      spellCheck={false}
-      onChange={({ target }) => onChange(target.value)}
-    />
-  );
-}
-
-const numericMode = (isWhole: boolean): 'numeric' | 'decimal' => (isWhole ? 'numeric' : 'decimal');
+const inputModeOf = (field: FormField): 'text' | 'numeric' | 'decimal' =>
+  field.kind !== 'number' || field.limits.from < 0 ? 'text' : field.limits.isWhole ? 'numeric' : 'decimal';

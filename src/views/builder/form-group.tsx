@@ -5,7 +5,6 @@ import { type Answers, type FieldGroup, type FormField, fieldKey } from '../../k
 import { countOff } from '../../player/cluster-draft';
 import { DraftField } from './draft-field';
 import { problemAt } from './problem-at';
-import { SwitchField } from './switch-field';
 
 interface FormGroupProps {
   readonly group: FieldGroup;
@@ -17,43 +16,23 @@ interface FormGroupProps {
 /** A group with more fields than this gets its own row. */
 const longestBeside = 4;
 
-export function FormGroup(props: FormGroupProps): JSX.Element {
+export function FormGroup({ group, draft, problems, onChange }: FormGroupProps): JSX.Element {
   const t = useWords();
-  const { group, draft } = props;
-  const label = t(group.label, { off: countOff(group.fields, draft) });
-  return group.isFolded ? (
-    <details className="draft-folded">
-      <summary>{label}</summary>
-      <GroupFields {...props} />
-    </details>
-  ) : (
-    <fieldset className={group.fields.length > longestBeside ? 'draft-long' : undefined}>
-      <legend>{label}</legend>
-      <GroupFields {...props} />
-    </fieldset>
-  );
-}
-
-function GroupFields({ group: { hint, fields }, draft, problems, onChange }: FormGroupProps): JSX.Element {
-  const t = useWords();
+  const { hint, fields, isFolded } = group;
+  const [Group, Title] = isFolded ? (['details', 'summary'] as const) : (['fieldset', 'legend'] as const);
   return (
-    <>
-      {hint === null ? null : <p className="draft-hint">{t(hint)}</p>}
-      {fields.map((field) => {
-        const value = draft[fieldKey(field)] ?? field.initial;
-        const change = (answer: string): void => onChange(field, answer);
-        return field.kind === 'switch' ? (
-          <SwitchField key={fieldKey(field)} field={field} value={value} onChange={change} />
-        ) : (
-          <DraftField
-            key={fieldKey(field)}
-            field={field}
-            value={value}
-            problem={problemAt(problems, field.path)}
-            onChange={change}
-          />
-        );
-      })}
-    </>
+    <Group className={!isFolded && fields.length > longestBeside ? 'draft-long' : undefined}>
+      <Title>{t(group.label, { off: countOff(fields, draft) })}</Title>
+      {hint === null ? null : <p className="hint">{t(hint)}</p>}
+      {fields.map((field) => (
+        <DraftField
+          key={fieldKey(field)}
+          field={field}
+          value={draft[fieldKey(field)] ?? field.initial}
+          problem={problemAt(problems, field.path)}
+          onChange={(answer) => onChange(field, answer)}
+        />
+      ))}
+    </Group>
   );
 }

@@ -3,6 +3,7 @@ import { useWords } from '../../i18n/use-words';
 import { asksForHelp, type Completion, commandNow, complete, completionsOf } from '../../player/completion';
 import { worldAtPlayhead } from '../../player/selectors';
 import { useCalmPlayer, usePlayer } from '../../player/use-player';
+import { verbatim } from '../controls';
 import { type Recall, recalled } from './recall';
 import './command-line.css';
 
@@ -61,9 +62,7 @@ export function CommandLine(): JSX.Element {
         aria-autocomplete="list"
         aria-expanded={completions.length > 0}
         aria-controls={listId}
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
+        {...verbatim}
         placeholder={t('command-box.hint', { example: commandNow(world) })}
         value={text}
         onChange={({ target }) => write(target.value)}

@@ -3,13 +3,13 @@ import { useWords } from '../../i18n/use-words';
 import type { PlayerState } from '../../player/contract';
 import { currentTrace } from '../../player/selectors';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { Button } from '../controls';
 import { Modal } from '../modal/modal';
 import type { SharePorts } from '../share/ports';
 import { KindList } from './kind-list';
 import type { KindGroup } from './kinds';
-import { PictureFields } from './picture-fields';
-import { RangeFields } from './range-fields';
 import type { ExportSettings } from './settings';
+import { SettingsFields } from './settings-fields';
 import { type Exporter, useExport } from './use-export';
 import './export-dialog.css';
 
@@ -18,15 +18,9 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   const player = usePlayerStore();
   const steps = usePlayer((state) => currentTrace(state).steps.length);
   const [settings, setSettings] = useState(() => settingsAtFirst(player.getState()));
-  const exporter = useExport(ports.link);
-  const change = (part: Partial<ExportSettings>): void => setSettings((now) => ({ ...now, ...part }));
+  const exporter = useExport(ports.link, settings);
   const list = (group: KindGroup): JSX.Element => (
-    <KindList
-      key={group}
-      group={group}
-      isBusy={exporter.state.type === 'busy'}
-      make={(kind, use) => exporter.make(kind, use, settings)}
-    />
+    <KindList key={group} group={group} isBusy={exporter.state.type === 'busy'} make={exporter.make} />
   );
   // Enter saves the handout.
   useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-handout]')?.focus(), []);
@@ -34,10 +28,7 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
     <Modal id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
       {list('print')}
       <p>{t('export.explanation', { count: steps })}</p>
-      <div className="export-settings">
-        <RangeFields settings={settings} change={change} />
-        <PictureFields settings={settings} change={change} />
-      </div>
+      <SettingsFields settings={settings} change={(part) => setSettings({ ...settings, ...part })} />
       {(['look', 'read', 'programs'] as const).map(list)}
     </Modal>
   );
@@ -50,25 +41,22 @@ function settingsAtFirst(state: PlayerState): ExportSettings {
   };
 }
 
-const idle = { id: 'export.idle', values: {} };
-
 /** Shows the progress with a button to cancel, and then the result. */
 function ExportFooter({ exporter: { state, cancel } }: { readonly exporter: Exporter }): JSX.Element {
   const t = useWords();
   const isBusy = state.type === 'busy';
-  const what = isBusy ? t(`export.${state.kind}`) : '';
-  const said = state.type === 'idle' ? [idle] : isBusy ? [] : state.said;
+  const making = isBusy ? t('export.making', { what: t(`export.${state.kind}`) }) : '';
   return (
-    <div className="export-footer" data-testid="export-footer" data-state={state.type}>
-      <p role={state.type === 'failed' ? 'alert' : 'status'} data-testid="export-said">
-        {isBusy ? t('export.making', { what }) : said.map((sentence) => t(sentence)).join(' ')}
+    <div className="export-footer field-row" data-testid="export-footer" data-state={state.type}>
+      <p className="is-wide" role={state.type === 'failed' ? 'alert' : 'status'} data-testid="export-said">
+        {isBusy ? making : state.said.map((sentence) => t(sentence)).join(' ')}
       </p>
       {isBusy && (
         <>
-          <progress max={1} value={state.share} aria-label={t('export.making', { what })} />
-          <button type="button" className="button" data-testid="export-cancel" onClick={cancel}>
+          <progress max={1} value={state.share} aria-label={making} />
+          <Button data-testid="export-cancel" onClick={cancel}>
             {t('export.cancel')}
-          </button>
+          </Button>
         </>
       )}
     </div>

@@ -12,7 +12,7 @@ export function KeysSheet(): JSX.Element {
   return (
     <Modal id="keys" title={t('keys.title')}>
       <KeysLists isPresenting={usePresenting((now) => now.isOn)} />
-      <p className="keys-hint">{t('keys.hint')}</p>
+      <p className="hint">{t('keys.hint')}</p>
     </Modal>
   );
 }
@@ -32,13 +32,13 @@ export function KeysLists({ isPresenting }: { readonly isPresenting: boolean }):
   return (
     <>
       {isPresenting ? null : page}
-      <h3 className="keys-part">{t('presenter.keys')}</h3>
+      <h3>{t('presenter.keys')}</h3>
       <dl className="keys-sheet">
         {presenterCaps.map(({ action, caps }) => (
           <KeysRow key={action} caps={caps} what={t(`presenter.key.${action}`)} />
         ))}
       </dl>
-      {isPresenting ? <h3 className="keys-part">{t('keys.others')}</h3> : null}
+      {isPresenting ? <h3>{t('keys.others')}</h3> : null}
       {isPresenting ? page : null}
     </>
   );

@@ -4,6 +4,7 @@ import type { OverviewId } from '../../player/contract';
 import { presenting } from '../../player/presenting';
 import { usePlayerStore } from '../../player/use-player';
 import { useMeasures } from '../story/measures';
+import { showModal } from './show-modal';
 
 interface CoverProps {
   readonly id: OverviewId;
@@ -24,13 +25,10 @@ export function Cover({ id, label, title, choices, first, children }: CoverProps
   const element = useRef<HTMLDialogElement>(null);
   const [wasPlaying] = useState(() => player.getState().isPlaying);
   useEffect(() => {
-    const opener = document.activeElement;
     player.getState().pause();
-    if (element.current?.open === false) element.current.showModal();
+    const leave = showModal(element.current);
     element.current?.querySelector<HTMLElement>(first)?.focus();
-    return () => {
-      if (opener instanceof HTMLElement) opener.focus();
-    };
+    return leave;
   }, [player, first]);
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {

@@ -1,6 +1,8 @@
 import { type JSX, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { usePlayer } from '../../player/use-player';
+import { Button } from '../controls';
+import { showModal } from './show-modal';
 import './modal.css';
 
 interface ModalProps {
@@ -16,14 +18,10 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
   const element = useRef<HTMLDialogElement>(null);
   const openDialog = usePlayer((state) => state.openDialog);
   useEffect(() => {
-    const opener = document.activeElement;
-    if (element.current?.open === false) element.current.showModal();
+    const leave = showModal(element.current);
     // By default the browser focuses the button that closes the dialog. A space would press it, and the page would get the next keys.
     if (element.current?.querySelector('[autofocus]') === null) element.current.focus();
-    // Return the focus to the button, even if a choice in the dialog removes the dialog.
-    return () => {
-      if (opener instanceof HTMLElement) opener.focus();
-    };
+    return leave;
   }, []);
   const close = (): void => element.current?.close();
   // The backdrop belongs to the dialog. So a click on the backdrop has the dialog itself as its target.
@@ -42,16 +40,14 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
       onClose={() => openDialog(null)}
       onClick={closeOnBackdrop}
     >
-      <div className="modal-box">
-        <header className="modal-header">
-          <h2 id={`${id}-title`}>{title}</h2>
-          <button type="button" className="button quiet" onClick={close} aria-label={t('app.close')}>
-            ✕
-          </button>
-        </header>
-        <div className="modal-body">{children}</div>
-        {footer === undefined ? null : <footer className="modal-footer">{footer}</footer>}
-      </div>
+      <header>
+        <h2 id={`${id}-title`}>{title}</h2>
+        <Button className="quiet" onClick={close} aria-label={t('app.close')}>
+          ✕
+        </Button>
+      </header>
+      <div className="modal-body">{children}</div>
+      {footer === undefined ? null : <footer>{footer}</footer>}
     </dialog>
   );
 }

@@ -1,5 +1,6 @@
-import { type FocusEvent, type JSX, useEffect, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { Button } from '../controls';
 
 interface CopyFieldProps {
   readonly id: string;
@@ -13,19 +14,19 @@ interface CopyFieldProps {
 export function CopyField({ id, label, text, isCopied = false }: CopyFieldProps): JSX.Element {
   const t = useWords();
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
-  const copy = (): void => {
-    // If the browser forbids this, the user can copy from the field.
-    navigator.clipboard?.writeText(text).then(
-      () => setCopied('yes'),
-      () => setCopied('failed'),
-    ) ?? setCopied('failed');
+  const write = async (): Promise<void> => {
+    await navigator.clipboard.writeText(text);
+    setCopied('yes');
   };
+  // If the browser forbids this, the user can copy from the field.
+  const copy = () => write().catch(() => setCopied('failed'));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `write` changes only with the text
   useEffect(() => {
     // Some browsers copy only after a click. The button is there for that.
-    if (isCopied) navigator.clipboard?.writeText(text).then(() => setCopied('yes'), ignore);
+    if (isCopied) write().catch(() => undefined);
   }, [isCopied, text]);
   return (
-    <div className="copy-field">
+    <div className="copy-field field-row">
       <label htmlFor={`share-${id}`}>{label}</label>
       <textarea
         id={`share-${id}`}
@@ -34,16 +35,14 @@ export function CopyField({ id, label, text, isCopied = false }: CopyFieldProps)
         readOnly
         rows={2}
         value={text}
-        onFocus={selectAll}
+        onFocus={({ target }) => target.select()}
       />
-      <button type="button" className="button primary" data-testid={`copy-${id}`} onClick={copy}>
+      <span role="status" className="hint is-wide">
+        {copied === 'no' ? '' : t(`share.copied.${copied}`)}
+      </span>
+      <Button className="primary" data-testid={`copy-${id}`} onClick={copy}>
         {t('share.copy', { what: label })}
-      </button>
-      <span role="status">{copied === 'no' ? '' : t(`share.copied.${copied}`)}</span>
+      </Button>
     </div>
   );
 }
-
-const ignore = (): void => undefined;
-
-const selectAll = ({ currentTarget }: FocusEvent<HTMLTextAreaElement>): void => currentTarget.select();

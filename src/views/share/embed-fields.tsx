@@ -2,6 +2,7 @@ import { type JSX, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { currentTrace } from '../../player/selectors';
 import { usePlayer } from '../../player/use-player';
+import { Check } from '../controls';
 import { CopyField } from './copy-field';
 import { type EmbedPanel, type EmbedWishes, embedPanels, type SharePorts } from './ports';
 
@@ -17,36 +18,43 @@ export function EmbedFields({ link, title, ports }: EmbedFieldsProps): JSX.Eleme
   const t = useWords();
   const [wishes, setWishes] = useState(usual);
   const change = (part: Partial<EmbedWishes>): void => setWishes({ ...wishes, ...part });
+  const steps = usePlayer((state) => currentTrace(state).steps.length);
+  const limit = (text: string): number | null => (text === '' ? null : Math.min(steps, Math.max(0, Number(text))));
   return (
-    <section className="share-embed" aria-labelledby="share-embed-title">
-      <h3 id="share-embed-title">{t('share.embed')}</h3>
-      <fieldset className="share-panels">
+    <>
+      <h3>{t('share.embed')}</h3>
+      <fieldset className="field-row">
         <legend>{t('share.panels')}</legend>
         {embedPanels.map((panel) => (
-          <label key={panel}>
-            <input
-              type="checkbox"
-              checked={wishes.panels.includes(panel)}
-              onChange={() => change({ panels: toggled(wishes.panels, panel) })}
-            />
+          <Check
+            key={panel}
+            checked={wishes.panels.includes(panel)}
+            onChange={() => change({ panels: toggled(wishes.panels, panel) })}
+          >
             {t(`share.panel.${panel}`)}
-          </label>
+          </Check>
         ))}
       </fieldset>
-      <div className="share-range">
-        <StepField label={t('share.from')} value={wishes.from} change={(from) => change({ from })} />
-        <StepField label={t('share.to')} value={wishes.to} change={(to) => change({ to })} />
-        <label>
-          <input
-            type="checkbox"
-            checked={wishes.autoplay}
-            onChange={({ target }) => change({ autoplay: target.checked })}
-          />
+      <div className="field-row">
+        {(['from', 'to'] as const).map((end) => (
+          <label key={end}>
+            {t(`share.${end}`)}
+            <input
+              type="number"
+              className="field"
+              min={0}
+              max={steps}
+              value={wishes[end] ?? ''}
+              onChange={({ target }) => change({ [end]: limit(target.value) })}
+            />
+          </label>
+        ))}
+        <Check checked={wishes.autoplay} onChange={() => change({ autoplay: !wishes.autoplay })}>
           {t('share.autoplay')}
-        </label>
+        </Check>
       </div>
       <CopyField id="iframe" label={t('share.iframe')} text={ports.iframe(link, title, wishes)} />
-    </section>
+    </>
   );
 }
 
@@ -54,29 +62,4 @@ export function EmbedFields({ link, title, ports }: EmbedFieldsProps): JSX.Eleme
 function toggled(panels: readonly EmbedPanel[], panel: EmbedPanel): readonly EmbedPanel[] {
   const chosen = embedPanels.filter((each) => panels.includes(each) !== (each === panel));
   return chosen.length === 0 ? panels : chosen;
-}
-
-interface StepFieldProps {
-  readonly label: string;
-  readonly value: number | null;
-  change(value: number | null): void;
-}
-
-function StepField({ label, value, change }: StepFieldProps): JSX.Element {
-  const steps = usePlayer((state) => currentTrace(state).steps.length);
-  return (
-    <label>
-      {label}
-      <input
-        type="number"
-        className="field"
-        min={0}
-        max={steps}
-        value={value ?? ''}
-        onChange={({ target }) =>
-          change(target.value === '' ? null : Math.min(steps, Math.max(0, target.valueAsNumber)))
-        }
-      />
-    </label>
-  );
 }

@@ -32,7 +32,7 @@ export function Made({ made, ports }: { readonly made: MadeLink; readonly ports:
       <p>{t(made.isName ? 'share.name' : 'share.explanation')}</p>
       <CopyField id="link" label={t('share.link')} text={made.link} isCopied />
       {warnings.map((id) => (
-        <p key={id} className="share-warning" role="alert">
+        <p key={id} role="alert">
           {t(`share.${id}`, { count: made.link.length })}
         </p>
       ))}

@@ -6,6 +6,7 @@ import type { CommandProblem } from '../../player/contract';
 import { currentTrace, worldAtPlayhead } from '../../player/selectors';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../player/use-player';
 import { ProblemText } from '../command-box/problem-text';
+import { Button, verbatim } from '../controls';
 
 interface ConditionFormProps {
   readonly text: string;
@@ -41,21 +42,19 @@ export function ConditionForm({ text, write }: ConditionFormProps): JSX.Element 
     use(event.shiftKey ? breakAt : runUntil);
   };
   return (
-    <>
-      <div className="condition">
+    <div>
+      <div className="condition field-row">
         <label htmlFor={`${id}-line`}>{t('stops.condition')}</label>
         <input
           id={`${id}-line`}
           // The dialog opens later, and gives the focus to the element with this attribute. React does not write it.
           ref={(input) => input?.setAttribute('autofocus', '')}
-          className="field"
+          className="field is-wide"
           data-testid="condition"
           list={`${id}-words`}
           aria-invalid={problem !== null}
           aria-describedby={`${id}-problem`}
-          autoComplete="off"
-          autoCapitalize="off"
-          spellCheck={false}
+          {...verbatim}
           placeholder={t('stops.placeholder', { name: world.setup.processes.at(-1)?.name ?? '' })}
           value={text}
           onChange={({ target }) => write(target.value)}
@@ -66,16 +65,14 @@ export function ConditionForm({ text, write }: ConditionFormProps): JSX.Element 
             <option key={completion.word} value={complete(text, completion)} />
           ))}
         </datalist>
-        <button type="button" className="button primary" onClick={() => use(runUntil)}>
+        <Button className="primary" onClick={() => use(runUntil)}>
           {t('stops.run')}
-        </button>
-        <button type="button" className="button" onClick={() => use(breakAt)}>
-          {t('stops.break')}
-        </button>
+        </Button>
+        <Button onClick={() => use(breakAt)}>{t('stops.break')}</Button>
       </div>
-      <div id={`${id}-problem`} role="alert" data-testid="condition-problem">
+      <div id={`${id}-problem`} role="alert" className="problem" data-testid="condition-problem">
         {problem === null ? null : <ProblemText problem={problem} />}
       </div>
-    </>
+    </div>
   );
 }

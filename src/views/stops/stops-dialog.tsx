@@ -1,7 +1,8 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { readableCondition } from '../../player/readable-condition';
-import { usePlayer } from '../../player/use-player';
+import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { Button, Check, Select } from '../controls';
 import { Modal } from '../modal/modal';
 import { ConditionForm } from './condition-form';
 import './stops.css';
@@ -10,71 +11,49 @@ import './stops.css';
 export function StopsDialog(): JSX.Element {
   const t = useWords();
   const [text, setText] = useState('');
+  const { protocol, portrait } = usePlayer((state) => state.entry);
+  const breakpoints = usePlayer((state) => state.breakpoints);
+  const { toggleBreakpoint, removeBreakpoint } = usePlayerStore().getState();
+  const nameOf = (ready: string): string =>
+    t(general.includes(ready) ? `stops.ready.${ready}` : `${portrait.catalogue}.milestone.${ready}.name`);
   return (
     <Modal id="stops" title={t('stops.title')}>
       <ConditionForm text={text} write={setText} />
-      <ReadyChoice take={setText} />
-      <BreakpointList />
+      {/* A choice writes its condition into the input, so that the user learns the language. */}
+      <Select<string>
+        className="field"
+        data-testid="ready"
+        aria-label={t('stops.ready')}
+        value=""
+        values={[...general, ...protocol.milestones]}
+        say={nameOf}
+        choose={setText}
+      >
+        <option value="" disabled>
+          {t('stops.ready')}
+        </option>
+      </Select>
+      <h3>{t('stops.list')}</h3>
+      {breakpoints.length === 0 ? <p>{t('stops.none')}</p> : null}
+      <ul className="breakpoints" aria-live="polite" data-testid="breakpoints">
+        {breakpoints.map(({ id, text, isOn }) => (
+          <li key={id} className="field-row">
+            <Check checked={isOn} onChange={() => toggleBreakpoint(id)}>
+              <code title={text}>{readableCondition(text)}</code>
+            </Check>
+            <Button
+              className="quiet"
+              aria-label={t('stops.remove', { condition: readableCondition(text) })}
+              onClick={() => removeBreakpoint(id)}
+            >
+              ✕
+            </Button>
+          </li>
+        ))}
+      </ul>
     </Modal>
   );
 }
 
-/** Common conditions. A choice writes its condition into the input, so that the user learns the language. */
-function ReadyChoice({ take }: { readonly take: (condition: string) => void }): JSX.Element {
-  const t = useWords();
-  const { protocol, portrait } = usePlayer((state) => state.entry);
-  return (
-    <select
-      className="field"
-      data-testid="ready"
-      aria-label={t('stops.ready')}
-      value=""
-      onChange={({ target }) => take(target.value)}
-    >
-      <option value="" disabled>
-        {t('stops.ready')}
-      </option>
-      {['milestone', 'broken', 'settled'].map((condition) => (
-        <option key={condition} value={condition}>
-          {t(`stops.ready.${condition}`)}
-        </option>
-      ))}
-      {protocol.milestones.map((milestone) => (
-        <option key={milestone} value={milestone}>
-          {t(`${portrait.catalogue}.milestone.${milestone}.name`)}
-        </option>
-      ))}
-    </select>
-  );
-}
-
-function BreakpointList(): JSX.Element {
-  const t = useWords();
-  const breakpoints = usePlayer((state) => state.breakpoints);
-  const toggle = usePlayer((state) => state.toggleBreakpoint);
-  const remove = usePlayer((state) => state.removeBreakpoint);
-  return (
-    <section aria-labelledby="breakpoints-title">
-      <h3 id="breakpoints-title">{t('stops.list')}</h3>
-      {breakpoints.length === 0 ? <p>{t('stops.none')}</p> : null}
-      <ul className="breakpoints" aria-live="polite" data-testid="breakpoints">
-        {breakpoints.map(({ id, text, isOn }) => (
-          <li key={id} data-is-on={isOn}>
-            <label>
-              <input type="checkbox" checked={isOn} onChange={() => toggle(id)} />
-              <code title={text}>{readableCondition(text)}</code>
-            </label>
-            <button
-              type="button"
-              className="button quiet"
-              aria-label={t('stops.remove', { condition: readableCondition(text) })}
-              onClick={() => remove(id)}
-            >
-              ✕
-            </button>
-          </li>
-        ))}
-      </ul>
-    </section>
-  );
-}
+/** The ready conditions that every protocol has. */
+const general = ['milestone', 'broken', 'settled'];

@@ -4,6 +4,7 @@ import { useWords } from '../../../i18n/use-words';
 import { usePresenting } from '../../../player/presenting';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { chooseLanguage } from '../../header/choose-language';
+import { showModal } from '../../modal/show-modal';
 import { useMeasures } from '../measures';
 import { Logo } from '../talk/story-head';
 import './find-field.css';
@@ -16,14 +17,11 @@ export function FindDialog({ children }: { readonly children: ReactNode }): JSX.
   const element = useRef<HTMLDialogElement>(null);
   // The field needs the focus before the next key.
   useLayoutEffect(() => {
-    const opener = document.activeElement;
-    if (element.current?.open === false) element.current.showModal();
+    const leave = showModal(element.current);
     // What the user types replaces the last search. On a phone, the keyboard would cover the questions.
     if (element.current?.dataset.kind === 'phone') element.current.focus();
     else element.current?.querySelector('input')?.select();
-    return () => {
-      if (opener instanceof HTMLElement) opener.focus();
-    };
+    return leave;
   }, []);
   return (
     <dialog

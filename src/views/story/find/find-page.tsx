@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Workshop } from '../../../player/second-run';
+import { verbatim } from '../../controls';
 import type { Overview } from '../../inspector/panel';
 import { AllRuns, ownRuns } from './all-runs';
 import { Choices, choiceId, choicesId } from './choices';
@@ -39,9 +40,7 @@ export function FindPage(props: FindPageProps): JSX.Element {
         aria-expanded={choices.length > 0}
         aria-controls={choicesId}
         aria-activedescendant={choices[active] === undefined ? undefined : choiceId(active)}
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
+        {...verbatim}
         placeholder={t('find.ask')}
         value={query}
         onChange={({ target }) => find.write(target.value)}

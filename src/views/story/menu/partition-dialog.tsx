@@ -2,6 +2,7 @@ import { type FormEvent, type JSX, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
+import { Button, Check } from '../../controls';
 import { Modal } from '../../modal/modal';
 import './partition-dialog.css';
 
@@ -27,25 +28,25 @@ export function PartitionDialog(): JSX.Element {
     <Modal id="partition" title={t('menu.partition')}>
       <form className="partition" onSubmit={split}>
         {processes.map(({ id, name }, i) => (
-          <fieldset key={id}>
+          <fieldset key={id} className="field-row">
             <legend>{name}</legend>
             {offered.map((side) => (
-              <label key={side}>
-                <input
-                  type="radio"
-                  name={name}
-                  checked={sides[i] === side}
-                  onChange={() => setSides(sides.map((old, k) => (k === i ? side : old)))}
-                />
+              <Check
+                key={side}
+                type="radio"
+                name={name}
+                checked={sides[i] === side}
+                onChange={() => setSides(sides.with(i, side))}
+              >
                 {t('menu.partition.side', { side: side + 1 })}
-              </label>
+              </Check>
             ))}
           </fieldset>
         ))}
         <p role="status">{groups.length > 1 ? <code>{command}</code> : t('menu.partition.missing')}</p>
-        <button type="submit" className="button primary" disabled={groups.length < 2}>
+        <Button type="submit" className="primary" disabled={groups.length < 2}>
           {t('menu.partition.split')}
-        </button>
+        </Button>
       </form>
     </Modal>
   );

@@ -1,0 +1,8 @@
+/** Opens a dialog. The result returns the focus, which the browser does not do if a choice in the dialog removes the dialog. */
+export function showModal(dialog: HTMLDialogElement | null): () => void {
+  const opener = document.activeElement;
+  if (dialog?.open === false) dialog.showModal();
+  return () => {
+    if (opener instanceof HTMLElement) opener.focus();
+  };
+}
