@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../i18n/use-words';
 import { presenting } from '../player/presenting';
-import { EarlyDialog } from './early-dialog';
+import { FindDialog } from '../views/story/find/find-dialog';
 
 interface MissingProps {
   readonly children: JSX.Element;
@@ -9,12 +9,14 @@ interface MissingProps {
 
 /** Replaces a dialog that did not load. */
 export const MissingDialog = ({ children }: MissingProps): JSX.Element => (
-  <EarlyDialog title={useWords()('app.late.title')}>{children}</EarlyDialog>
+  <FindDialog id="early" title={useWords()('app.late.title')}>
+    {children}
+  </FindDialog>
 );
 
 /** Replaces the presentation if it did not load. Closing it leads back to the page. */
 export const MissingPresenter = ({ children }: MissingProps): JSX.Element => (
-  <EarlyDialog title={useWords()('app.late.title')} onClose={presenting.leave}>
+  <FindDialog id="early" title={useWords()('app.late.title')} onClose={presenting.leave}>
     {children}
-  </EarlyDialog>
+  </FindDialog>
 );

@@ -1,6 +1,6 @@
 import { type JSX, useLayoutEffect, useRef } from 'react';
 import { useWords } from '../i18n/use-words';
-import { EarlyDialog } from './early-dialog';
+import { FindDialog } from '../views/story/find/find-dialog';
 import { enter, keepText, takeText } from './typed-ahead';
 
 /** The field of the search, until the search has loaded. It then continues with the same text. */
@@ -16,7 +16,7 @@ export function WaitingSearch(): JSX.Element {
     if (typed !== null) keepText(typed);
   }, []);
   return (
-    <EarlyDialog title={t('story.find')} onClose={takeText}>
+    <FindDialog id="early" title={t('story.find')} onClose={takeText}>
       <input
         ref={field}
         className="find-field"
@@ -28,6 +28,6 @@ export function WaitingSearch(): JSX.Element {
           if (key === 'Enter' && !nativeEvent.isComposing) keepText(enter(currentTarget.value));
         }}
       />
-    </EarlyDialog>
+    </FindDialog>
   );
 }

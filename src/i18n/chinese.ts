@@ -1,7 +1,6 @@
 import type { Catalogue } from './translator';
 import app from './zh-CN/app.json' with { type: 'json' };
 import commands from './zh-CN/commands.json' with { type: 'json' };
-import language from './zh-CN/language.json' with { type: 'json' };
 import playing from './zh-CN/playing.json' with { type: 'json' };
 import story from './zh-CN/story.json' with { type: 'json' };
 
@@ -9,7 +8,6 @@ import story from './zh-CN/story.json' with { type: 'json' };
 export const chinese: Catalogue = {
   app,
   commands,
-  language,
   story,
   playing,
 };

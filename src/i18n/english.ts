@@ -1,6 +1,5 @@
 import app from './en/app.json' with { type: 'json' };
 import commands from './en/commands.json' with { type: 'json' };
-import language from './en/language.json' with { type: 'json' };
 import playing from './en/playing.json' with { type: 'json' };
 import story from './en/story.json' with { type: 'json' };
 import type { Catalogue } from './translator';
@@ -9,7 +8,6 @@ import type { Catalogue } from './translator';
 export const english: Catalogue = {
   app,
   commands,
-  language,
   story,
   playing,
 };

@@ -5,6 +5,7 @@ import { currentTrace } from '../../player/selectors';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Button } from '../controls';
 import { Modal } from '../modal/modal';
+import { shownTheme } from '../preferences';
 import type { SharePorts } from '../share/ports';
 import { KindList } from './kind-list';
 import type { KindGroup } from './kinds';
@@ -37,7 +38,7 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
 function settingsAtFirst(state: PlayerState): ExportSettings {
   return {
     ...{ range: 'whole', from: 1, to: Math.max(1, currentTrace(state).steps.length) },
-    ...{ theme: document.documentElement.dataset.theme === 'dark' ? 'dark' : 'light', width: 960, speed: 1 },
+    ...{ theme: shownTheme(), width: 960, speed: 1 },
   };
 }
 

@@ -1,4 +1,4 @@
-import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
 import { calm } from '../../player/calm';
@@ -9,10 +9,10 @@ import { usePresenting } from '../../player/presenting';
 import { keepClock } from '../../player/talk-clock';
 import { usePlayerStore, useRun } from '../../player/use-player';
 import type { Walk } from '../../player/walk';
+import { shownTheme } from '../preferences';
 import { type Channel, channelNameOf, type FromNotes, isFromNotes } from './notes-channel';
 import { sessionOf } from './session';
 import { perform } from './use-presenter-keys';
-import { useTheme } from './use-theme';
 
 /**
  * Keeps the notes window up to date, and carries out its requests. The user can close and reopen either window, because they
@@ -86,7 +86,7 @@ const idleMs = 400;
 function useTell(): (channel: Channel, isIdle?: boolean) => void {
   const t = useWords();
   const player = usePlayerStore();
-  const theme = useTheme();
+  const theme = useSyncExternalStore(onTheme, shownTheme, () => 'light' as const);
   const isBlank = usePresenting((now) => now.isBlank);
   const since = usePresenting((now) => now.since);
   const cover = useStore(covering);
@@ -111,3 +111,9 @@ const placeIn = (state: Player): string => {
   const { scenario, title, branch, step, isPlaying } = calm(state);
   return [scenario.id, title, branch, step, isPlaying].join();
 };
+
+function onTheme(listener: () => void): () => void {
+  const observer = new MutationObserver(listener);
+  observer.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  return () => observer.disconnect();
+}

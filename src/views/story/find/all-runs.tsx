@@ -5,7 +5,7 @@ import { protocolOf } from '../../../player/opening';
 import type { ScenarioGroup } from '../../../player/scenario-groups';
 import { usePlayer } from '../../../player/use-player';
 import type { Overview } from '../../inspector/panel';
-import { Chevron } from './chevron';
+import { Chevron } from '../talk/chevron';
 
 /** The group of the runs that the user has saved. */
 export const ownRuns = 'find.own';

@@ -1,12 +1,11 @@
-import { type JSX, useEffect, useRef } from 'react';
-import type { Translate } from '../../../i18n/translator';
+import { type JSX, type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Registry, ScenarioSource } from '../../../player/contract';
 import { headingIn } from '../../../player/heading';
 import { protocolOf } from '../../../player/opening';
 import { usePlayer } from '../../../player/use-player';
 import { questionKey } from '../../why/question-key';
-import { Chevron } from './chevron';
+import { Chevron } from '../talk/chevron';
 import { StripPicture } from './strip-picture';
 import { useStrip } from './strips';
 import { type Choice, type Find, isRun } from './use-find';
@@ -55,12 +54,7 @@ export function Choices({ group, choices, registry, kind, isAnswered, active, ac
             {isRun(choice) ? (
               <Run source={choice} registry={registry} kind={kind} isFirst={place === 0} />
             ) : (
-              <>
-                <span className="find-text is-alone">
-                  <Line choice={choice} />
-                </span>
-                <span className="find-summary is-alone">{aboutIn(choice, t)}</span>
-              </>
+              <Other choice={choice} />
             )}
           </div>
         ))}
@@ -79,28 +73,23 @@ function idOf(choice: Choice): string {
   return 'labelId' in choice ? `find-${choice.id}` : `question ${questionKey(choice)}`;
 }
 
-const aboutIn = (choice: Exclude<Choice, ScenarioSource>, t: Translate): string | null => {
-  if (typeof choice === 'string') return null;
-  if ('aboutId' in choice) return t(choice.aboutId);
-  return 'because' in choice && choice.because !== null ? t(choice.because) : null;
-};
-
-function Line({ choice }: { readonly choice: Exclude<Choice, ScenarioSource> }): JSX.Element {
+/** Anything but a run: what it does, and below that what it is about. */
+function Other({ choice }: { readonly choice: Exclude<Choice, ScenarioSource> }): JSX.Element {
   const t = useWords();
-  if (typeof choice === 'string') return <>{t('find.do', { what: choice })}</>;
-  if ('asked' in choice) return <>{t('find.about', { question: t(choice.asked) })}</>;
-  if ('labelId' in choice)
-    return (
-      <>
-        {t(choice.labelId)} <Chevron />
-      </>
-    );
-  return (
+  const lines = (text: string, sign: ReactNode = null, about = ''): JSX.Element => (
     <>
-      {t('find.do', { what: t(`find.action.${choice.action}`) })}{' '}
-      {choice.cap === undefined ? null : <kbd>{choice.cap}</kbd>}
+      <span className="find-text is-alone">
+        {text} {sign}
+      </span>
+      <span className="find-summary is-alone">{about}</span>
     </>
   );
+  if (typeof choice === 'string') return lines(t('find.do', { what: choice }));
+  if ('labelId' in choice) return lines(t(choice.labelId), <Chevron />, t(choice.aboutId));
+  if ('action' in choice)
+    return lines(t('find.do', { what: t(`find.action.${choice.action}`) }), choice.cap && <kbd>{choice.cap}</kbd>);
+  const because = 'because' in choice && choice.because !== null ? t(choice.because) : '';
+  return lines(t('find.about', { question: t(choice.asked) }), null, because);
 }
 
 interface RunProps extends Pick<Props, 'registry' | 'kind'> {

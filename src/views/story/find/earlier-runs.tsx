@@ -13,9 +13,12 @@ export interface EarlierRun {
   readonly branches: number;
 }
 
-/** Access to the saved runs. `problem` is a message for the user if something failed. */
+/** `problem` is a message for the user if something failed. */
+type Found = { readonly runs: readonly EarlierRun[]; readonly problem: Sentence | null };
+
+/** Access to the saved runs. */
 export interface EarlierRuns {
-  list(): Promise<{ readonly runs: readonly EarlierRun[]; readonly problem: Sentence | null }>;
+  list(): Promise<Found>;
   open(id: string): Promise<void>;
   forget(id: string): Promise<void>;
   openFile(file: File): void;
@@ -24,15 +27,16 @@ export interface EarlierRuns {
 /** The user's own runs: the saved ones, newest first, and those in files. */
 export function EarlierRunList({ earlier }: { readonly earlier: EarlierRuns }): JSX.Element {
   const t = useWords();
-  const [runs, setRuns] = useState<readonly EarlierRun[]>([]);
-  const [problem, setProblem] = useState<Sentence | null>(null);
-  const read = (): void => {
-    void earlier.list().then((found) => {
-      setRuns(found.runs);
-      setProblem(found.problem);
-    });
-  };
+  const language = usePlayer((state) => state.language);
+  const openDialog = usePlayer((state) => state.openDialog);
+  const [{ runs, problem }, setFound] = useState<Found>({ runs: [], problem: null });
+  const read = (): void => void earlier.list().then(setFound);
   useEffect(read, [earlier]);
+  const open = (id: string): void => {
+    openDialog(null);
+    void earlier.open(id);
+  };
+  const dates = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' });
   return (
     <section className="find-own" aria-label={t('find.own')}>
       <button type="button" data-testid="open-file" onClick={() => chooseFile(earlier.openFile)}>
@@ -40,9 +44,19 @@ export function EarlierRunList({ earlier }: { readonly earlier: EarlierRuns }): 
       </button>
       {problem === null ? null : <p role="alert">{t(problem)}</p>}
       <ul>
-        {runs.map((run) => (
-          <li key={run.id}>
-            <Earlier run={run} open={() => earlier.open(run.id)} forget={() => earlier.forget(run.id).then(read)} />
+        {runs.map(({ id, title, savedAt, steps, branches }) => (
+          <li key={id}>
+            <button type="button" onClick={() => open(id)}>
+              {title}
+              <small>{t('find.ownSummary', { when: dates.format(savedAt), steps, branches })}</small>
+            </button>
+            <button
+              type="button"
+              aria-label={t('find.forget', { title, when: dates.format(savedAt) })}
+              onClick={() => earlier.forget(id).then(read)}
+            >
+              ✕
+            </button>
           </li>
         ))}
       </ul>
@@ -60,35 +74,4 @@ export function chooseFile(open: (file: File) => void): void {
     if (file !== undefined) open(file);
   };
   input.click();
-}
-
-interface EarlierProps {
-  readonly run: EarlierRun;
-  open(): Promise<void>;
-  forget(): Promise<void>;
-}
-
-function Earlier({ run, open, forget }: EarlierProps): JSX.Element {
-  const t = useWords();
-  const language = usePlayer((state) => state.language);
-  const openDialog = usePlayer((state) => state.openDialog);
-  const { title, steps, branches } = run;
-  const when = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format(run.savedAt);
-  return (
-    <>
-      <button
-        type="button"
-        onClick={() => {
-          openDialog(null);
-          void open();
-        }}
-      >
-        {title}
-        <small>{t('find.ownSummary', { when, steps, branches })}</small>
-      </button>
-      <button type="button" aria-label={t('find.forget', { title, when })} onClick={() => void forget()}>
-        ✕
-      </button>
-    </>
-  );
 }

@@ -1,16 +1,21 @@
 import { type JSX, type ReactNode, useLayoutEffect, useRef } from 'react';
-import { otherThan } from '../../../i18n/languages';
 import { useWords } from '../../../i18n/use-words';
 import { usePresenting } from '../../../player/presenting';
-import { usePlayer, usePlayerStore } from '../../../player/use-player';
-import { chooseLanguage } from '../../header/choose-language';
+import { usePlayerStore } from '../../../player/use-player';
 import { showModal } from '../../modal/show-modal';
 import { useMeasures } from '../measures';
-import { Logo } from '../talk/story-head';
+import { LanguageButton, Logo } from '../talk/story-head';
 import './find-field.css';
 
-/** Covers the page. */
-export function FindDialog({ children }: { readonly children: ReactNode }): JSX.Element {
+interface FindDialogProps {
+  readonly id: 'picker' | 'early';
+  readonly title: string;
+  readonly children: ReactNode;
+  readonly onClose?: (() => void) | undefined;
+}
+
+/** Covers the page. It comes with the first picture, so it also stands in for dialogs that have not loaded. */
+export function FindDialog({ id, title, children, onClose }: FindDialogProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const { kind } = useMeasures(usePresenting((now) => now.isOn));
@@ -19,8 +24,13 @@ export function FindDialog({ children }: { readonly children: ReactNode }): JSX.
   useLayoutEffect(() => {
     const leave = showModal(element.current);
     // What the user types replaces the last search. On a phone, the keyboard would cover the questions.
-    if (element.current?.dataset.kind === 'phone') element.current.focus();
-    else element.current?.querySelector('input')?.select();
+    const field =
+      element.current?.dataset.kind === 'phone'
+        ? null
+        : element.current?.querySelector<HTMLInputElement>('[role=combobox]');
+    if (field) field.select();
+    // Otherwise a space would press the first button.
+    else element.current?.focus();
     return leave;
   }, []);
   return (
@@ -29,18 +39,21 @@ export function FindDialog({ children }: { readonly children: ReactNode }): JSX.
       className="story find"
       tabIndex={-1}
       data-kind={kind}
-      data-testid="dialog-picker"
-      aria-label={t('find.ask')}
-      onClose={() => player.getState().openDialog(null)}
+      data-testid={`dialog-${id}`}
+      aria-label={title}
+      onClose={() => {
+        onClose?.();
+        player.getState().openDialog(null);
+      }}
     >
       <header className="find-head">
         <Logo />
         <strong>Ensemble</strong>
-        <OtherLanguage />
+        <LanguageButton />
         <button
           type="button"
           className="find-leave"
-          aria-label={t('find.leave')}
+          aria-label={t('story.back')}
           onClick={() => element.current?.close()}
         >
           <kbd>{kind === 'phone' ? '✕' : 'Esc'}</kbd>
@@ -48,16 +61,5 @@ export function FindDialog({ children }: { readonly children: ReactNode }): JSX.
       </header>
       {children}
     </dialog>
-  );
-}
-
-function OtherLanguage(): JSX.Element {
-  const t = useWords();
-  const player = usePlayerStore();
-  const other = otherThan(usePlayer((state) => state.language));
-  return (
-    <button type="button" lang={other} onClick={() => chooseLanguage(player, other)}>
-      {t(`language.short.${other}`)}
-    </button>
   );
 }

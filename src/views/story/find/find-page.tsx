@@ -1,13 +1,15 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Workshop } from '../../../player/second-run';
+import { usePlayerStore } from '../../../player/use-player';
 import { verbatim } from '../../controls';
 import type { Overview } from '../../inspector/panel';
+import { Chevron } from '../talk/chevron';
 import { AllRuns, ownRuns } from './all-runs';
 import { Choices, choiceId, choicesId } from './choices';
 import { EarlierRunList, type EarlierRuns } from './earlier-runs';
 import { FindDialog } from './find-dialog';
-import { FindFoot } from './find-foot';
+import { take } from './page-actions';
 import { Refusal } from './refusal';
 import { useDrawnStrips } from './strips';
 import { useFind } from './use-find';
@@ -27,11 +29,12 @@ export function FindPage(props: FindPageProps): JSX.Element {
   const { earlier, overviews } = props;
   const { registry } = props.workshop;
   const t = useWords();
+  const player = usePlayerStore();
   const find = useFind(props);
   const { query, groups, group, choices, active, openGroup } = find;
   useDrawnStrips(find.runs, registry);
   return (
-    <FindDialog>
+    <FindDialog id="picker" title={t('find.ask')}>
       <input
         className="find-field"
         data-testid="find"
@@ -59,10 +62,20 @@ export function FindPage(props: FindPageProps): JSX.Element {
         )}
         {group === ownRuns ? <EarlierRunList earlier={earlier} /> : <Choices registry={registry} {...find} />}
       </div>
-      <FindFoot
-        isBrowsing={group !== null}
-        browse={() => openGroup(group === null ? (groups[0]?.name ?? null) : null)}
-      />
+      <footer className="find-foot">
+        <button
+          type="button"
+          data-testid="all-runs"
+          onClick={() => openGroup(group === null ? (groups[0]?.name ?? null) : null)}
+        >
+          {t(group === null ? 'find.all' : 'find.questions')} <Chevron />
+        </button>
+        {(['build', 'present', 'share', 'export'] as const).map((action) => (
+          <button key={action} type="button" onClick={() => take(action, player)}>
+            {t(`find.${action}`)} <Chevron />
+          </button>
+        ))}
+      </footer>
     </FindDialog>
   );
 }

@@ -1,11 +1,10 @@
-import { otherThan } from '../../../i18n/languages';
 import type { PlayerStore } from '../../../player/player';
 import { presenting } from '../../../player/presenting';
 import english from '../../../search/synonyms/en.json' with { type: 'json' };
 import chinese from '../../../search/synonyms/zh-CN.json' with { type: 'json' };
-import { chooseLanguage } from '../../header/choose-language';
 import { capsOf } from '../../keys-sheet/caps-of';
 import { keyBindings } from '../../keys-sheet/keys';
+import { turnLanguage, turnTheme } from '../../preferences';
 
 type ActionName = keyof typeof english.actions;
 
@@ -34,8 +33,8 @@ const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (player: Pla
   keys: (player) => player.getState().openDialog('keys'),
   undo: (player) => player.getState().undo(),
   redo: (player) => player.getState().redo(),
-  language: (player) => chooseLanguage(player, otherThan(player.getState().language)),
-  theme: (player) => player.getState().setTheme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark'),
+  language: turnLanguage,
+  theme: turnTheme,
 };
 
 /** Closes the search first, because some actions open another dialog. */

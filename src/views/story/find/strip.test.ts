@@ -25,17 +25,17 @@ describe('the strip of a run', () => {
       reading,
     );
     expect(paths).toEqual([
-      { look: 'is-era-1 is-solid', d: 'M0 15.5H199.2' },
-      { look: 'is-era-1', d: 'M0 24.5H99.2' },
+      { look: 'era-1 is-solid', d: 'M0 15.5H199.2' },
+      { look: 'era-1', d: 'M0 24.5H99.2' },
       { look: 'is-vacant', d: 'M100 24.5H299.2' },
-      { look: 'is-era-2 is-solid', d: 'M300 24.5H399.2' },
+      { look: 'era-2 is-solid', d: 'M300 24.5H399.2' },
     ]);
   });
 
   it('joins spans that look the same', () => {
     const lanes = [lane(1, [0, { era: 1 }], [30, { era: 1, earlier: 3 }])];
     const { paths } = stripOf({ lanes, scenes: emptyVector() }, reading);
-    expect(paths).toEqual([{ look: 'is-era-1', d: 'M0 20H399.2' }]);
+    expect(paths).toEqual([{ look: 'era-1', d: 'M0 20H399.2' }]);
   });
 
   it('is red from where the run breaks a property', () => {

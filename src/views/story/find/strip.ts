@@ -2,7 +2,7 @@ import { isDown, type Place } from '../../../kernel/story';
 import { at, slice } from '../../../kernel/vector';
 import { lengthOf, type Reading, secondAt } from '../../../story/reading';
 import type { Telling } from '../../../story/telling';
-import { eraName } from '../era-colour';
+import { eraClass } from '../stage/mark';
 
 /** A small picture of a run: a path for each colour. Lanes are lines, so that a path can contain many of them. */
 export interface Strip {
@@ -54,5 +54,5 @@ function lookOf(place: Place): string | null {
   if (era === 'vacant') return 'is-vacant';
   if (era === 'none') return role === 'locked' ? 'is-locked' : 'is-plain';
   const kind = role === 'leads' || role === 'proposes' ? ' is-solid' : role === 'stale' ? ' is-stale' : '';
-  return `is-era-${eraName(era)}${kind}`;
+  return `${eraClass(era)}${kind}`;
 }

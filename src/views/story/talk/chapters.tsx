@@ -1,5 +1,4 @@
-import { type JSX, type RefObject, useLayoutEffect, useRef } from 'react';
-import { loadFirstTexts } from '../../../i18n/load-texts';
+import { type JSX, useLayoutEffect, useRef } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Instant } from '../../../kernel/ids';
 import { isChanged } from '../../../player/branches';
@@ -10,20 +9,16 @@ import { sceneAt, type ToldRun } from '../../../player/told-run';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import type { Chapter } from '../../../story/chapters';
 import { secondAt } from '../../../story/reading';
-import { late } from '../../late/late';
 import { textWidth } from '../text-width';
 import { useStoryMeasures, useToldRun } from '../use-story';
 import { chaptersThatFit } from './chapter-room';
+import { lateExtra } from './late-extra';
 import { NoticeLine, useIsNoticed } from './notice-line';
 import { ProtocolName, useProtocolName } from './protocol-name';
 import './chapters.css';
 
 /** The chapters that do not fit, as a list behind three dots. */
-const Hidden = late(
-  async () => (await import('../menu/by-hand')).ChapterList,
-  () => null,
-  loadFirstTexts,
-);
+const Hidden = lateExtra((parts) => parts.ChapterList);
 
 const sizes = { projector: 24, laptop: 20, phone: 17, compact: 16 } as const;
 /** The signs of a presentation are at the end of the line. A run that the user has changed has two of them. */
@@ -50,13 +45,12 @@ export function Chapters(): JSX.Element {
   const { kind, width, margin } = useStoryMeasures();
   const player = usePlayerStore();
   const run = useToldRun();
-  const present = usePlayer((state) => chapterAt(run.chapters, sceneAt(run, state.step)));
+  const present = usePresentChapter();
   const { name, variant } = useProtocolName();
   const signs = usePlayer(signRoom);
   const size = sizes[kind];
   const gap = 1.6 * size;
-  const titleOf = ({ title }: Chapter): string => (title === null ? '' : t(title));
-  const titles = run.chapters.map(titleOf);
+  const titles = run.chapters.map(({ title }) => (title === null ? '' : t(title)));
   const widths = titles.map((title) => textWidth(title, size, true) + gap);
   // Around the name and its variant there are two spaces and a line.
   const protocol = textWidth(name, size, true) + textWidth(variant, size) + 2.1 * size;
@@ -68,28 +62,35 @@ export function Chapters(): JSX.Element {
     player.getState().dismissNotice();
     player.getState().seek(scene.at);
   };
+  const buttons = titles.map((title, i) =>
+    title === '' ? null : (
+      <button
+        // biome-ignore lint/suspicious/noArrayIndexKey: two chapters can have the same title
+        key={i}
+        type="button"
+        aria-current={i === present ? 'step' : undefined}
+        data-title={title}
+        onClick={() => goTo(i)}
+      >
+        {title}
+        {i === present ? <Progress run={run} present={present} /> : null}
+      </button>
+    ),
+  );
   return (
     // biome-ignore lint/a11y/useSemanticElements: two runs side by side must not have two landmarks with the same name
     <div role="group" className="story-titles" aria-label={t('story.chapters')} data-testid="chapters">
-      {from > 0 && <Hidden titles={titles.slice(0, from)} first={0} goTo={goTo} />}
-      {titles.slice(from, to).map((title, i) =>
-        title === '' ? null : (
-          <button
-            // biome-ignore lint/suspicious/noArrayIndexKey: two chapters can have the same title
-            key={from + i}
-            type="button"
-            aria-current={from + i === present ? 'step' : undefined}
-            data-title={title}
-            onClick={() => goTo(from + i)}
-          >
-            {title}
-            {from + i === present ? <Progress run={run} present={present} /> : null}
-          </button>
-        ),
-      )}
-      {to < titles.length && <Hidden titles={titles.slice(to)} first={to} goTo={goTo} />}
+      {from > 0 && <Hidden buttons={buttons.slice(0, from)} />}
+      {buttons.slice(from, to)}
+      {to < titles.length && <Hidden buttons={buttons.slice(to)} />}
     </div>
   );
+}
+
+/** The position of the chapter at the playhead. */
+export function usePresentChapter(): number {
+  const run = useToldRun();
+  return usePlayer((state) => chapterAt(run.chapters, sceneAt(run, state.step)));
 }
 
 /** The position of the chapter that contains a scene. */
@@ -108,22 +109,17 @@ function shareRead({ chapters, reading }: ToldRun, present: number, now: Instant
   return to <= from ? 1 : Math.min(1, Math.max(0, (secondAt(reading, now) - from) / (to - from)));
 }
 
+/** The line moves with every frame, without rendering. */
 function Progress({ run, present }: { readonly run: ToldRun; readonly present: number }): JSX.Element {
-  const line = useRef<HTMLSpanElement>(null);
-  useProgress(line, run, present);
-  return <span className="story-progress" ref={line} />;
-}
-
-/** Moves the line with every frame, without rendering. */
-function useProgress(line: RefObject<HTMLSpanElement | null>, run: ToldRun, present: number): void {
   const player = usePlayerStore();
+  const line = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
-    const place = (): void => {
-      const state = player.getState();
+    const place = (state: PlayerState): void => {
       const share = shareRead(run, present, state.playhead, endOf(currentTrace(state)));
       line.current?.style.setProperty('--share', share.toFixed(4));
     };
-    place();
+    place(player.getState());
     return player.subscribe(place);
-  }, [player, line, run, present]);
+  }, [player, run, present]);
+  return <span className="story-progress" ref={line} />;
 }

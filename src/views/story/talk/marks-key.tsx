@@ -3,14 +3,14 @@ import { useWords } from '../../../i18n/use-words';
 import { type Instant, instant } from '../../../kernel/ids';
 import { lowerBound, toArray } from '../../../kernel/vector';
 import { worldAtPlayhead } from '../../../player/selectors';
-import { sceneAt } from '../../../player/told-run';
 import { usePlayer } from '../../../player/use-player';
 import type { Lane } from '../../../story/telling';
 import { textWidth } from '../text-width';
 import { writesOf } from '../time/writes';
 import { useStoryMeasures, useToldRun } from '../use-story';
-import { chapterAt } from './chapters';
+import { chapterAt, usePresentChapter } from './chapters';
 import { type KeyMark, keyMarks, markView, writeMark } from './key-marks';
+import { smallSizes } from './saying';
 import './marks-key.css';
 
 /**
@@ -33,7 +33,7 @@ export function MarksKey({ room }: { readonly room: number }): JSX.Element | nul
   const named = ({ id, mark }: KeyMark) => ({ name: t(id), mark });
   const main = isNew && open !== undefined && isMixed(cells) ? keyMarks(open.era).map(named) : [];
   const writes = isWriteNew && write !== null && write <= world.now ? [named(writeMark)] : [];
-  const size = { projector: 22, laptop: 18, phone: 18, compact: 15 }[kind];
+  const size = smallSizes[kind];
   const widthOf = (shown: typeof main): number =>
     shown.reduce((sum, { name }) => sum + textWidth(name, size) + 2.9 * size, 0);
   // The blocks are more important. On a phone, they have a line of their own.
@@ -61,9 +61,8 @@ function firstWrite(lanes: readonly Lane[]): Instant | null {
 
 /** Whether the playhead is in the chapter of an instant. */
 function useIsInChapterOf(when: Instant | null): boolean {
-  const run = useToldRun();
-  const { telling, chapters } = run;
-  const present = usePlayer((state) => chapterAt(chapters, sceneAt(run, state.step)));
+  const { telling, chapters } = useToldRun();
+  const present = usePresentChapter();
   if (when === null) return false;
   return chapterAt(chapters, Math.max(0, lowerBound(telling.scenes, ({ at }) => at > when) - 1)) === present;
 }

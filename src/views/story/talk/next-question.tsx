@@ -6,6 +6,7 @@ import type { PlayerStore } from '../../../player/player';
 import { tryOut } from '../../../player/try-out';
 import { usePlayerStore } from '../../../player/use-player';
 import { ask, stopAsking } from './asking';
+import { Chevron } from './chevron';
 
 type Next = NonNullable<Claim['next']>;
 
@@ -68,8 +69,6 @@ interface RowButtonProps {
 const RowButton = ({ text, name, onClick }: RowButtonProps): JSX.Element => (
   <button type="button" className="story-next" data-testid={name} onClick={onClick}>
     {text}
-    <svg viewBox="0 0 16 16" aria-hidden="true">
-      <path d="M5 3l6 5-6 5" />
-    </svg>
+    <Chevron />
   </button>
 );

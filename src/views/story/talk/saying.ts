@@ -16,6 +16,8 @@ export interface Saying {
 
 /** Font sizes of claim and reason. */
 export const sayingSizes = { projector: [51, 29], laptop: [52, 26], phone: [30, 20], compact: [36, 20] } as const;
+/** Font sizes of terms and of the key, which stand next to the reason. */
+export const smallSizes = { projector: 22, laptop: 18, phone: 16, compact: 15 } as const;
 
 /** Makes a claim and its reason fit the width of the page. */
 export function sayingOf(claim: string, reason: string, { kind, width, margin }: Measures): Saying {

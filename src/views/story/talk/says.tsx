@@ -1,16 +1,11 @@
 import type { JSX, ReactNode } from 'react';
-import { loadFirstTexts } from '../../../i18n/load-texts';
 import { usePlayer } from '../../../player/use-player';
-import { late } from '../../late/late';
+import { lateExtra } from './late-extra';
 import type { Saying } from './saying';
 import './says.css';
 
 /** At first, all blocks are alike. */
-const MarksKey = late(
-  async () => (await import('../menu/by-hand')).MarksKey,
-  () => null,
-  loadFirstTexts,
-);
+const MarksKey = lateExtra((parts) => parts.MarksKey);
 
 interface SaysProps {
   readonly saying: Saying;

@@ -1,31 +1,33 @@
 import type { JSX, ReactNode } from 'react';
 import { type LanguageTag, otherThan } from '../../../i18n/languages';
 import { useWords } from '../../../i18n/use-words';
-import { sceneAt } from '../../../player/told-run';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
-import { chooseLanguage } from '../../header/choose-language';
+import { turnLanguage, turnTheme } from '../../preferences';
 import { useStoryMeasures, useToldRun } from '../use-story';
-import { chapterAt } from './chapters';
+import { usePresentChapter } from './chapters';
 import { NoticeLine, useIsNoticed } from './notice-line';
 import { useProtocolName } from './protocol-name';
 import './story-head.css';
 
-/**
- * The run, the search, the language, the theme and the Workbench, which adds its tools. A projector shows none of them.
- */
+/** The run, the search, the language, the theme and the Workbench, which adds its tools. A projector shows none of them. */
 export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX.Element | null {
   const { kind } = useStoryMeasures();
-  if (kind === 'projector') return null;
-  return kind === 'phone' ? <PhoneHead /> : <LaptopHead tools={tools} />;
-}
-
-function LaptopHead({ tools }: { readonly tools: ReactNode }): JSX.Element {
   const t = useWords();
   const isWorkbench = usePlayer((state) => state.isWorkbench);
   const player = usePlayerStore();
   const title = usePlayer((state) => state.title);
   const isNoticed = useIsNoticed();
   const find = (): void => player.getState().openDialog('picker');
+  if (kind === 'projector') return null;
+  if (kind === 'phone')
+    return (
+      <header className="story-head">
+        {isNoticed ? <NoticeLine /> : <PhoneTitles title={title} />}
+        <button type="button" className="story-ask" data-testid="open-picker" onClick={find}>
+          {t('story.find')}
+        </button>
+      </header>
+    );
   return (
     <header className="story-head">
       <button type="button" className="story-home" title={t('story.find')} onClick={find}>
@@ -38,7 +40,18 @@ function LaptopHead({ tools }: { readonly tools: ReactNode }): JSX.Element {
         {t('story.find')} <kbd>/</kbd>
       </button>
       <LanguageButton />
-      <ThemeButton />
+      <button
+        type="button"
+        aria-label={t('story.theme')}
+        title={t('story.theme')}
+        data-testid="theme"
+        onClick={() => turnTheme(player)}
+      >
+        <svg className="story-theme" viewBox="0 0 20 20" aria-hidden="true">
+          <circle cx="10" cy="10" r="7.5" />
+          <path d="M10 2.5a7.5 7.5 0 0 1 0 15z" />
+        </svg>
+      </button>
       <button
         type="button"
         role="switch"
@@ -56,40 +69,21 @@ function LaptopHead({ tools }: { readonly tools: ReactNode }): JSX.Element {
   );
 }
 
-function PhoneHead(): JSX.Element {
+function PhoneTitles({ title }: { readonly title: string }): JSX.Element {
   const t = useWords();
-  const player = usePlayerStore();
-  const run = useToldRun();
   const { name, variant } = useProtocolName();
-  const present = usePlayer((state) => chapterAt(run.chapters, sceneAt(run, state.step)));
-  const chapter = run.chapters[present]?.title ?? null;
-  const title = usePlayer((state) => state.title);
-  const isNoticed = useIsNoticed();
+  const chapter = useToldRun().chapters[usePresentChapter()]?.title;
   return (
-    <header className="story-head">
-      {isNoticed ? (
-        <NoticeLine />
-      ) : (
-        <>
-          <strong className="story-name">
-            <span>
-              <span>{name}</span>
-              {chapter === null ? null : <em>{t(chapter)}</em>}
-            </span>
-            <small>{variant}</small>
-          </strong>
-          <span className="story-title">{title}</span>
-        </>
-      )}
-      <button
-        type="button"
-        className="story-ask"
-        data-testid="open-picker"
-        onClick={() => player.getState().openDialog('picker')}
-      >
-        {t('story.find')}
-      </button>
-    </header>
+    <>
+      <strong className="story-name">
+        <span>
+          <span>{name}</span>
+          {chapter ? <em>{t(chapter)}</em> : null}
+        </span>
+        <small>{variant}</small>
+      </strong>
+      <span className="story-title">{title}</span>
+    </>
   );
 }
 
@@ -103,29 +97,13 @@ export const Logo = (): JSX.Element => (
   </svg>
 );
 
-function LanguageButton(): JSX.Element {
+export function LanguageButton(): JSX.Element {
   const player = usePlayerStore();
   const other = otherThan(usePlayer((state) => state.language));
   return (
-    <button type="button" lang={other} data-testid={`language-${other}`} onClick={() => chooseLanguage(player, other)}>
+    <button type="button" lang={other} data-testid={`language-${other}`} onClick={() => turnLanguage(player)}>
       {ownNames[other]}
     </button>
   );
 }
 const ownNames: Readonly<Record<LanguageTag, string>> = { en: 'English', 'zh-CN': '中文' };
-
-function ThemeButton(): JSX.Element {
-  const t = useWords();
-  const player = usePlayerStore();
-  // The root has the theme that the user sees, also if the system chose it.
-  const turn = (): void =>
-    player.getState().setTheme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark');
-  return (
-    <button type="button" aria-label={t('story.theme')} title={t('story.theme')} data-testid="theme" onClick={turn}>
-      <svg className="story-theme" viewBox="0 0 20 20" aria-hidden="true">
-        <circle cx="10" cy="10" r="7.5" />
-        <path d="M10 2.5a7.5 7.5 0 0 1 0 15z" />
-      </svg>
-    </button>
-  );
-}

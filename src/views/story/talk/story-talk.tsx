@@ -1,41 +1,32 @@
 import { type ComponentType, type JSX, useMemo } from 'react';
-import { loadFirstTexts } from '../../../i18n/load-texts';
 import { useWords } from '../../../i18n/use-words';
 import { hasCutLink } from '../../../kernel/world';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
 import { nextQuestion } from '../../../player/what-next';
 import type { Scene } from '../../../story/telling';
-import { late } from '../../late/late';
 import { textWidth } from '../text-width';
 import { useIsOver, useScene, useStoryMeasures, useToldRun } from '../use-story';
 import { useAsked } from './asking';
 import { ChapterLine, Chapters } from './chapters';
 import { ContestTable } from './contest-table';
 import { termsAt } from './first-uses';
+import { lateExtra } from './late-extra';
 import { NextQuestion } from './next-question';
 import { shownTally } from './places-of';
 import { QuorumRow } from './quorum-row';
-import { sayingOf } from './saying';
+import { sayingOf, smallSizes } from './saying';
 import { Says } from './says';
 import { SpokenClaim } from './spoken-claim';
 import './story-talk.css';
 
-const Summary = late(
-  async () => (await import('../menu/by-hand')).Summary,
-  () => null,
-  loadFirstTexts,
-);
+const Summary = lateExtra((parts) => parts.Summary);
 
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
 export type AnswerType = ComponentType<{ readonly children: JSX.Element }>;
 
-interface StoryTalkProps {
-  readonly answer: AnswerType;
-}
-
 /** What is true now, why, who has agreed so far, and what to ask next. */
-export function StoryTalk({ answer: Answer }: StoryTalkProps): JSX.Element | null {
+export function StoryTalk({ answer: Answer }: { readonly answer: AnswerType }): JSX.Element | null {
   const asked = useAsked();
   const scene = useScene();
   const isPlaying = usePlayer((state) => state.isPlaying);
@@ -64,7 +55,7 @@ function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boole
   const reason = because === null ? '' : t(because);
   const saying = sayingOf(claim, reason, measures);
   // The row below the cards belongs to the tally.
-  const isTermBeside = tally !== null && term !== '' && textWidth(term, termSize[measures.kind]) < saying.room - 40;
+  const isTermBeside = tally !== null && term !== '' && textWidth(term, smallSizes[measures.kind]) < saying.room - 40;
   return (
     <>
       <ChapterLine>
@@ -91,5 +82,3 @@ function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boole
     </>
   );
 }
-
-const termSize = { projector: 22, laptop: 18, phone: 16, compact: 15 } as const;
