@@ -13,3 +13,6 @@ export function ownName(t: Translate, { catalogue }: Speaker, key: string): stri
   const text = t(id, { peer });
   return text === id ? name : text;
 }
+
+export const milestoneName = (t: Translate, { catalogue }: Speaker, milestone: string): string =>
+  t(`${catalogue}.milestone.${milestone}.name`);

@@ -31,7 +31,7 @@ export const EventList = memo(function EventList(): JSX.Element {
           onChange={({ target }) => setText(target.value)}
         />
       </header>
-      <fieldset aria-label={t('events.families')}>
+      <fieldset className="tab-list" aria-label={t('events.families')}>
         {[null, ...portrait.families].map((each) => (
           <button key={each} type="button" aria-pressed={each === family} onClick={() => choose(each)}>
             {each === null ? t('events.all') : ownName(t, portrait, `family.${each}`)}

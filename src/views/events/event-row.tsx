@@ -26,15 +26,8 @@ interface EventRowProps {
 }
 
 /** When, where, what a message carried, and what it did. Bold if that changed a card or a tally. */
-export const EventRow = memo(function EventRow({
-  row,
-  count,
-  height,
-  step,
-  timeWidth,
-  isNow,
-  isCursor,
-}: EventRowProps): JSX.Element {
+export const EventRow = memo(function EventRow(props: EventRowProps): JSX.Element {
+  const { row, count, height, step, timeWidth, isNow, isCursor } = props;
   const t = useWords();
   const { portrait } = usePlayer((state) => state.entry);
   const { setup, milestones } = useCalmPlayer(currentTrace);

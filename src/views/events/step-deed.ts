@@ -3,6 +3,7 @@ import type { Portrait } from '../../kernel/describe';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import type { Step, Trace } from '../../kernel/trace';
 import { lowerBound, slice } from '../../kernel/vector';
+import { milestoneName } from '../own-name';
 import type { StepSummary } from './step-summary';
 import { stepTitle } from './step-words';
 
@@ -23,7 +24,7 @@ export function stepDeed(
   const from = lowerBound(milestones, ({ step }) => step >= index);
   const reached = [...slice(milestones, from, from + 8)].filter(({ step }) => step === index);
   if (reached.length > 0) {
-    const names = reached.map(({ milestone }) => t(`${portrait.catalogue}.milestone.${milestone}.name`));
+    const names = reached.map(({ milestone }) => milestoneName(t, portrait, milestone));
     return { text: [...new Set(names)].join(', '), isNews: true };
   }
   const did = effects.flatMap((effect) => {

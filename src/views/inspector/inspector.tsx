@@ -1,11 +1,9 @@
-import { type JSX, memo, useMemo, useState } from 'react';
+import { memo, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { ProcessFigure } from '../../kernel/describe';
 import type { ProcessId } from '../../kernel/ids';
-import type { ProtocolTypes } from '../../kernel/protocol';
 import { lifeOf } from '../../kernel/story';
-import { nameIn, type Process, processOf } from '../../kernel/world';
-import type { AnyWorld } from '../../player/contract';
+import { nameIn } from '../../kernel/world';
 import { currentTrace, worldAtPlayhead, worldBefore } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { useCalmPlayer, usePlayer } from '../../player/use-player';
@@ -17,72 +15,51 @@ import type { ProtocolPanel } from './panel';
 import { StateChart } from './state-chart';
 import { StateTable } from './state-table';
 import { TabList } from './tab-list';
+import { useFigure } from './use-figure';
 import './inspector.css';
 
-interface InspectorProps {
-  readonly panels: readonly ProtocolPanel[];
-}
-
 /** One process: its state, and what it knows. */
-export const Inspector = memo(function Inspector({ panels }: InspectorProps): JSX.Element {
-  const t = useWords();
-  const world = useCalmPlayer(worldAtPlayhead);
-  const entry = usePlayer((state) => state.entry);
-  const selection = usePlayer((state) => state.selection);
-  const scene = useCalmPlayer(currentScene);
-  const process = inspectedProcess(world, selection, entry, scene?.claim);
-  return (
-    <section className="inspector" aria-label={t('inspector.title')} data-testid="inspector">
-      {process === null ? null : <Inspected panels={panels} process={process} world={world} />}
-    </section>
-  );
-});
-
-interface InspectedProps extends InspectorProps {
-  readonly process: Process<ProtocolTypes>;
-  readonly world: AnyWorld;
-}
-
-function Inspected({ panels, process, world }: InspectedProps): JSX.Element {
+export const Inspector = memo(function Inspector({ panels }: { readonly panels: readonly ProtocolPanel[] }) {
   const t = useWords();
   const trace = useCalmPlayer(currentTrace);
+  const world = useCalmPlayer(worldAtPlayhead);
   const before = useCalmPlayer(worldBefore);
-  const { portrait, story } = usePlayer((state) => state.entry);
+  const scene = useCalmPlayer(currentScene);
+  const selection = usePlayer((state) => state.selection);
+  const entry = usePlayer((state) => state.entry);
+  const { portrait, story } = entry;
   const [chosen, choose] = useState('');
-  const figure = useMemo(() => portrait.process(process, world), [portrait, process, world]);
-  const earlier = before === null ? undefined : processOf(before, process.id);
-  const figureBefore = useMemo(
-    () => (before === null || earlier === undefined ? null : portrait.process(earlier, before)),
-    [portrait, earlier, before],
-  );
-  const own = [
-    { id: 'log', labelId: 'inspector.tab.log' },
-    { id: 'state', labelId: 'inspector.tab.state' },
-  ];
-  const tabs = [...panels, ...own.filter(({ id }) => panels.every((panel) => panel.id !== id))];
-  const tab = tabs.find(({ id }) => id === chosen) ?? tabs[0] ?? own[0];
-  const Panel = panels.find(({ id }) => id === tab?.id)?.component;
+  const process = inspectedProcess(world, selection, entry, scene?.claim);
+  const figure = useFigure(process?.id, world);
+  const figureBefore = useFigure(process?.id, before);
+  if (process === null || figure === null) return null;
+  const tabs = [...panels, ...ownTabs.filter(({ id }) => panels.every((panel) => panel.id !== id))];
+  const tab = (tabs.find(({ id }) => id === chosen) ?? tabs[0])?.id ?? '';
+  const Panel = panels.find(({ id }) => id === tab)?.component;
   const phase = figure.phase === null ? [] : [ownName(t, portrait, `phase.${figure.phase}`)];
   const life = lifeOf(process);
   const state = life === 'up' ? figure.state : t(`story.stage.${life === 'down' ? 'dead' : life}`);
+  const era = eraClass(story.place(process, world).era);
   return (
-    <div className={eraClass(story.place(process, world).era)}>
+    <section className={`inspector ${era}`} aria-label={t('inspector.title')} data-testid="inspector">
       <h2>
         {nameIn(world, process.id)} <small>{t('story.plain', { text: [state, ...phase] })}</small>
       </h2>
       <StateChart process={process.id} figure={figure} figureBefore={figureBefore} />
-      <TabList tabs={tabs} chosen={tab?.id ?? ''} onChoose={choose}>
+      <TabList tabs={tabs} chosen={tab} onChoose={choose}>
         {Panel !== undefined ? (
-          <Panel key={tab?.id} process={process} world={world} before={before} trace={trace} />
-        ) : tab?.id === 'log' ? (
+          <Panel key={tab} process={process} world={world} before={before} trace={trace} />
+        ) : tab === 'log' ? (
           <LogTable source={logOf(process.id, figure)} />
         ) : (
           <StateTable figure={figure} figureBefore={figureBefore} />
         )}
       </TabList>
-    </div>
+    </section>
   );
-}
+});
+
+const ownTabs = ['log', 'state'].map((id) => ({ id, labelId: `inspector.tab.${id}` }));
 
 /** The end of the log, for protocols without a log panel of their own. */
 const logOf = (process: ProcessId, { log, earlier }: ProcessFigure): LogSource => ({

@@ -29,6 +29,7 @@ export function LogTable({ source }: { readonly source: LogSource }): JSX.Elemen
     if (element !== null) element.scrollTop = length * rowHeight;
   }, [length, rowHeight]);
   if (length === 0) return <p className="panel-note">{t('inspector.log.empty')}</p>;
+  const marks = ['logged', ...(source.at(first)?.acked === null ? [] : ['acked']), 'committed', 'applied'];
   const rows = Array.from({ length: end - first }, (_, i) => first + i);
   return (
     <>
@@ -38,7 +39,17 @@ export function LogTable({ source }: { readonly source: LogSource }): JSX.Elemen
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by key */}
       <section className="log-scroll" ref={scroller} tabIndex={0} aria-label={t('inspector.tab.log')}>
         <table aria-rowcount={length + 1}>
-          <LogHead hasAcks={source.at(first)?.acked !== null} />
+          <thead>
+            <tr aria-rowindex={1}>
+              <th scope="col">{t('inspector.log.key')}</th>
+              <th scope="col">{t('inspector.log.request')}</th>
+              {marks.map((mark) => (
+                <th key={mark} scope="col" title={t(`inspector.log.${mark}.long`)}>
+                  {t(`inspector.log.${mark}`)}
+                </th>
+              ))}
+            </tr>
+          </thead>
           <tbody>
             <tr style={{ height: offset }} />
             {rows.map((position) => (
@@ -49,27 +60,6 @@ export function LogTable({ source }: { readonly source: LogSource }): JSX.Elemen
         </table>
       </section>
     </>
-  );
-}
-
-const marks = ['logged', 'acked', 'committed', 'applied'] as const;
-
-function LogHead({ hasAcks }: { readonly hasAcks: boolean }): JSX.Element {
-  const t = useWords();
-  return (
-    <thead>
-      <tr aria-rowindex={1}>
-        <th scope="col">{t('inspector.log.key')}</th>
-        <th scope="col">{t('inspector.log.request')}</th>
-        {marks.map((mark) =>
-          mark === 'acked' && !hasAcks ? null : (
-            <th key={mark} scope="col" title={t(`inspector.log.${mark}.long`)}>
-              {t(`inspector.log.${mark}`)}
-            </th>
-          ),
-        )}
-      </tr>
-    </thead>
   );
 }
 

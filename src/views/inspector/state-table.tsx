@@ -17,37 +17,31 @@ export function StateTable({ figure, figureBefore }: StateTableProps): JSX.Eleme
       <p className="panel-note">
         {t(changes === 0 ? 'inspector.state.same' : 'inspector.state.changes', { count: changes })}
       </p>
-      <table>
-        <thead className="visually-hidden">
-          <tr>
-            <th scope="col">{t('inspector.state.field')}</th>
-            <th scope="col">{t('inspector.state.value')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <StateRow key={row.key} row={row} />
-          ))}
-        </tbody>
-      </table>
+      <FieldTable rows={rows} />
     </>
   );
 }
 
-export function StateRow({ row }: { readonly row: FieldRow }): JSX.Element {
+/** Names and values. A value that has changed stands after its old one. */
+export function FieldTable({ rows }: { readonly rows: readonly FieldRow[] }): JSX.Element | null {
   const t = useWords();
-  const { key, value, previous } = row;
-  return (
-    <tr className={isChanged(row) ? 'is-changed' : undefined}>
-      <th scope="row">{key}</th>
-      <td>
-        {isChanged(row) && previous !== null ? (
-          <>
-            <del>{previous}</del> <span aria-hidden="true">→</span>{' '}
-          </>
-        ) : null}
-        {value === null ? t('inspector.state.gone') : isChanged(row) ? <ins>{value}</ins> : value}
-      </td>
-    </tr>
+  return rows.length === 0 ? null : (
+    <table>
+      <tbody>
+        {rows.map(({ key, value, previous }) => (
+          <tr key={key} className={value === previous ? undefined : 'is-changed'}>
+            <th scope="row">{key}</th>
+            <td>
+              {value === previous || previous === null ? null : (
+                <>
+                  <del>{previous}</del> <span aria-hidden="true">→</span>{' '}
+                </>
+              )}
+              {value === null ? t('inspector.state.gone') : value === previous ? value : <ins>{value}</ins>}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

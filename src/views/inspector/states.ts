@@ -27,9 +27,7 @@ export function exitsOf(chart: ChartNode, path: readonly string[]): readonly Exi
       exit.causes.add(event || (guard ?? ''));
     }
   }
-  return [...exits].map(([name, { to, causes }]) => ({
-    ...{ name: name.slice(name.lastIndexOf('.') + 1), to, causes: [...causes] },
-  }));
+  return [...exits].map(([name, { to, causes }]) => ({ name: name.replace(/.*\./, ''), to, causes: [...causes] }));
 }
 
 export const nodeAt = (chart: ChartNode, path: readonly string[]): ChartNode | null =>

@@ -1,4 +1,4 @@
-import { type JSX, type KeyboardEvent, type ReactNode, useRef } from 'react';
+import type { JSX, KeyboardEvent, ReactNode } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { ProtocolPanel } from './panel';
 import { indexAfterKey } from './roving';
@@ -13,7 +13,6 @@ interface TabListProps {
 /** Tabs as in the ARIA practices: one tab stop, and arrow keys choose a tab. */
 export function TabList({ tabs, chosen, onChoose, children }: TabListProps): JSX.Element {
   const t = useWords();
-  const list = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent): void => {
     const index = indexAfterKey(event, { index: tabs.findIndex((tab) => tab.id === chosen), count: tabs.length });
     const next = index === null ? undefined : tabs[index];
@@ -22,11 +21,11 @@ export function TabList({ tabs, chosen, onChoose, children }: TabListProps): JSX
     event.preventDefault();
     event.stopPropagation();
     onChoose(next.id);
-    list.current?.querySelectorAll<HTMLElement>('[role="tab"]')[index]?.focus();
+    event.currentTarget.querySelectorAll('button')[index]?.focus();
   };
   return (
     <>
-      <div className="tab-list" role="tablist" aria-label={t('inspector.tabs')} ref={list} onKeyDown={onKeyDown}>
+      <div className="tab-list" role="tablist" aria-label={t('inspector.tabs')} onKeyDown={onKeyDown}>
         {tabs.map((tab) => (
           <button
             key={tab.id}

@@ -4,6 +4,7 @@ import { readableCondition } from '../../player/readable-condition';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Button, Check, Select } from '../controls';
 import { Modal } from '../modal/modal';
+import { milestoneName } from '../own-name';
 import { ConditionForm } from './condition-form';
 import './stops.css';
 
@@ -15,7 +16,7 @@ export function StopsDialog(): JSX.Element {
   const breakpoints = usePlayer((state) => state.breakpoints);
   const { toggleBreakpoint, removeBreakpoint } = usePlayerStore().getState();
   const nameOf = (ready: string): string =>
-    t(general.includes(ready) ? `stops.ready.${ready}` : `${portrait.catalogue}.milestone.${ready}.name`);
+    general.includes(ready) ? t(`stops.ready.${ready}`) : milestoneName(t, portrait, ready);
   return (
     <Modal id="stops" title={t('stops.title')}>
       <ConditionForm text={text} write={setText} />

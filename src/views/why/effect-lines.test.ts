@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../i18n/translator';
 import { processId } from '../../kernel/ids';
 import { playerOf } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
 import { effectLines } from './effect-lines';
 
+const t = createTranslator('en');
 const portrait = {
+  catalogue: 'zookeeper',
   message: ({ type }: { readonly type: string }) => ({
     name: type,
     family: 'ack',
@@ -25,11 +28,8 @@ describe('effectLines', () => {
         send(2, 'PING'),
         send(2, 'ACK'),
       ],
-      portrait,
-      currentTrace(playerOf('---\nservers: 3\n---\n').getState()).setup,
+      { t, portrait, setup: currentTrace(playerOf('---\nservers: 3\n---\n').getState()).setup },
     );
-    expect(
-      lines.map((line) => (line.type === 'send' ? `${line.name} ${line.to.join(' ')}` : line.effect.type)),
-    ).toEqual(['ACK 1 2', 'persist', 'PING 2']);
+    expect(lines).toEqual(['ACK 1.1 → S1, S2', t('why.effect.persist'), 'PING → S2']);
   });
 });

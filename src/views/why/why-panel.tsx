@@ -1,16 +1,17 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
-import type { ProtocolTypes } from '../../kernel/protocol';
+import type { Facts, ProtocolTypes, RuleId } from '../../kernel/protocol';
 import { actorOf } from '../../kernel/run';
 import type { Step } from '../../kernel/trace';
-import { processOf } from '../../kernel/world';
 import { currentTrace, stepAtPlayhead, worldAtPlayhead, worldBefore } from '../../player/selectors';
 import { usePlayer } from '../../player/use-player';
-import { type FieldRow, figureChanges } from '../inspector/figure-changes';
-import { StateRow } from '../inspector/state-table';
+import { figureChanges } from '../inspector/figure-changes';
+import { FieldTable } from '../inspector/state-table';
+import { useFigure } from '../inspector/use-figure';
 import { causesOf } from './cause-chain';
-import { EffectList } from './effect-list';
-import { Rule, RuleDetails } from './rule';
+import { effectLines } from './effect-lines';
+import { useExplainer } from './explainer-context';
+import { ComparedFacts, FactList } from './fact-list';
 import { StepButton } from './step-button';
 import './why.css';
 
@@ -37,16 +38,15 @@ function Explained({ step }: { readonly step: Step<ProtocolTypes> }): JSX.Elemen
   const isTimer = step.occurrence.type === 'event' && step.occurrence.event.kind === 'timer';
   const [reason, others] = isTimer ? [told[0], told.slice(1)] : [undefined, told];
   const [cause, ...earlier] = useMemo(() => causesOf(trace.steps, step.index), [trace, step]);
-  const changes = useChanges(step);
+  const before = useFigure(actorOf(step), usePlayer(worldBefore));
+  const after = useFigure(actorOf(step), usePlayer(worldAtPlayhead));
+  const changes = after === null ? [] : figureChanges(before, after);
   const [rule, ...rules] = step.effects.filter((effect) => effect.type === 'because');
-  const table = (rows: readonly FieldRow[]): JSX.Element => (
-    <table>
-      <tbody>
-        {rows.map((row) => (
-          <StateRow key={row.key} row={row} />
-        ))}
-      </tbody>
-    </table>
+  const effects = effectLines(step.effects, { t, portrait, setup: trace.setup });
+  const { otherwise } = useExplainer();
+  const instead = useMemo(
+    () => rule && otherwise?.(trace, step, rule.rule, rule.facts),
+    [otherwise, trace, step, rule],
   );
   const far = earlier.length > mostCauses ? [...earlier.slice(0, mostCauses - 1), ...earlier.slice(-1)] : earlier;
   return (
@@ -59,10 +59,15 @@ function Explained({ step }: { readonly step: Step<ProtocolTypes> }): JSX.Elemen
           {t(isTimer ? 'why.timer' : 'why.cause')} <StepButton step={cause} />
         </p>
       )}
-      {changes.length === 0 ? null : table(changes.slice(0, mostChanges))}
+      <FieldTable rows={changes.slice(0, mostChanges)} />
       <details>
         <summary>{t('why.more')}</summary>
-        {rule === undefined ? null : <RuleDetails step={step} {...rule} />}
+        {rule === undefined ? null : <FactList facts={rule.facts} />}
+        {instead ? (
+          <p>
+            <b>{t('why.otherwise')}</b> {t(instead)}
+          </p>
+        ) : null}
         {others.map((said) => (
           <p key={said.id}>{t(said)}</p>
         ))}
@@ -70,8 +75,14 @@ function Explained({ step }: { readonly step: Step<ProtocolTypes> }): JSX.Elemen
           // biome-ignore lint/suspicious/noArrayIndexKey: the reasons of a step never change, and one rule may fire twice
           <Rule key={i} {...each} />
         ))}
-        {changes.length > mostChanges ? table(changes.slice(mostChanges)) : null}
-        <EffectList effects={step.effects} />
+        <FieldTable rows={changes.slice(mostChanges)} />
+        {effects.length === 0 ? null : <h4>{t('why.asked')}</h4>}
+        <ul>
+          {effects.map((line, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the effects of a step never change
+            <li key={i}>{line}</li>
+          ))}
+        </ul>
         {far.length === 0 ? null : <h4>{t('why.causes')}</h4>}
         {far.map((each) => (
           <StepButton key={each.index} step={each} />
@@ -81,15 +92,15 @@ function Explained({ step }: { readonly step: Step<ProtocolTypes> }): JSX.Elemen
   );
 }
 
-function useChanges(step: Step<ProtocolTypes>): readonly FieldRow[] {
-  const world = usePlayer(worldAtPlayhead);
-  const before = usePlayer(worldBefore);
-  const { portrait } = usePlayer((state) => state.entry);
-  return useMemo(() => {
-    const actor = actorOf(step);
-    const process = actor === null ? undefined : processOf(world, actor);
-    const earlier = actor === null || before === null ? undefined : processOf(before, actor);
-    if (process === undefined || earlier === undefined || before === null) return [];
-    return figureChanges(portrait.process(earlier, before), portrait.process(process, world));
-  }, [step, world, before, portrait]);
+/** A rule that decided: its text, the values that it compared, and its source. */
+function Rule({ rule, facts }: { readonly rule: RuleId; readonly facts: Facts }): JSX.Element {
+  const t = useWords();
+  const { protocol, portrait } = usePlayer((state) => state.entry);
+  return (
+    <>
+      <p>{t(`${portrait.catalogue}.rule.${rule}`, facts)}</p>
+      <ComparedFacts facts={facts} />
+      <p className="why-source">{protocol.rules.find(({ id }) => id === rule)?.source}</p>
+    </>
+  );
 }

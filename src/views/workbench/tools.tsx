@@ -2,23 +2,18 @@ import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Dialog } from '../../player/contract';
 import { presenting } from '../../player/presenting';
-import { usePlayerStore } from '../../player/use-player';
+import { usePlayer } from '../../player/use-player';
 
 const dialogs: readonly Dialog[] = ['builder', 'beside', 'share', 'export', 'keys'];
 
 /** The dialogs that the story offers only in its search. */
 export function Tools(): JSX.Element {
   const t = useWords();
-  const player = usePlayerStore();
+  const openDialog = usePlayer((state) => state.openDialog);
   return (
     <nav className="bench-tools" aria-label={t('workbench.tools')}>
       {dialogs.map((dialog) => (
-        <button
-          key={dialog}
-          type="button"
-          data-testid={`open-${dialog}`}
-          onClick={() => player.getState().openDialog(dialog)}
-        >
+        <button key={dialog} type="button" data-testid={`open-${dialog}`} onClick={() => openDialog(dialog)}>
           {t(`workbench.tool.${dialog}`)}
         </button>
       ))}
