@@ -1,23 +1,42 @@
-import { type JSX, useState } from 'react';
+import { type JSX, useMemo, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
+import { commandText } from '../../../player/command-text';
+import { currentTrace, runUpTo } from '../../../player/selectors';
+import { usePlayer } from '../../../player/use-player';
 import type { AnyAct, MenuItem } from './menu-items';
 
 interface RowsProps {
   readonly items: readonly MenuItem[];
-  commandOf(act: AnyAct): string;
   perform(act: AnyAct): void;
 }
 
-export const MenuRows = ({ items, ...rest }: RowsProps): JSX.Element => (
-  <>
-    {items.map((item) => (
-      <MenuRow key={`${item.id} ${Object.values(item.values).join(' ')}`} item={item} {...rest} />
-    ))}
-  </>
+/** Some acts under a title. */
+export const MenuSection = ({ title, ...rows }: RowsProps & { readonly title: string }): JSX.Element => (
+  <section>
+    <h2>{title}</h2>
+    <MenuRows {...rows} />
+  </section>
 );
 
+export function MenuRows({ items, perform }: RowsProps): JSX.Element[] {
+  const entry = usePlayer((state) => state.entry);
+  const trace = usePlayer(currentTrace);
+  const step = usePlayer((state) => state.step);
+  // The name of a message in a command depends on the others in flight.
+  const past = useMemo(() => runUpTo(trace, step), [trace, step]);
+  const commandOf = (act: AnyAct): string => commandText(act, past, entry);
+  return items.map((item) => (
+    <MenuRow key={`${item.id} ${Object.values(item.values).join(' ')}`} {...{ item, commandOf, perform }} />
+  ));
+}
+
+interface MenuRowProps extends Pick<RowsProps, 'perform'> {
+  readonly item: MenuItem;
+  commandOf(act: AnyAct): string;
+}
+
 /** An act, its command, and a number if it needs one. The browser explains a number that is not possible. */
-function MenuRow({ item, commandOf, perform }: Omit<RowsProps, 'items'> & { readonly item: MenuItem }): JSX.Element {
+function MenuRow({ item, commandOf, perform }: MenuRowProps): JSX.Element {
   const t = useWords();
   const { id, values, amount, actFor } = item;
   const [text, setText] = useState(String(amount?.value ?? 0));

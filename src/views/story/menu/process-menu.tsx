@@ -1,15 +1,15 @@
-import { type JSX, type ReactNode, useState } from 'react';
+import { type JSX, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { ProtocolTypes } from '../../../kernel/protocol';
 import { nameIn, type Process } from '../../../kernel/world';
 import type { AnyWorld } from '../../../player/contract';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
+import { Select } from '../../controls';
 import { ownName } from '../../own-name';
 import { Menu } from './menu';
 import { type AnyAct, clockItems, diskItems, lifeItems, linkItems, timerItems } from './menu-items';
-import { MenuRows } from './menu-rows';
+import { MenuRows, MenuSection } from './menu-rows';
 import { RequestForm } from './request-form';
-import { useCommandOf } from './use-command-of';
 
 interface ProcessMenuProps {
   readonly process: Process<ProtocolTypes>;
@@ -23,79 +23,44 @@ interface ProcessMenuProps {
 export function ProcessMenu({ process, world, anchor, perform, close }: ProcessMenuProps): JSX.Element {
   const t = useWords();
   const { portrait, dialect } = usePlayer(({ entry }) => entry);
-  const rows = { perform, commandOf: useCommandOf() };
+  const player = usePlayerStore();
   const name = nameIn(world, process.id);
   const timers = timerItems(process, (timer) => ownName(t, portrait, `timer.${timer}`));
-  return (
-    <Menu name={t('menu.of', { what: name })} {...{ anchor, close }}>
-      <Section name="process" title={name}>
-        <MenuRows items={[...lifeItems(process), ...clockItems(process)]} {...rows} />
-      </Section>
-      <Section name="disk">
-        <MenuRows items={diskItems(process)} {...rows} />
-      </Section>
-      {timers.length > 0 && (
-        <Section name="timers">
-          <MenuRows items={timers} {...rows} />
-        </Section>
-      )}
-      <Network {...{ process, world, close }} {...rows} />
-      {process.status === 'up' && dialect.requests.length > 0 && (
-        <Section name="request">
-          <RequestForm process={name} verbs={dialect.requests} send={perform} />
-        </Section>
-      )}
-    </Menu>
-  );
-}
-
-interface SectionProps {
-  readonly name: string;
-  readonly title?: string;
-  readonly children: ReactNode;
-}
-
-function Section({ name, title, children }: SectionProps): JSX.Element {
-  const t = useWords();
-  return (
-    <section>
-      <h2>{title ?? t(`menu.section.${name}`)}</h2>
-      {children}
-    </section>
-  );
-}
-
-type NetworkProps = Omit<ProcessMenuProps, 'anchor'> & { commandOf(act: AnyAct): string };
-
-/** The link to one other process, which the user chooses. */
-function Network({ process, world, close, ...rows }: NetworkProps): JSX.Element | null {
-  const t = useWords();
-  const player = usePlayerStore();
   const others = world.processes.filter(({ id }) => id !== process.id);
-  const [chosen, choose] = useState(others[0]?.id);
-  const other = others.find(({ id }) => id === chosen);
-  if (other === undefined) return null;
+  // The menu shows the link to one other process, which the user chooses.
+  const [peer, choosePeer] = useState(others[0]?.id);
+  const other = others.find(({ id }) => id === peer);
   const split = (): void => {
     close();
     player.getState().openDialog('partition');
   };
   return (
-    <Section name="network">
-      <select
-        aria-label={t('menu.peer')}
-        value={other.id}
-        onChange={({ target }) => choose(others[target.selectedIndex]?.id)}
-      >
-        {others.map(({ id }) => (
-          <option key={id} value={id}>
-            {`${nameIn(world, process.id)} – ${nameIn(world, id)}`}
-          </option>
-        ))}
-      </select>
-      <MenuRows key={other.id} items={linkItems(world, process, other)} {...rows} />
-      <button type="button" onClick={split} data-menu-item="split">
-        {t('menu.split')}
-      </button>
-    </Section>
+    <Menu name={t('menu.of', { what: name })} {...{ anchor, close }}>
+      <MenuSection title={name} items={[...lifeItems(process), ...clockItems(process)]} perform={perform} />
+      <MenuSection title={t('menu.section.disk')} items={diskItems(process)} perform={perform} />
+      {timers.length > 0 && <MenuSection title={t('menu.section.timers')} items={timers} perform={perform} />}
+      {other !== undefined && (
+        <section>
+          <h2>{t('menu.section.network')}</h2>
+          <Select
+            aria-label={t('menu.peer')}
+            value={other.id}
+            values={others.map(({ id }) => id)}
+            say={(id) => `${name} – ${nameIn(world, id)}`}
+            choose={(id) => choosePeer(id)}
+          />
+          <MenuRows key={other.id} items={linkItems(world, process, other)} perform={perform} />
+          <button type="button" onClick={split} data-menu-item="split">
+            {t('menu.split')}
+          </button>
+        </section>
+      )}
+      {process.status === 'up' && dialect.requests.length > 0 && (
+        <section>
+          <h2>{t('menu.section.request')}</h2>
+          <RequestForm process={name} verbs={dialect.requests} send={perform} />
+        </section>
+      )}
+    </Menu>
   );
 }

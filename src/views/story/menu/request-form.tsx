@@ -1,6 +1,7 @@
 import { type FormEvent, type JSX, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { VerbHelp } from '../../../kernel/dialect';
+import { verbatim } from '../../controls';
 import { fieldsOf, requestLine, verbOf } from './request-line';
 
 interface RequestFormProps {
@@ -38,7 +39,7 @@ export function RequestForm({ process, verbs, send }: RequestFormProps): JSX.Ele
           placeholder={`${fieldName(t, name)}: ${example}`}
           value={texts[name] ?? ''}
           required={!isOptional && !isQuoted}
-          {...{ autoComplete: 'off', autoCapitalize: 'off', spellCheck: false }}
+          {...verbatim}
           onInvalid={({ currentTarget }) =>
             currentTarget.setCustomValidity(t('menu.missing', { field: fieldName(t, name), example }))
           }

@@ -1,5 +1,6 @@
 import { type CSSProperties, type JSX, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
+import type { Sentence } from '../../../kernel/describe';
 import type { MessageId } from '../../../kernel/ids';
 import { findInFlight } from '../../../kernel/intervene';
 import { nameIn } from '../../../kernel/world';
@@ -13,8 +14,10 @@ import { heldIn } from '../stage/held';
 import { Mark } from '../stage/mark';
 import { shownInstant } from '../stage/use-flight';
 import type { Point } from '../stage/ways';
+import { Menu } from './menu';
 import type { AnyAct } from './menu-items';
-import { MessageMenu } from './message-menu';
+import { messageItems } from './menu-items';
+import { MenuSection } from './menu-rows';
 import type { Pull } from './pull';
 import { nearest, type Target, targetsOf } from './targets';
 import { barAt, barTop, useDeeds } from './use-deeds';
@@ -50,6 +53,7 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
   const act = (deed: AnyAct): void => {
     setLastX(placeIn(player.getState(), target).x);
     perform(deed);
+    close();
   };
   const open = (): void => {
     if (target === undefined || button.current === null) return;
@@ -117,7 +121,7 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
           <svg viewBox="-50 -20 100 40" aria-hidden="true">
             <Mark {...pulling.target.token} height={size} isMissing={pulling.pull?.type === 'drop'} />
           </svg>
-          <PullText pull={pulling.pull} isStream={isStream} />
+          <output>{t(pullText(pulling.pull, isStream))}</output>
         </div>
       )}
       {offer !== null && (
@@ -126,13 +130,9 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
         </div>
       )}
       {menu !== null && item !== null && target !== undefined && (
-        <MessageMenu
-          {...{ item, name, close, anchor: menu, isHeld: target.isHeld }}
-          perform={(deed) => {
-            act(deed);
-            close();
-          }}
-        />
+        <Menu name={t('menu.of', { what: name })} anchor={menu} close={close}>
+          <MenuSection title={name} items={messageItems(item, target.isHeld)} perform={act} />
+        </Menu>
       )}
     </>
   );
@@ -141,11 +141,9 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
 const groundIn = ({ sky, card }: Measures): CSSProperties =>
   ({ '--y': sky.top, '--height': card.top - sky.top }) as CSSProperties;
 
-function PullText({ pull, isStream }: { readonly pull: Pull | null; readonly isStream: boolean }): JSX.Element {
-  const t = useWords();
-  if (pull === null) return <output>{t('menu.pull')}</output>;
-  if (pull.type === 'delay') return <output>{t('menu.pull.delay', { ms: pull.by / 1000 })}</output>;
-  return <output>{t(isStream ? 'menu.dropStream' : 'menu.drop')}</output>;
+function pullText(pull: Pull | null, isStream: boolean): Sentence | string {
+  if (pull?.type === 'delay') return { id: 'menu.pull.delay', values: { ms: pull.by / 1000 } };
+  return pull === null ? 'menu.pull' : isStream ? 'menu.dropStream' : 'menu.drop';
 }
 
 /** A message, and its name: “PROPOSAL 1.2 from S5 to S2”, or “TRUNC 1.2 “drop 1.3” from S5 to S2”. */

@@ -49,6 +49,7 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
     return () => document.removeEventListener('click', leaveElsewhere);
   });
   const act = (...deed: Parameters<typeof perform>): void => {
+    setAnchor(null);
     if (perform(...deed)) setActed(true);
   };
   return (
@@ -78,16 +79,7 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
           </button>
         </>
       )}
-      {anchor !== null && (
-        <ProcessMenu
-          {...{ process, world, anchor }}
-          perform={(deed) => {
-            setAnchor(null);
-            act(deed);
-          }}
-          close={() => setAnchor(null)}
-        />
-      )}
+      {anchor !== null && <ProcessMenu {...{ process, world, anchor }} perform={act} close={() => setAnchor(null)} />}
     </div>
   );
 }
