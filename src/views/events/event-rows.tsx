@@ -1,4 +1,13 @@
-import { type JSX, type KeyboardEvent, type MouseEvent, type RefObject, useEffect, useRef, useState } from 'react';
+import {
+  type JSX,
+  type KeyboardEvent,
+  type MouseEvent,
+  type RefObject,
+  useEffect,
+  useEffectEvent,
+  useRef,
+  useState,
+} from 'react';
 import { useWords } from '../../i18n/use-words';
 import { instant, type StepIndex } from '../../kernel/ids';
 import { at, last } from '../../kernel/vector';
@@ -89,14 +98,12 @@ export function EventRows({ rows }: { readonly rows: readonly StepIndex[] }): JS
 /** Scrolls to the playhead when it moves, but not while the user scrolls. */
 function useFollowing(scroller: RefObject<HTMLElement | null>, viewport: Viewport, playheadRow: number): void {
   const { height, count } = viewport;
-  // A ref, because a change of the viewport alone must not scroll the list.
-  const latest = useRef(viewport);
-  latest.current = viewport;
+  // An event, because a change of the viewport alone must not scroll the list.
+  const follow = useEffectEvent((row: number) => scrollIntoView(scroller.current, viewport, row, rowsAhead));
   useEffect(() => {
-    if (height === 0 || count === 0) return;
     // Before the first row, the list begins at its top.
-    scrollIntoView(scroller.current, latest.current, Math.max(0, playheadRow), rowsAhead);
-  }, [scroller, playheadRow, height, count]);
+    if (height > 0 && count > 0) follow(Math.max(0, playheadRow));
+  }, [playheadRow, height, count]);
 }
 
 function scrollIntoView(element: HTMLElement | null, viewport: Viewport, row: number, margin: number): void {

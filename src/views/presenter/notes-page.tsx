@@ -1,8 +1,9 @@
-import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { clockText } from '../../player/clock-text';
 import type { NotedRun, NotedSentence } from '../../player/noted';
-import { type Channel, isToNotes, type NotesAsk, type NotesState } from './notes-channel';
+import { Button } from '../controls';
+import { type Channel, isToNotes, type NotesAsk, type NotesState, type ToNotes } from './notes-channel';
 import './presenter.css';
 
 interface NotesPageProps {
@@ -21,7 +22,19 @@ export interface OwnNotes {
 /** The page that only the speaker sees: the current note, the next one, and the time. */
 export function NotesPage({ channel, follow, own }: NotesPageProps): JSX.Element {
   const t = useWords();
-  const { state, isOver } = useToldState(channel, follow);
+  // The last state stays after the presentation has closed.
+  const [state, setState] = useState<NotesState | null>(null);
+  const [isOver, setIsOver] = useState(false);
+  const show = useEffectEvent((data: ToNotes): void => {
+    setIsOver(data.type === 'over');
+    if (data.type === 'over') return;
+    follow(data.state);
+    setState(data.state);
+  });
+  useEffect(() => {
+    channel.addEventListener('message', ({ data }) => isToNotes(data) && show(data));
+    channel.postMessage({ type: 'hello' });
+  }, [channel]);
   const ask = (what: NotesAsk, run = 0): void => channel.postMessage({ type: 'ask', what, run });
   if (state === null)
     return (
@@ -57,16 +70,15 @@ export function NotesPage({ channel, follow, own }: NotesPageProps): JSX.Element
       </div>
       <div className="notes-buttons">
         {asks.map((what) => (
-          <button
+          <Button
             key={what}
-            type="button"
-            className={what === 'next' ? 'button primary' : 'button'}
+            className={what === 'next' ? 'primary' : ''}
             data-testid={`notes-${what}`}
             disabled={isOver || (state.isCover && moves.includes(what))}
             onClick={() => ask(what)}
           >
             {t(`presenter.ask.${labelOf(what, state)}`)}
-          </button>
+          </Button>
         ))}
       </div>
     </main>
@@ -99,9 +111,9 @@ function Run({ run, state, ask }: RunProps): JSX.Element {
       )}
       {run.question ? (
         <Part name={t('presenter.notes.question')} id="question">
-          <button type="button" className="button notes-says" disabled={ask === null} onClick={ask ?? undefined}>
+          <Button className="notes-says" disabled={ask === null} onClick={ask ?? undefined}>
             {run.question.says}
-          </button>
+          </Button>
           <p>{run.question.because}</p>
         </Part>
       ) : null}
@@ -182,28 +194,6 @@ const Noted = ({ sentence: { says, because } }: { readonly sentence: NotedSenten
     <p>{because}</p>
   </>
 );
-
-/** Keeps the last state after the presentation has closed, and updates it when the presentation is back. */
-function useToldState(
-  channel: Channel,
-  follow: NotesPageProps['follow'],
-): { readonly state: NotesState | null; readonly isOver: boolean } {
-  const [state, setState] = useState<NotesState | null>(null);
-  const [isOver, setIsOver] = useState(false);
-  const latest = useRef(follow);
-  latest.current = follow;
-  useEffect(() => {
-    channel.addEventListener('message', ({ data }) => {
-      if (!isToNotes(data)) return;
-      setIsOver(data.type === 'over');
-      if (data.type === 'over') return;
-      latest.current(data.state);
-      setState(data.state);
-    });
-    channel.postMessage({ type: 'hello' });
-  }, [channel]);
-  return { state, isOver };
-}
 
 /** Only this clock shows wall time, because a talk has to end on time. Everything else shows virtual time. */
 function Clock({ since, isOver }: { readonly since: number; readonly isOver: boolean }): JSX.Element {

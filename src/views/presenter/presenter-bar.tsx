@@ -4,57 +4,47 @@ import { canUndo } from '../../player/history';
 import { presenting, usePresenting } from '../../player/presenting';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import type { Walk } from '../../player/walk';
+import { Button } from '../controls';
 import { useIsOver } from '../story/use-story';
-import { goBack, toggleBlank } from './use-presenter-keys';
+import { perform } from './use-presenter-keys';
 
-/** Buttons for speakers without a clicker. They appear when the pointer is in the corner, or with the focus. */
-export function PresenterBar({
-  walk,
-  openNotes,
-}: {
+interface PresenterBarProps {
   readonly walk: Walk;
   readonly openNotes: () => void;
-}): JSX.Element {
+}
+
+/** Buttons for speakers without a clicker. They appear when the pointer is in the corner, or with the focus. */
+export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Element {
   const player = usePlayerStore();
+  const t = useWords();
+  const isOver = useIsOver();
   const hasChanged = usePlayer(canUndo);
   const isPointing = usePresenting((now) => now.isPointing);
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
-  return (
-    // A click leaves the focus on the button, and the bar would stay open.
-    <footer className="presenter-bar" onPointerUp={() => requestAnimationFrame(blur)}>
-      <BarButton id="previous" onClick={walk.back} />
-      <BarButton id="next" isOver={useIsOver()} onClick={walk.on} />
-      {hasChanged ? <BarButton id="undo" onClick={() => goBack(player)} /> : null}
-      <BarButton id="laser" isPressed={isPointing} onClick={() => presenting.setPointing(!isPointing)} />
-      <BarButton id="blank" onClick={() => toggleBlank(player)} />
-      <BarButton id="notes" onClick={openNotes} />
-      {document.fullscreenEnabled ? <BarButton id="fullscreen" onClick={toggleFullscreen} /> : null}
-      <BarButton id="leave" onClick={presenting.leave} />
-    </footer>
-  );
-}
-
-interface BarButtonProps {
-  readonly id: 'previous' | 'next' | 'undo' | 'laser' | 'blank' | 'notes' | 'fullscreen' | 'leave';
-  readonly isPressed?: boolean;
-  readonly isOver?: boolean;
-  readonly onClick: () => void;
-}
-
-function BarButton({ id, isPressed, isOver = false, onClick }: BarButtonProps): JSX.Element {
-  const t = useWords();
-  return (
-    <button
-      type="button"
-      className={id === 'leave' ? 'button' : 'button quiet'}
+  const button = (id: string, onClick: () => void, isDone = false): JSX.Element => (
+    <Button
+      className={id === 'leave' ? '' : 'quiet'}
       data-testid={`presenter-${id}`}
-      aria-pressed={isPressed}
-      disabled={isOver}
-      title={t(isOver ? 'story.over' : `presenter.${id}.hint`)}
+      aria-pressed={id === 'laser' ? isPointing : undefined}
+      disabled={isDone}
+      title={t(isDone ? 'story.over' : `presenter.${id}.hint`)}
       onClick={onClick}
     >
       {t(`presenter.${id}`)}
-    </button>
+    </Button>
+  );
+  return (
+    // A click leaves the focus on the button, and the bar would stay open.
+    <footer className="presenter-bar" onPointerUp={() => requestAnimationFrame(blur)}>
+      {button('previous', walk.back)}
+      {button('next', walk.on, isOver)}
+      {hasChanged ? button('undo', () => perform('undo', walk, player)) : null}
+      {button('laser', () => presenting.setPointing(!isPointing))}
+      {button('blank', () => perform('blank', walk, player))}
+      {button('notes', openNotes)}
+      {document.fullscreenEnabled ? button('fullscreen', toggleFullscreen) : null}
+      {button('leave', presenting.leave)}
+    </footer>
   );
 }
 

@@ -3,6 +3,7 @@ import { useWords } from '../../i18n/use-words';
 import { isChanged } from '../../player/branches';
 import { formerRun, type Workshop } from '../../player/second-run';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { Button } from '../controls';
 import { putBeside } from '../lock-step/put-beside';
 import { outlines, Sign } from '../story/time/time-buttons';
 import { useStoryMeasures } from '../story/use-story';
@@ -16,11 +17,7 @@ export function PresenterSigns({ workshop }: { readonly workshop: Workshop }): J
   const compare = (): void => putBeside(player, formerRun(player.getState(), workshop), workshop);
   return (
     <div className="presenter-signs">
-      {usePlayer(isChanged) ? (
-        <button type="button" className="button" onClick={compare}>
-          {t('presenter.compare')}
-        </button>
-      ) : null}
+      {usePlayer(isChanged) ? <Button onClick={compare}>{t('presenter.compare')}</Button> : null}
       {isPlaying || kind === 'phone' ? null : (
         <span className="button primary" style={{ pointerEvents: 'none' }}>
           <Sign outline={outlines.pause} />

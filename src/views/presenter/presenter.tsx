@@ -18,6 +18,7 @@ type Props = ComponentProps<typeof StoryPage> & ComponentProps<typeof PresenterS
 
 /** The same page for an audience: at projector size, with the tools of the speaker. */
 export function Presenter({ answer, workshop }: Props): JSX.Element {
+  const t = useWords();
   const isPair = usePair((pair) => pair !== null);
   const player = usePlayerStore();
   const isBlank = usePresenting((now) => now.isBlank);
@@ -54,21 +55,16 @@ export function Presenter({ answer, workshop }: Props): JSX.Element {
       </div>
       <PresenterBar walk={walk} openNotes={openNotes} />
       <Laser />
-      {isBlank ? <Blank /> : null}
+      {/* Black in both themes, so that the screen gives no light. */}
+      {isBlank ? (
+        <button
+          type="button"
+          className="presenter-black"
+          data-testid="presenter-black"
+          aria-label={t('presenter.unblank')}
+          onClick={() => presenting.setBlank(false)}
+        />
+      ) : null}
     </div>
-  );
-}
-
-/** Black in both themes, so that the screen gives no light. */
-function Blank(): JSX.Element {
-  const t = useWords();
-  return (
-    <button
-      type="button"
-      className="presenter-black"
-      data-testid="presenter-black"
-      aria-label={t('presenter.unblank')}
-      onClick={() => presenting.setBlank(false)}
-    />
   );
 }

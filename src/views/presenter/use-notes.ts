@@ -1,4 +1,4 @@
-import { type RefObject, useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useEffectEvent, useMemo, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
 import { calm } from '../../player/calm';
@@ -24,13 +24,11 @@ export function useNotes(walk: Walk): () => void {
   useEffect(() => keepClock(() => window.sessionStorage), []);
   const tell = useTell();
   const runs = usePair((pair) => pair?.runs);
-  const hear = useRef<(message: FromNotes) => void>(() => undefined);
-  hear.current = (message) => {
+  const channel = useChannel(session, (message, from) => {
     if (message.type === 'ask') perform(message.what, walk, runs?.[message.run] ?? player);
     else if (message.type === 'press') document.dispatchEvent(new KeyboardEvent('keydown', message.press));
-    else if (channel !== null) tell(channel);
-  };
-  const channel = useChannel(session, hear);
+    else tell(from);
+  });
   useEffect(() => {
     if (channel === null) return;
     tell(channel, false);
@@ -45,15 +43,14 @@ export function useNotes(walk: Walk): () => void {
   }, [player, session]);
 }
 
-function useChannel(session: string, hear: RefObject<(message: FromNotes) => void>): Channel | null {
+function useChannel(session: string, onMessage: (message: FromNotes, from: Channel) => void): Channel | null {
+  const hear = useEffectEvent(onMessage);
   const [channel, setChannel] = useState<Channel | null>(null);
   const [visit, setVisit] = useState(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each visit has its own channel
   useEffect(() => {
     const made: Channel = new BroadcastChannel(channelNameOf(session));
-    made.addEventListener('message', ({ data }) => {
-      if (isFromNotes(data)) hear.current(data);
-    });
+    made.addEventListener('message', ({ data }) => isFromNotes(data) && hear(data, made));
     setChannel(made);
     let isOpen = true;
     const endTalk = (): void => {
@@ -75,7 +72,7 @@ function useChannel(session: string, hear: RefObject<(message: FromNotes) => voi
       window.removeEventListener('pageshow', comeBack);
       endTalk();
     };
-  }, [session, hear, visit]);
+  }, [session, visit]);
   return channel;
 }
 

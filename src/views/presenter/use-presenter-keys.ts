@@ -45,11 +45,15 @@ export function perform(action: Exclude<PresenterAction, 'notes'> | NotesAsk, wa
     case 'previous':
       return walk.back();
     case 'blank':
-      return toggleBlank(player);
+      // The run must not continue behind the black screen.
+      player.getState().pause();
+      return presenting.setBlank(!presenting.get().isBlank);
     case 'laser':
       return presenting.setPointing(true);
     case 'undo':
-      return goBack(player);
+      // Stop at the moment of the act, so that the speaker can tell how the run went before.
+      player.getState().pause();
+      return player.getState().undo();
     case 'togglePlay':
       return player.getState().togglePlay();
     case 'restartClock':
@@ -62,16 +66,4 @@ export function perform(action: Exclude<PresenterAction, 'notes'> | NotesAsk, wa
     case 'swallow':
       return;
   }
-}
-
-/** Undoes the last act, and stops at its moment, so that the speaker can tell how the run went before. */
-export function goBack(player: PlayerStore): void {
-  player.getState().pause();
-  player.getState().undo();
-}
-
-/** Pauses the run, so that it does not continue behind the black screen. */
-export function toggleBlank(player: PlayerStore): void {
-  player.getState().pause();
-  presenting.setBlank(!presenting.get().isBlank);
 }
