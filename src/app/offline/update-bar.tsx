@@ -11,7 +11,7 @@ export function UpdateBar(): JSX.Element {
   return (
     <div role="status">
       {update === null ? null : (
-        <div className="update-bar" data-testid="update">
+        <div className="update-bar field-row" data-testid="update">
           <p>{t('update.ready')}</p>
           <button type="button" className="button primary" data-testid="update-take" onClick={update.take}>
             {t('update.take')}

@@ -40,14 +40,14 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
       onClose={() => openDialog(null)}
       onClick={closeOnBackdrop}
     >
-      <header>
+      <header className="field-row">
         <h2 id={`${id}-title`}>{title}</h2>
         <Button className="quiet" onClick={close} aria-label={t('app.close')}>
           ✕
         </Button>
       </header>
       <div className="modal-body">{children}</div>
-      {footer === undefined ? null : <footer>{footer}</footer>}
+      {footer === undefined ? null : <footer className="field-row">{footer}</footer>}
     </dialog>
   );
 }

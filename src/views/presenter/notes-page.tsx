@@ -44,7 +44,7 @@ export function NotesPage({ channel, follow, own }: NotesPageProps): JSX.Element
     );
   return (
     <main className="notes" data-testid="notes">
-      <header className="notes-top">
+      <header className="notes-top field-row">
         <h1>{state.title}</h1>
         <Clock since={state.since} isOver={isOver} />
       </header>
@@ -68,7 +68,7 @@ export function NotesPage({ channel, follow, own }: NotesPageProps): JSX.Element
           </Part>
         )}
       </div>
-      <div className="notes-buttons">
+      <div className="notes-buttons field-row">
         {asks.map((what) => (
           <Button
             key={what}

@@ -48,7 +48,7 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
         onClick={() => turnTheme(player)}
       >
         <svg className="story-theme" viewBox="0 0 20 20" aria-hidden="true">
-          <circle cx="10" cy="10" r="7.5" />
+          <circle cx="10" cy="10" r="7.5" fill="none" stroke="currentcolor" strokeWidth="1.8" />
           <path d="M10 2.5a7.5 7.5 0 0 1 0 15z" />
         </svg>
       </button>
@@ -89,7 +89,7 @@ function PhoneTitles({ title }: { readonly title: string }): JSX.Element {
 
 export const Logo = (): JSX.Element => (
   <svg className="story-mark" viewBox="0 0 18 18" aria-hidden="true">
-    <circle className="story-mark-leader" cx="9" cy="3.4" r="3.4" />
+    <circle fill="var(--e2)" cx="9" cy="3.4" r="3.4" />
     <circle cx="2.9" cy="8.6" r="2.6" />
     <circle cx="15.1" cy="8.6" r="2.6" />
     <circle cx="5.4" cy="15.2" r="2.6" />
