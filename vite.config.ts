@@ -65,7 +65,7 @@ export default defineConfig({
             // What changes, opens and saves a run.
             {
               name: 'visit',
-              test: /[/\\]src[/\\](?:(?:app[/\\]visit|protocols[/\\]shared|player|scenario|sharing|trace-formats)[/\\]|views[/\\](?:own-name|presenter[/\\]notes-channel|story[/\\]talk[/\\]key-marks)|pictures[/\\]work)/,
+              test: /[/\\]src[/\\](?:(?:app[/\\]visit|protocols[/\\]shared|player|scenario|sharing|trace-formats)[/\\]|views[/\\](?:controls|own-name|presenter[/\\]notes-channel|story[/\\]talk[/\\]key-marks)|pictures[/\\]work)/,
             },
             {
               name: (module) => `${protocolOf(module)}-words`,

@@ -1,4 +1,5 @@
 import { type ComponentProps, type JSX, use, useEffect } from 'react';
+import type { Question } from '../kernel/describe';
 import { usePair } from '../player/pair';
 import { usePlayer, usePlayerStore } from '../player/use-player';
 import { Inspector } from '../views/inspector/inspector';
@@ -26,9 +27,9 @@ export function ProtocolWhy(): JSX.Element {
 }
 
 /** The answer to a question about the story of a run. */
-export function ProtocolAnswer(): JSX.Element | null {
+export function ProtocolAnswer({ asked }: { readonly asked: Question }): JSX.Element | null {
   const { explainer } = useParts();
-  return explainer === undefined ? null : <Answer explainer={explainer} />;
+  return explainer === undefined ? null : <Answer asked={asked} explainer={explainer} />;
 }
 
 /** The search, also for the questions about the current run. */

@@ -23,11 +23,9 @@ export function StateChart({ process, figure, figureBefore }: StateChartProps): 
   const t = useWords();
   const portrait = usePlayer((state) => state.entry.portrait);
   const setup = useCalmPlayer((state) => currentTrace(state).setup);
-  const chart = useMemo(
-    () => portrait.chart(setup.processes.find(({ id }) => id === process)?.kind ?? '', setup),
-    [portrait, setup, process],
-  );
-  const states = useMemo(() => innerStates(chart), [chart]);
+  const kind = setup.processes.find(({ id }) => id === process)?.kind ?? '';
+  const chart = useMemo(() => portrait.chart(kind, setup), [portrait, kind, setup]);
+  const states = innerStates(chart);
   const [chosen, choose] = useState<string | null>(null);
   const active = figure.active.join('.');
   const before = figureBefore?.active.join('.') ?? '';

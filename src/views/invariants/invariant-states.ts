@@ -5,9 +5,7 @@ import { slice, type Vector } from '../../kernel/vector';
 export type Broken = Violation & { readonly step: StepIndex; readonly at: Instant };
 
 /** An invariant. If it was broken at or before a step, this includes its first violation. */
-export interface InvariantState {
-  readonly id: string;
-  readonly source: string;
+export interface InvariantState extends Pick<Invariant, 'id' | 'source'> {
   readonly broken: { readonly step: StepIndex; readonly at: Instant; readonly facts: Facts } | null;
 }
 

@@ -1,4 +1,4 @@
-import { type JSX, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type JSX, memo, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { currentTrace } from '../../player/selectors';
 import { useCalmPlayer, usePlayer } from '../../player/use-player';
@@ -13,10 +13,7 @@ export const InvariantsLine = memo(function InvariantsLine(): JSX.Element {
   const { protocol, portrait } = usePlayer((state) => state.entry);
   const violations = useCalmPlayer((state) => currentTrace(state).violations);
   const step = useCalmPlayer((state) => state.step);
-  const states = useMemo(
-    () => invariantStates(protocol.auditor.invariants, violations, step),
-    [protocol, violations, step],
-  );
+  const states = invariantStates(protocol.auditor.invariants, violations, step);
   const [isOpen, setOpen] = useState(false);
   const line = useRef<HTMLElement>(null);
   const broken = states.find((state) => state.broken !== null);

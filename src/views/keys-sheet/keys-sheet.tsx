@@ -20,40 +20,27 @@ export function KeysSheet(): JSX.Element {
 /** A speaker sees the keys for speakers first, and no other meaning of these keys. */
 export function KeysLists({ isPresenting }: { readonly isPresenting: boolean }): JSX.Element {
   const t = useWords();
-  const page = (
-    <dl className="keys-sheet">
-      {Object.entries(keyBindings).map(([key, action]) =>
-        isPresenting && isForSpeaker(key) ? null : (
-          <KeysRow key={action} caps={capsOf(key)} what={t(`keys.${action}`)} />
-        ),
-      )}
-    </dl>
-  );
-  return (
-    <>
-      {isPresenting ? null : page}
-      <h3>{t('presenter.keys')}</h3>
-      <dl className="keys-sheet">
-        {presenterCaps.map(({ action, caps }) => (
-          <KeysRow key={action} caps={caps} what={t(`presenter.key.${action}`)} />
-        ))}
-      </dl>
-      {isPresenting ? <h3>{t('keys.others')}</h3> : null}
-      {isPresenting ? page : null}
-    </>
-  );
-}
-
-function KeysRow({ caps, what }: { readonly caps: readonly string[]; readonly what: string }): JSX.Element {
-  const t = useWords();
-  return (
-    <div className="keys-row">
+  const row = (id: string, caps: readonly string[]): JSX.Element => (
+    <div key={id} className="keys-row">
       <dt>
         {caps.map((cap) => (
           <kbd key={cap}>{cap === '␣' ? t('keys.cap.space') : cap}</kbd>
         ))}
       </dt>
-      <dd>{what}</dd>
+      <dd>{t(id)}</dd>
     </div>
+  );
+  const keys = Object.entries(keyBindings).filter(([key]) => !(isPresenting && isForSpeaker(key)));
+  const page = <dl className="keys-sheet">{keys.map(([key, action]) => row(`keys.${action}`, capsOf(key)))}</dl>;
+  return (
+    <>
+      {isPresenting ? null : page}
+      <h3>{t('presenter.keys')}</h3>
+      <dl className="keys-sheet">
+        {Object.entries(presenterCaps).map(([action, caps]) => row(`presenter.key.${action}`, caps))}
+      </dl>
+      {isPresenting ? <h3>{t('keys.others')}</h3> : null}
+      {isPresenting ? page : null}
+    </>
   );
 }

@@ -3,10 +3,6 @@ import type { KeyPress } from '../keys-sheet/key-press';
 /** The extra keys while presenting. */
 export type PresenterAction = 'next' | 'previous' | 'blank' | 'laser' | 'notes' | 'undo' | 'swallow';
 
-interface Press extends Omit<KeyPress, 'shiftKey'> {
-  readonly defaultPrevented: boolean;
-}
-
 /**
  * Clickers send PageDown and PageUp, `b` or a full stop for the black screen, and F5 or Shift+F5 to start a talk. F5 would reload
  * the page, so we swallow it, and so we do with the key of the Workbench, which is hidden while presenting.
@@ -25,7 +21,7 @@ const actions: Readonly<Record<string, PresenterAction>> = {
 
 /** Returns null for a key that belongs to the page or to a text field. */
 export function presenterActionOf(
-  press: Press,
+  press: Omit<KeyPress, 'shiftKey'> & { readonly defaultPrevented: boolean },
   focused: { closest(selectors: string): unknown } | null,
 ): PresenterAction | null {
   if (press.defaultPrevented || press.ctrlKey || press.metaKey || press.altKey) return null;
@@ -38,15 +34,12 @@ export function presenterActionOf(
 export const isForSpeaker = (key: string): boolean => Object.hasOwn(actions, key);
 
 /** The keys for speakers, as the help shows them. */
-export const presenterCaps: readonly {
-  readonly caps: readonly string[];
-  readonly action: PresenterAction | 'leave';
-}[] = [
-  { caps: ['PgDn'], action: 'next' },
-  { caps: ['PgUp'], action: 'previous' },
-  { caps: ['b', '.'], action: 'blank' },
-  { caps: ['l'], action: 'laser' },
-  { caps: ['n'], action: 'notes' },
-  { caps: ['⌫'], action: 'undo' },
-  { caps: ['Esc'], action: 'leave' },
-];
+export const presenterCaps = {
+  next: ['PgDn'],
+  previous: ['PgUp'],
+  blank: ['b', '.'],
+  laser: ['l'],
+  notes: ['n'],
+  undo: ['⌫'],
+  leave: ['Esc'],
+} as const;

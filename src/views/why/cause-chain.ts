@@ -3,17 +3,10 @@ import type { ProtocolTypes } from '../../kernel/protocol';
 import type { Step } from '../../kernel/trace';
 import { at, type Vector } from '../../kernel/vector';
 
-type Steps = Vector<Step<ProtocolTypes>>;
-
 /** The causes of a step, nearest first. The last one is an act of the user or the start of a process. */
-export function causesOf(steps: Steps, index: StepIndex): readonly Step<ProtocolTypes>[] {
+export function causesOf(steps: Vector<Step<ProtocolTypes>>, index: StepIndex): readonly Step<ProtocolTypes>[] {
+  const causeOf = (step?: Step<ProtocolTypes>) => (step?.cause == null ? undefined : at(steps, step.cause));
   const causes: Step<ProtocolTypes>[] = [];
-  let cause = at(steps, index)?.cause ?? null;
-  while (cause !== null) {
-    const step = at(steps, cause);
-    if (step === undefined) break;
-    causes.push(step);
-    cause = step.cause;
-  }
+  for (let step = causeOf(at(steps, index)); step !== undefined; step = causeOf(step)) causes.push(step);
   return causes;
 }

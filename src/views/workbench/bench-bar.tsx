@@ -47,12 +47,7 @@ export function BenchBar(): JSX.Element {
         say={(value) => `${value}×`}
         choose={(value) => player.getState().setSpeed(value)}
       />
-      <button
-        type="button"
-        data-testid="stops"
-        data-count={count}
-        onClick={() => player.getState().openDialog('stops')}
-      >
+      <button type="button" data-testid="stops" onClick={() => player.getState().openDialog('stops')}>
         {t('workbench.stops', { count })}
       </button>
       <BranchChip />

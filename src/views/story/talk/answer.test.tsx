@@ -7,14 +7,14 @@ import { installPlayer, player } from '../../../player/player';
 import { playerOf } from '../../../player/player-fixture';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { explainer } from '../../../protocols/zookeeper/explain/explainer';
-import { AnswerTo } from './answer';
+import { Answer } from './answer';
 
 const whyOpen = (zxid: number): Question => ({
   ...{ kind: 'notCommitted', about: { type: 'entry', process: processId(5), key: String(2 ** 32 + zxid) } },
   asked: { id: 'zookeeper.story.ask.notCommitted', values: { zxid: `1.${zxid}` } },
 });
 const answerTo = (question: Question): string =>
-  renderToStaticMarkup(<AnswerTo asked={question} explainer={explainer as unknown as Explainer<ProtocolTypes>} />);
+  renderToStaticMarkup(<Answer asked={question} explainer={explainer as unknown as Explainer<ProtocolTypes>} />);
 const open = (...commands: readonly string[]): void => {
   installPlayer(playerOf(['---', 'servers: 5', '---', 'run settled', 'S5 create /a', ...commands].join('\n')));
   player.getState().toEnd();

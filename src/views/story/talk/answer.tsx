@@ -8,7 +8,7 @@ import { currentTrace, worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
 import { bestQuestion, lastReason } from '../find/run-questions';
 import { useScene, useStoryMeasures } from '../use-story';
-import { openQuestion, stopAsking, useAsked } from './asking';
+import { openQuestion, stopAsking } from './asking';
 import { ChapterLine } from './chapters';
 import { WayBack } from './next-question';
 import { QuorumRow } from './quorum-row';
@@ -18,16 +18,12 @@ import { SpokenClaim } from './spoken-claim';
 import './answer.css';
 
 interface AnswerProps {
+  readonly asked: Question;
   readonly explainer: Explainer<ProtocolTypes>;
 }
 
 /** The question replaces the chapters, and its answer replaces the claim. */
-export function Answer({ explainer }: AnswerProps): JSX.Element | null {
-  const asked = useAsked();
-  return asked === null ? null : <AnswerTo asked={asked} explainer={explainer} />;
-}
-
-export function AnswerTo({ asked, explainer }: AnswerProps & { readonly asked: Question }): JSX.Element {
+export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
   const scene = useScene();

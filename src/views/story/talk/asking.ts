@@ -12,7 +12,7 @@ interface Asked {
 }
 
 /** The question that the page answers now, and its run. Null while the page tells the run. */
-const store = createStore<{ readonly asked: Asked | null }>()(() => ({ asked: null }));
+const store = createStore<Asked | null>()(() => null);
 /** "Why?" The answer chooses the question that fits this moment best. */
 export const openQuestion: Question = {
   ...{ kind: 'why', about: { type: 'whole' } },
@@ -44,12 +44,12 @@ export function stopAsking(): void {
 function change(asked: Asked | null): void {
   unsubscribe();
   unsubscribe = () => undefined;
-  store.setState({ asked });
+  store.setState(asked, true);
 }
 
 /** Of two runs, only the one that was asked answers. */
 export function useAsked(): Question | null {
   const trace = usePlayer(currentTrace);
-  return useStore(store, ({ asked }) => (asked?.trace === trace ? asked.question : null));
+  return useStore(store, (asked) => (asked?.trace === trace ? asked.question : null));
 }
-export const askedNow = (): Question | null => store.getState().asked?.question ?? null;
+export const askedNow = (): Question | null => store.getState()?.question ?? null;

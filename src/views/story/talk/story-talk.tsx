@@ -1,5 +1,6 @@
 import { type ComponentType, type JSX, useMemo } from 'react';
 import { useWords } from '../../../i18n/use-words';
+import type { Question } from '../../../kernel/describe';
 import { hasCutLink } from '../../../kernel/world';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
@@ -23,7 +24,7 @@ import './story-talk.css';
 const Summary = lateExtra((parts) => parts.Summary);
 
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
-export type AnswerType = ComponentType<{ readonly children: JSX.Element }>;
+export type AnswerType = ComponentType<{ readonly asked: Question; readonly children: JSX.Element }>;
 
 /** What is true now, why, who has agreed so far, and what to ask next. */
 export function StoryTalk({ answer: Answer }: { readonly answer: AnswerType }): JSX.Element | null {
@@ -35,7 +36,7 @@ export function StoryTalk({ answer: Answer }: { readonly answer: AnswerType }): 
   const told = <Told scene={scene} isOver={isOver} />;
   return (
     <>
-      <div className="story-talk">{asked === null ? told : <Answer>{told}</Answer>}</div>
+      <div className="story-talk">{asked === null ? told : <Answer asked={asked}>{told}</Answer>}</div>
       {asked === null && isOver && <Summary />}
     </>
   );
