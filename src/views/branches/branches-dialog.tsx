@@ -17,7 +17,7 @@ export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): J
   const branches = usePlayer((state) => state.branches);
   return (
     <Modal id="branches" title={t('branches.title')}>
-      <ul>
+      <ul className="branches">
         {inTreeOrder(branches).map(({ branch, depth }) => (
           <BranchRow key={branch.id} branch={branch} depth={depth} workshop={workshop} />
         ))}

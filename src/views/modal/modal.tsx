@@ -41,7 +41,9 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
       onClick={closeOnBackdrop}
     >
       <header className="field-row">
-        <h2 id={`${id}-title`}>{title}</h2>
+        <h2 className="is-wide" id={`${id}-title`}>
+          {title}
+        </h2>
         <Button className="quiet" onClick={close} aria-label={t('app.close')}>
           ✕
         </Button>

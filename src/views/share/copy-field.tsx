@@ -37,7 +37,7 @@ export function CopyField({ id, label, text, isCopied = false }: CopyFieldProps)
         value={text}
         onFocus={({ target }) => target.select()}
       />
-      <span role="status" className="hint is-wide">
+      <span role="status" className="hint">
         {copied === 'no' ? '' : t(`share.copied.${copied}`)}
       </span>
       <Button className="primary" data-testid={`copy-${id}`} onClick={copy}>

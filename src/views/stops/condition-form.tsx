@@ -49,7 +49,7 @@ export function ConditionForm({ text, write }: ConditionFormProps): JSX.Element 
           id={`${id}-line`}
           // The dialog opens later, and gives the focus to the element with this attribute. React does not write it.
           ref={(input) => input?.setAttribute('autofocus', '')}
-          className="field is-wide"
+          className="field"
           data-testid="condition"
           list={`${id}-words`}
           aria-invalid={problem !== null}
