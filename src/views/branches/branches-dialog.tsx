@@ -15,6 +15,8 @@ import './branches.css';
 export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): JSX.Element {
   const t = useWords();
   const branches = usePlayer((state) => state.branches);
+  const notice = usePlayer((state) => state.notice);
+  const undo = usePlayer((state) => state.undo);
   return (
     <Modal id="branches" title={t('branches.title')}>
       <ul className="branches">
@@ -23,7 +25,14 @@ export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): J
         ))}
       </ul>
       {branches.length === 1 ? <p>{t('branches.alone')}</p> : null}
-      <Deleted />
+      {notice?.id === 'branches.deleted' ? (
+        <p role="status">
+          {t(notice)}{' '}
+          <Button data-testid="restore" onClick={() => undo()}>
+            {t('branches.restore')}
+          </Button>
+        </p>
+      ) : null}
     </Modal>
   );
 }
@@ -101,21 +110,5 @@ function NameField({ branch, done }: { readonly branch: Branch; readonly done: (
       onKeyDown={({ key }) => (key === 'Enter' ? save() : undefined)}
       onBlur={save}
     />
-  );
-}
-
-/** After a branch has been deleted, the user can restore it. */
-function Deleted(): JSX.Element | null {
-  const t = useWords();
-  const notice = usePlayer((state) => state.notice);
-  const undo = usePlayer((state) => state.undo);
-  if (notice?.id !== 'branches.deleted') return null;
-  return (
-    <p role="status">
-      {t(notice)}{' '}
-      <Button data-testid="restore" onClick={() => undo()}>
-        {t('branches.restore')}
-      </Button>
-    </p>
   );
 }

@@ -8,8 +8,7 @@ import { toldRun } from '../../player/told-run';
 import { useCalmPlayer, usePlayer } from '../../player/use-player';
 import type { Flight, Telling } from '../../story/telling';
 import { eraClass } from '../story/stage/mark';
-import { stepDeed } from './step-deed';
-import { stepPlace, stepTitle } from './step-words';
+import { stepDeed, stepPlace, stepTitle } from './step-words';
 import { timeText } from './time-text';
 import { TokenSign } from './token-sign';
 import { useSummaries } from './use-summaries';
@@ -34,7 +33,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps): JSX.Elemen
   const flight = useCalmPlayer((state) => flightAt(toldRun(state).telling.flights, step));
   const summary = useSummaries()(step);
   const token = flight?.tokens[0];
-  const deed = stepDeed(step, { summary, milestones, t, portrait });
+  const deed = stepDeed(step, summary, { milestones, t, portrait });
   const classes = [
     'event',
     token === undefined ? '' : eraClass(token.era),

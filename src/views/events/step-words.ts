@@ -2,9 +2,13 @@ import type { Translate } from '../../i18n/translator';
 import { unreachable } from '../../kernel/assert';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolTypes } from '../../kernel/protocol';
+import type { Step, Trace } from '../../kernel/trace';
+import { lowerBound, slice } from '../../kernel/vector';
 import { nameIn, type Setup } from '../../kernel/world';
-import { ownName, type Speaker } from '../own-name';
+import { milestoneName, ownName, type Speaker } from '../own-name';
 import type { StepSummary } from './step-summary';
+
+type Speech = { readonly t: Translate; readonly portrait: Speaker };
 
 /** The title of a step: `PROPOSAL 1.5`, `the disk has it`, `crash S5`. */
 export function stepTitle(summary: StepSummary, t: Translate, portrait: Speaker): string {
@@ -39,5 +43,26 @@ export function stepPlace({ process, from }: StepSummary, setup: Setup<ProtocolT
 export const searchText = (
   summary: StepSummary,
   [headline]: readonly Sentence[],
-  { t, portrait, setup }: { readonly t: Translate; readonly portrait: Speaker; readonly setup: Setup<ProtocolTypes> },
+  { t, portrait, setup }: Speech & { readonly setup: Setup<ProtocolTypes> },
 ): string => `${stepTitle(summary, t, portrait)} ${stepPlace(summary, setup)} ${headline ? t(headline) : ''}`;
+
+/** What a step did, in a few words: "better", "leader elected", "ACK 1.1", "crash S4". */
+export function stepDeed(
+  { index, effects, verdict }: Step<ProtocolTypes>,
+  summary: StepSummary,
+  { milestones, t, portrait }: Speech & Pick<Trace<ProtocolTypes>, 'milestones'>,
+): { readonly text: string; readonly isNews: boolean } {
+  const title = stepTitle(summary, t, portrait);
+  if (verdict !== 'handled') return { text: `${t(`events.${verdict}`)} ${title}`, isNews: false };
+  const from = lowerBound(milestones, ({ step }) => step >= index);
+  const reached = [...slice(milestones, from, from + 8)].filter(({ step }) => step === index);
+  if (reached.length > 0) {
+    const names = reached.map(({ milestone }) => milestoneName(t, portrait, milestone));
+    return { text: [...new Set(names)].join(', '), isNews: true };
+  }
+  const did = effects.flatMap((effect) => {
+    const id = effect.type === 'because' ? `${portrait.catalogue}.did.${effect.rule}` : '';
+    return id === '' || t(id) === id ? [] : [t(id)];
+  });
+  return { text: did[0] ?? title, isNews: summary.kind === 'act' };
+}

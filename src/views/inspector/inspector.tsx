@@ -9,6 +9,7 @@ import { currentScene } from '../../player/told-run';
 import { useCalmPlayer, usePlayer } from '../../player/use-player';
 import { ownName } from '../own-name';
 import { eraClass } from '../story/stage/mark';
+import { fieldRows } from './figure-changes';
 import { inspectedProcess } from './inspected';
 import { type LogSource, LogTable } from './log-table';
 import type { ProtocolPanel } from './panel';
@@ -52,7 +53,7 @@ export const Inspector = memo(function Inspector({ panels }: { readonly panels: 
         ) : tab === 'log' ? (
           <LogTable source={logOf(process.id, figure)} />
         ) : (
-          <StateTable figure={figure} figureBefore={figureBefore} />
+          <StateTable rows={fieldRows(figureBefore?.fields ?? null, figure.fields)} />
         )}
       </TabList>
     </section>

@@ -80,6 +80,12 @@ function LogRow({ source, position, height }: LogRowProps): JSX.Element | null {
   const select = usePlayer((state) => state.select);
   if (cell === null) return null;
   const { key, label, long, title, where, acked, committed, applied } = cell;
+  const mark = (holds: boolean): JSX.Element => (
+    <td>
+      <span aria-hidden="true">{holds ? '●' : '·'}</span>
+      <span className="visually-hidden">{t(holds ? 'inspector.log.yes' : 'inspector.log.no')}</span>
+    </td>
+  );
   return (
     <tr className={isSnapshotEnd ? 'is-snapshot-end' : undefined} style={{ height }} aria-rowindex={position + 2}>
       <th scope="row" title={long}>
@@ -97,19 +103,9 @@ function LogRow({ source, position, height }: LogRowProps): JSX.Element | null {
         {isSnapshotEnd ? <span className="visually-hidden"> {t('inspector.log.snapshot')}</span> : null}
       </td>
       <td>{t(`inspector.log.${where}`)}</td>
-      {acked === null ? null : <Mark holds={acked} />}
-      <Mark holds={committed} />
-      <Mark holds={applied} />
+      {acked === null ? null : mark(acked)}
+      {mark(committed)}
+      {mark(applied)}
     </tr>
-  );
-}
-
-function Mark({ holds }: { readonly holds: boolean }): JSX.Element {
-  const t = useWords();
-  return (
-    <td>
-      <span aria-hidden="true">{holds ? '●' : '·'}</span>
-      <span className="visually-hidden">{t(holds ? 'inspector.log.yes' : 'inspector.log.no')}</span>
-    </td>
   );
 }

@@ -1,22 +1,14 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
-import type { ProcessFigure } from '../../kernel/describe';
-import { type FieldRow, fieldRows, isChanged } from './figure-changes';
+import { type FieldRow, isChanged } from './figure-changes';
 
-interface StateTableProps {
-  readonly figure: ProcessFigure;
-  readonly figureBefore: ProcessFigure | null;
-}
-
-export function StateTable({ figure, figureBefore }: StateTableProps): JSX.Element {
+/** All fields of a process, and how many of them the last step has changed. */
+export function StateTable({ rows }: { readonly rows: readonly FieldRow[] }): JSX.Element {
   const t = useWords();
-  const rows = fieldRows(figureBefore?.fields ?? null, figure.fields);
-  const changes = rows.filter(isChanged).length;
+  const count = rows.filter(isChanged).length;
   return (
     <>
-      <p className="panel-note">
-        {t(changes === 0 ? 'inspector.state.same' : 'inspector.state.changes', { count: changes })}
-      </p>
+      <p className="panel-note">{t(count === 0 ? 'inspector.state.same' : 'inspector.state.changes', { count })}</p>
       <FieldTable rows={rows} />
     </>
   );

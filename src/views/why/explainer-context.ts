@@ -5,11 +5,7 @@ import type { ProtocolTypes } from '../../kernel/protocol';
 /** The questions and answers of the current protocol. The app provides them. */
 export const ExplainerContext = createContext<Explainer<ProtocolTypes> | null>(null);
 
-const silent: Pick<Explainer<ProtocolTypes>, 'questions' | 'answer'> & { readonly otherwise: null } = {
-  otherwise: null,
-  questions: () => [],
-  answer: () => [],
-};
+const silent = { questions: () => [], otherwise: null };
 
 /** Without a provider, there are no questions. */
 export const useExplainer = (): Explainer<ProtocolTypes> | typeof silent => useContext(ExplainerContext) ?? silent;

@@ -3,7 +3,7 @@ import { useWords } from '../../../i18n/use-words';
 import { usePlayer } from '../../../player/use-player';
 
 /** Why the last command was not possible. */
-export function Refusal(): JSX.Element | null {
+export function Refusal(): JSX.Element {
   const t = useWords();
   const problem = usePlayer((state) => state.problem);
   const notice = usePlayer((state) => state.notice);

@@ -51,7 +51,6 @@ function MenuRow({ item, commandOf, perform }: MenuRowProps): JSX.Element {
     );
   return (
     <form
-      className="acts-row"
       onSubmit={(event) => {
         event.preventDefault();
         perform(actFor(number));

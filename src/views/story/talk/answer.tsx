@@ -10,7 +10,7 @@ import { bestQuestion, lastReason } from '../find/run-questions';
 import { useScene, useStoryMeasures } from '../use-story';
 import { openQuestion, stopAsking } from './asking';
 import { ChapterLine } from './chapters';
-import { WayBack } from './next-question';
+import { RowButton } from './next-question';
 import { QuorumRow } from './quorum-row';
 import { sayingOf } from './saying';
 import { Says } from './says';
@@ -62,7 +62,7 @@ export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
       <QuorumRow
         // A phone and a projector have no room for both.
         tally={/^p/.test(measures.kind) && others.length > 0 ? null : countedIn(findings, tallies)}
-        next={<WayBack />}
+        next={<RowButton text={t('story.back')} name="back" onClick={stopAsking} />}
         answer={others.join(' ')}
         reason={reason}
       />

@@ -5,7 +5,7 @@ import { type Claim, isWhatIf } from '../../../kernel/story';
 import type { PlayerStore } from '../../../player/player';
 import { tryOut } from '../../../player/try-out';
 import { usePlayerStore } from '../../../player/use-player';
-import { ask, stopAsking } from './asking';
+import { ask } from './asking';
 import { Chevron } from './chevron';
 
 type Next = NonNullable<Claim['next']>;
@@ -55,18 +55,14 @@ const reactionMs = 700;
 export const readAt = <T,>({ now, before, sinceMs }: Shown<T>, clickedMs: number): T | null =>
   clickedMs - sinceMs < reactionMs ? (before ?? now) : now;
 
-/** Leaves an answer and goes on with the run. */
-export const WayBack = (): JSX.Element => (
-  <RowButton text={useWords()('story.back')} name="back" onClick={stopAsking} />
-);
-
 interface RowButtonProps {
   readonly text: string;
   readonly name: string;
   readonly onClick: (event: MouseEvent) => void;
 }
 
-const RowButton = ({ text, name, onClick }: RowButtonProps): JSX.Element => (
+/** The button at the right end of the row below the cards. */
+export const RowButton = ({ text, name, onClick }: RowButtonProps): JSX.Element => (
   <button type="button" className="story-next" data-testid={name} onClick={onClick}>
     {text}
     <Chevron />

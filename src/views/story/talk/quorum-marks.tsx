@@ -26,24 +26,26 @@ export function QuorumMarks({ quorum, tally }: QuorumMarksProps): JSX.Element {
   const world = usePlayer(worldAtPlayhead);
   const { needed, later } = placesOf(quorum, (id) => canAnswer(world, id, tally.by));
   const size = quorum.need > mostCards ? boxes : cards;
-  const looks = { size, era: tally.era };
   const line = needed.length * size.pitch + 1;
   const width = line + 3 + (later.length === 0 ? 0 : later.length * size.pitch + 6);
-  const nameOf = (place: QuorumPlace): string => ('id' in place ? nameIn(world, place.id) : '');
+  const card = (place: QuorumPlace, x: number): JSX.Element => (
+    <Card
+      key={x}
+      {...{ x, size }}
+      era={tally.era}
+      type={place.type}
+      name={'id' in place ? nameIn(world, place.id) : ''}
+    />
+  );
   const who = quorum.have.map(({ id }) => nameIn(world, id));
   return (
     <div>
       {quorum.name === null ? null : <h3>{t(quorum.name)}</h3>}
       <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img">
         <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
-        {needed.map((place, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: places keep their order
-          <Card key={i} x={i * size.pitch} {...looks} type={place.type} name={nameOf(place)} />
-        ))}
+        {needed.map((place, i) => card(place, i * size.pitch))}
         <line x1={line} x2={line} y1="0" y2={height} stroke="var(--ink)" strokeWidth="3" />
-        {later.map((place, i) => (
-          <Card key={nameOf(place)} x={line + 9 + i * size.pitch} {...looks} type={place.type} name={nameOf(place)} />
-        ))}
+        {later.map((place, i) => card(place, line + 9 + i * size.pitch))}
       </svg>
     </div>
   );
