@@ -65,8 +65,13 @@ export default defineConfig({
             // What changes, opens and saves a run.
             {
               name: 'visit',
-              test: /[/\\]src[/\\](?:(?:app[/\\]visit|protocols[/\\]shared|player|scenario|sharing|trace-formats)[/\\]|views[/\\](?:controls|own-name|presenter[/\\]notes-channel|story[/\\]talk[/\\]key-marks)|pictures[/\\]work)/,
+              test: /[/\\]src[/\\](?:(?:app[/\\]visit|protocols[/\\]shared|player|scenario|sharing|trace-formats)[/\\]|views[/\\](?:controls|own-name|presenter[/\\]notes-channel|story[/\\](?:talk[/\\]key-marks|stage[/\\]cuts))|pictures[/\\]work)/,
             },
+            // An embedded page and the notes window must not wait for the later parts, with which they share these.
+            { name: 'story-part', test: /[/\\](?:story-part|short-story|command-line)\.tsx$/ },
+            { name: 'presenter', test: /[/\\](?:presenter|late-controls)\.css$/ },
+            // Also the views that the panels of protocols use. Panels load only after these parts.
+            { name: 'later-parts', test: /[/\\](?:app[/\\]later-parts\.ts|modal[/\\]cover\.tsx)$/ },
             {
               name: (module) => `${protocolOf(module)}-words`,
               test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\](?:entries|explain[/\\]index)\.ts$/,
