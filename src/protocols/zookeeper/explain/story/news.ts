@@ -27,31 +27,35 @@ interface News {
   readonly step: StepIndex;
 }
 
-/** The latest news up to each step. */
-const latest = new WeakMap<Step<ZooKeeper>, News | null>();
-
 /** The latest event. Its claim describes the world right after it, so it stays the same until the next event. */
-export function latestNews(past: Past<ZooKeeper>): News | null {
-  const { steps, head } = past;
-  const passed: Step<ZooKeeper>[] = [];
-  let found: News | null | undefined;
-  for (let index = steps.length - 1; index >= 0 && found === undefined; index--) {
-    const step = at(steps, index) as Step<ZooKeeper>;
-    found = latest.get(step);
-    if (found !== undefined) break;
-    passed.push(step);
-    if (!isNotable(step)) continue;
-    const claim = newsOf(past, step, index < steps.length - 1 ? worldAt(past, index) : head.world);
-    if (claim !== null) found = { claim, step: step.index };
-  }
-  for (const step of passed) latest.set(step, found ?? null);
-  return found ?? null;
-}
+export const latestNews = newsFinder(
+  new Set(['reach', 'reply', 'abandon', 'exit', 'votes-quorum', 'learner-silent']),
+  newsOf,
+);
 
-const notable: ReadonlySet<string> = new Set(['reach', 'reply', 'abandon', 'exit', 'votes-quorum', 'learner-silent']);
-const isNotable = ({ occurrence, effects }: Step<ZooKeeper>): boolean =>
-  occurrence.type === 'act' ||
-  effects.some((effect) => notable.has(effect.type === 'because' ? effect.rule : effect.type));
+/** Finds the latest step that `tell` has a claim for. It asks only about acts, and steps with one of these effects or rules. */
+export function newsFinder(notable: ReadonlySet<string>, tell: typeof newsOf): (past: Past<ZooKeeper>) => News | null {
+  const latest = new WeakMap<Step<ZooKeeper>, News | null>();
+  const isNotable = ({ occurrence, effects }: Step<ZooKeeper>): boolean =>
+    occurrence.type === 'act' ||
+    effects.some((effect) => notable.has(effect.type === 'because' ? effect.rule : effect.type));
+  return (past) => {
+    const { steps, head } = past;
+    const passed: Step<ZooKeeper>[] = [];
+    let found: News | null | undefined;
+    for (let index = steps.length - 1; index >= 0 && found === undefined; index--) {
+      const step = at(steps, index) as Step<ZooKeeper>;
+      found = latest.get(step);
+      if (found !== undefined) break;
+      passed.push(step);
+      if (!isNotable(step)) continue;
+      const claim = tell(past, step, index < steps.length - 1 ? worldAt(past, index) : head.world);
+      if (claim !== null) found = { claim, step: step.index };
+    }
+    for (const step of passed) latest.set(step, found ?? null);
+    return found ?? null;
+  };
+}
 
 function newsOf(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {
   const { occurrence, effects } = step;
