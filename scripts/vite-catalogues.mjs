@@ -2,9 +2,9 @@ import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 
 /**
  * The first picture needs these texts of a protocol. `en.json?first` contains only them, and `en.json?later` the others. The first run obeys
- * all rules, so it needs no text about a broken one.
+ * all rules, so it needs no text about a broken one, or about a server that fails to join.
  */
-const firstTexts = /^(?:name|story(?!\.(?:claim\.)?(?:broken|off)\.))\./;
+const firstTexts = /^(?:name|story(?!\.(?:claim\.)?(?:broken|off|join)\.))\./;
 const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later))?$/;
 
 /**

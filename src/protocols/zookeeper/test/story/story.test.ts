@@ -16,6 +16,7 @@ import english from '../../words/en.json' with { type: 'json' };
 import { advanceUntil, reaching, type ZooKeeperTrace } from '../properties/chaos';
 import * as fixture from '../run-fixture';
 import { goOn, kill, runOf } from '../run-fixture';
+import { firstJoins, lastingJoins } from './joins';
 import { randomRuns } from './random-runs';
 import { shippedRuns } from './shipped';
 import { toldIn } from './told-in';
@@ -36,7 +37,7 @@ describe('the story of a ZooKeeper run', () => {
 
   it('has a check for every claim about the servers', () => {
     const claims = Object.keys(english).filter((id) => id.startsWith('story.claim.'));
-    const checked = [...Object.keys(lastingTruths), ...Object.keys(firstTruths)];
+    const checked = Object.keys({ ...lastingTruths, ...firstTruths, ...lastingJoins, ...firstJoins });
     // These say only what the user did to a message.
     const acts = ['drop', 'delay'].map((act) => `zookeeper.story.claim.${act}`);
     expect([...checked, ...acts]).toEqual(expect.arrayContaining(claims.map((id) => `zookeeper.${id}`)));

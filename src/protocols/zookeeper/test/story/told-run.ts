@@ -10,6 +10,7 @@ import { impossibleIn } from '../../../shared/test/what-if';
 import { story } from '../../explain/story/story';
 import type { ZooKeeper } from '../../model/state';
 import { epochOf, noZxid, shortZxid } from '../../model/zxid';
+import { firstJoins, lastingJoins } from './joins';
 import { firstReasons, lastingReasons } from './reasons';
 import { firstTruths, lastingTruths, type Truth } from './truths';
 
@@ -65,8 +66,8 @@ function isFirstWrite({ says }: Claim, { processes, setup }: World<ZooKeeper>): 
   return committed === undefined || epochOf(committed.zxid) < (newest?.stable.currentEpoch ?? 0);
 }
 
-const lasting = { ...lastingTruths, ...lastingReasons };
-const first = { ...firstTruths, ...firstReasons };
+const lasting = { ...lastingTruths, ...lastingReasons, ...lastingJoins };
+const first = { ...firstTruths, ...firstReasons, ...firstJoins };
 
 function falseAt(world: World<ZooKeeper>, claim: Claim | null, isFirst: boolean): readonly string[] {
   if (claim === null) return [];

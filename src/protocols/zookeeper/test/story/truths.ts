@@ -28,7 +28,7 @@ export const serves = (world: ZooKeeperWorld, name: Facts[string] | undefined): 
 /** The epoch of a server that leads and serves. */
 export const servedEpoch = (world: ZooKeeperWorld, name: Facts[string] | undefined): number | null =>
   serves(world, name) ? (leadership(world, name)?.epoch ?? null) : null;
-const phase = (world: ZooKeeperWorld, name: Facts[string] | undefined): string =>
+export const phase = (world: ZooKeeperWorld, name: Facts[string] | undefined): string =>
   Object.entries(machine(world, name)?.value ?? {})
     .flat()
     .join(' ');

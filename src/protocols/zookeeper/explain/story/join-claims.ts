@@ -1,0 +1,105 @@
+import type { Sentence } from '../../../../kernel/describe';
+import type { ProcessId } from '../../../../kernel/ids';
+import type { Facts } from '../../../../kernel/protocol';
+import { worldAt } from '../../../../kernel/run';
+import type { Claim, Past } from '../../../../kernel/story';
+import type { Step } from '../../../../kernel/trace';
+import { hasCutLink, nameIn, positionOf, processOf, type World } from '../../../../kernel/world';
+import { about, claim, news } from '../../../shared/story';
+import { isQuorum } from '../../model/quorum-verifier';
+import type { ZooKeeper } from '../../model/state';
+import { contextOf, placeOf } from '../ensemble';
+import { actClaim } from './act-claim';
+import { claims } from './claims';
+import { votersUp } from './election-claims';
+import { newsFinder } from './news';
+import { isCut, overviewOf } from './overview';
+import { say } from './say';
+import { canCommit, reachedBy } from './write-claims';
+
+/** All claims, and why a server does not get into the ensemble. The first run never needs that. */
+export function claimsWithJoins(past: Past<ZooKeeper>): readonly Claim[] {
+  const failed = latestFailure(past);
+  return claims(past).map((each) =>
+    failed !== null && each.step !== undefined && each.step <= failed.step
+      ? { ...failed.claim, step: failed.step }
+      : each,
+  );
+}
+
+const latestFailure = newsFinder(new Set(['follower-ahead', 'learner-silent', 'election-resend']), failureIn);
+
+/** A server has asked several times who leads once it waits this many milliseconds for answers. */
+const longWait = 3200;
+
+function failureIn(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {
+  const { occurrence, effects } = step;
+  if (occurrence.type === 'act') return vainAct(past, step, world);
+  const { process: actor } = occurrence;
+  const name = nameIn(world, actor);
+  for (const effect of effects) {
+    if (effect.type !== 'because') continue;
+    if (effect.rule === 'election-resend') return unanswered(world, actor);
+    const learner = Number(effect.facts.from ?? effect.facts.learner) as ProcessId;
+    const isBehind =
+      effect.rule === 'learner-silent' && placeOf(processOf(world, learner))?.phase === 'synchronization';
+    if (!isBehind && effect.rule !== 'follower-ahead') continue;
+    const kind = isBehind ? 'behind' : 'ahead';
+    const values = { name, learner: nameIn(world, learner) };
+    return claim(join(kind, values), news, { because: join(`${kind}.because`, values), about: about(actor, learner) });
+  }
+  return null;
+}
+
+const join = (id: string, values: Facts): Sentence => say(`claim.join.${id}`, values);
+
+/** A start or a heal after which a server still cannot join. Often no further step follows, so the act itself must say so. */
+function vainAct(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {
+  const act = step.occurrence.type === 'act' ? step.occurrence.act : null;
+  const meant =
+    act?.type === 'heal'
+      ? reconnected(worldAt(past, step.index - 1), world)
+      : act?.type === 'start' && hasCutLink(world)
+        ? [act.process]
+        : [];
+  const reasons = meant.map((id) => whyExcluded(world, id));
+  const [because] = reasons;
+  const told = because && !reasons.includes(null) ? actClaim(past, step, world) : null;
+  if (!because || told === null) return null;
+  return { ...told, because, says: act?.type === 'start' ? join('starts', told.says.values) : told.says };
+}
+
+/** The servers without a leader that a heal concerns. */
+const reconnected = (before: World<ZooKeeper>, world: World<ZooKeeper>): readonly ProcessId[] =>
+  world.processes
+    .filter((server) => server.status === 'up' && placeOf(server)?.state === 'LOOKING')
+    .map(({ id }) => id)
+    .filter((id) => world.processes.some((other) => isCut(before, id, other.id) !== isCut(world, id, other.id)));
+
+/** A server needs ballots of a majority, and then a connection to the leader (FastLeaderElection.checkLeader). */
+function whyExcluded(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
+  const { leader } = overviewOf(world);
+  const name = nameIn(world, id);
+  if (leader !== null && canCommit(world) && isCut(world, id, leader.id))
+    return join('cut', { name, leader: nameIn(world, leader.id) });
+  return reachesQuorum(world, id, votersUp(world)) ? null : join('few', { name });
+}
+
+const reachesQuorum = (world: World<ZooKeeper>, id: ProcessId, among: readonly ProcessId[]): boolean =>
+  isQuorum(
+    world.setup.config,
+    among.filter((other) => !isCut(world, id, other)),
+  );
+
+/** A server reaches the leader and enough others, but too few of them have confirmed that leader. */
+function unanswered(world: World<ZooKeeper>, id: ProcessId): Claim | null {
+  const { leader } = overviewOf(world);
+  if (contextOf(processOf(world, id))?.election.wait !== longWait || leader === null) return null;
+  const isFew = !reachesQuorum(world, id, reachedBy(world, leader.id));
+  const isSlow = world.links[positionOf(world, id)]?.some(({ slowness }) => slowness > 1);
+  if (!canCommit(world) || whyExcluded(world, id) !== null || !(isFew || isSlow)) return null;
+  const values = { name: nameIn(world, id), leader: nameIn(world, leader.id) };
+  return claim(join('asks', values), news, {
+    ...{ because: join(isFew ? 'unconfirmed' : 'slow', values), about: about(id, leader.id) },
+  });
+}
