@@ -4,12 +4,12 @@ import type { Effect } from '../../../../kernel/protocol';
 import { worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
-import { at, toArray } from '../../../../kernel/vector';
+import { at, last, toArray } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
-import { contextOf, leaderKnownTo, voteOf } from '../ensemble';
+import { contextOf, leaderKnownTo, logOf, type Server, voteOf } from '../ensemble';
 import { actClaim } from './act-claim';
 import { seeking } from './chapter';
 import { hasCounted, votersUp } from './election-claims';
@@ -257,7 +257,12 @@ function joined({ past, step, world, actor }: Event): Claim | null {
   const leader = leaderKnownTo(server);
   const context = contextOf(server);
   if (leader === null || context === null || !isLate(past, actor, step.index)) return null;
-  const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
+  // A follower serves as soon as its disk has the history of the synchronization. The leader can have sent more since.
+  const [own = 0, theirs = 0] = [context.durable.history, logOf(processOf(world, leader) as Server)].map(
+    (history) => last(history)?.zxid,
+  );
+  const log = own === theirs ? 'same' : own < theirs ? 'behind' : 'ahead';
+  const values = { name: nameIn(world, actor), leader: nameIn(world, leader), log };
   const kind = context.isObserver ? 'observes' : 'follows';
   const because = context.isObserver ? 'observes' : actor > leader ? 'notVotedOut' : 'follows';
   return claim(say(`claim.${kind}`, values), news, {

@@ -26,3 +26,12 @@ describe('the story of a ZooKeeper run with slow disks', () => {
     expect(story.place(serverIn(world, 1), world).cells).toHaveLength(4);
   });
 });
+
+it('does not say that a follower has the same log while its disk lacks a write', () => {
+  const restart = ['run settled', 'S2 create /a', 'run settled', 'slow disk S1 100x', 'restart S1', 'run 100ms'];
+  const said = toldIn(...restart, 'S2 create /b', 'run settled');
+  expect(said.slice(-2)).toEqual([
+    'S1 follows S5.',
+    'Now it serves clients. The newest writes are not on its disk yet.',
+  ]);
+});

@@ -50,6 +50,8 @@ export const zxids = (world: ZooKeeperWorld, name: Facts[string] | undefined): r
   toArray(machine(world, name)?.context.stable.history ?? named(world, name)?.disk.stable.history ?? ([] as never)).map(
     ({ zxid }) => shortZxid(zxid),
   );
+const onDisk = (world: ZooKeeperWorld, name: Facts[string] | undefined): readonly string[] =>
+  toArray(named(world, name)?.disk.stable.history ?? ([] as never)).map(({ zxid }) => shortZxid(zxid));
 export const onDisks = (world: ZooKeeperWorld, zxid: Facts[string] | undefined): readonly ProcessId[] =>
   voters(world)
     .filter(({ disk }) => toArray(disk.stable.history).some((txn) => shortZxid(txn.zxid) === zxid))
@@ -269,8 +271,10 @@ export const firstTruths: Readonly<Record<string, Truth>> = {
     !Object.values(leadership(world, name)?.learners ?? {}).some(({ sid }) => sid === named(world, learner)?.id),
   'zookeeper.story.claim.noticed': (world, { name, leader }) =>
     phase(world, name).startsWith('looking') && isDown(world, leader),
-  'zookeeper.story.claim.follows': (world, { name, leader }) =>
+  'zookeeper.story.claim.follows': (world, { name, leader, log }) =>
     phase(world, name) === 'following broadcast' &&
+    (log === 'same') === (String(onDisk(world, name)) === String(zxids(world, leader))) &&
+    (log === 'behind') === zxids(world, leader).some((zxid) => !onDisk(world, name).includes(zxid)) &&
     (isDown(world, leader) || isBegun(zxids(world, name), zxids(world, leader))),
   'zookeeper.story.claim.observes': (world, { name }) => phase(world, name) === 'observing broadcast',
   'zookeeper.story.claim.refused': (world, { zxid }) =>
