@@ -81,7 +81,7 @@ function WideMemory({ box, row, sizes, name, place, before, words, top }: Memory
   );
 }
 
-/** The members of a separate group differ from the others. So a card without room for their role has it above. */
+/** A stale leader and the members of a separate group differ from the others. So a card without room for their role has it above. */
 function RoleAbove({
   box,
   sizes,
@@ -89,7 +89,7 @@ function RoleAbove({
   words,
   top,
 }: Omit<MemoryProps, 'row' | 'name' | 'before'>): JSX.Element | null {
-  if (place.group === '' || place.called === null) return null;
+  if ((place.group === '' && place.role !== 'stale') || place.called === null) return null;
   const role = words(place.called.id, place.called.values);
   const size = Math.min(sizes.kept * 0.85, (box.width + 4) / textWidth(role, 1));
   return (

@@ -65,8 +65,10 @@ function standing(
   }
   if (role.type === 'leader') {
     if (!role.serves) return { role: 'looking', era: 'vacant', stance: [say('stance.elected')] };
-    const isOld = isStale(overview, server);
-    return { role: isOld ? 'stale' : 'leads', era: role.epoch, stance: [say(isOld ? 'stance.stale' : 'stance.leads')] };
+    // A narrow card has room only for the short word.
+    return isStale(overview, server)
+      ? { role: 'stale', era: role.epoch, called: say('called.stale'), stance: [say('stance.stale')] }
+      : { role: 'leads', era: role.epoch, stance: [say('stance.leads')] };
   }
   const called = say(context.isObserver ? 'called.observer' : 'called.follower');
   const leader = nameIn(world, role.leader);
