@@ -1,4 +1,5 @@
 import type { Story } from '../../../../kernel/story';
+import { nameIn } from '../../../../kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { claims } from './claims';
 import { overviewOf } from './overview';
@@ -14,8 +15,9 @@ export const firstStory: Story<ZooKeeper> = {
   ...{ claims, place, tokens, tallies, sequel, write: () => null, nodes: () => [] },
   period(world) {
     const { leader } = overviewOf(world);
+    // The duration follows on the time line, so the name must not end in a number.
     return leader !== null && canCommit(world)
-      ? say('period.epoch', { epoch: leader.role.epoch })
+      ? say('period.epoch', { epoch: leader.role.epoch, name: nameIn(world, leader.id) })
       : say('period.vacant');
   },
 };

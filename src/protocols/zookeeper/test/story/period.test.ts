@@ -17,7 +17,7 @@ it.each(['partition S4 S5 / S1 S2 S3', 'crash S5'])(
     const lost = at(trace.steps, last(trace.interventions)?.step ?? 0);
     const periods = toArray(tell(trace, story).periods);
     expect(periods.map(({ name }) => t(name.id, name.values))).toEqual([
-      ...['cannot commit', 'epoch 1', 'cannot commit', 'epoch 2'],
+      ...['cannot commit', 'epoch 1 (S5)', 'cannot commit', expect.stringMatching(/^epoch 2 \(S[34]\)$/)],
     ]);
     expect(periods[2]?.at).toBe(lost?.at);
   },
