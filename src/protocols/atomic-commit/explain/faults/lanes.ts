@@ -1,9 +1,10 @@
 import { type Duration, duration, type ProcessId } from '../../../../kernel/ids';
 import { actorOf, worldAfter, worldAt } from '../../../../kernel/run';
 import { at, slice } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import { nameIn, processOf, type World } from '../../../../kernel/world';
 import type { Decision, MessageType } from '../../model/messages';
 import type { CommitProcess } from '../../model/processes';
+import type { AtomicCommit } from '../../model/state';
 import { place } from '../story/place';
 import type { FaultRun } from './fault-run';
 import { decisionOf, outcomeOf, sidesOf } from './outcome';
@@ -38,15 +39,15 @@ export function lanesOf(run: FaultRun): readonly Lane[] {
       const process = processOf(world, id);
       const known = spans[i];
       if (process === undefined || known === undefined || (step.index > first && actorOf(step) !== id)) continue;
-      const state = stateOf(process);
+      const state = stateOf(process, world);
       if (known.at(-1)?.state !== state) known.push({ state, from: duration(step.at - start) });
     }
   }
   return ids.map((id, i) => ({ name: nameIn(trace, id), spans: spans[i] ?? [], ...toldTo(run, id) }));
 }
 
-function stateOf(process: CommitProcess): Span['state'] {
-  const { life, role } = place(process);
+function stateOf(process: CommitProcess, world: World<AtomicCommit>): Span['state'] {
+  const { life, role } = place(process, world);
   return life === 'down' ? 'down' : (decisionOf(process) ?? (role === 'locked' ? 'locked' : 'free'));
 }
 

@@ -1,4 +1,5 @@
 import { lifeOf, type Place } from '../../../../kernel/story';
+import type { World } from '../../../../kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { TransactionId } from '../../model/messages';
 import {
@@ -12,12 +13,16 @@ import {
 import { decisionIn, hasRecord, openTransaction, type Stable, valueIn } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { decisionToken, precommitToken, say, token } from './parts';
+import { blockedIn } from './standing';
 
 const cached = placeCache<AtomicCommit>();
 
-export const place = (process: CommitProcess): Place => cached(process, '', () => placeNow(process));
+export function place(process: CommitProcess, world: World<AtomicCommit>): Place {
+  const isBlocked = blockedIn(world).some(({ id }) => id === process.id);
+  return cached(process, String(isBlocked), () => placeNow(process, isBlocked));
+}
 
-function placeNow(process: CommitProcess): Place {
+function placeNow(process: CommitProcess, isBlocked: boolean): Place {
   const { stable } = process.disk;
   const context = contextOf(process);
   const tx = context === null ? openTransaction(stable.log) : context.tx;
@@ -26,19 +31,20 @@ function placeNow(process: CommitProcess): Place {
     group: process.kind,
     life: lifeOf(process),
     role: (participantOf(process)?.lock ?? null) === null ? 'plain' : 'locked',
-    stance: isParticipant(process) ? participantStance(process) : coordinatorStance(process),
+    stance: isParticipant(process) ? participantStance(process, isBlocked) : coordinatorStance(process),
     kept: isParticipant(process) ? participantDisk(stable, tx) : coordinatorDisk(stable, tx),
   };
 }
 
-function participantStance(process: CommitProcess): Place['stance'] {
+function participantStance(process: CommitProcess, isBlocked: boolean): Place['stance'] {
   const participant = participantOf(process);
   const state = placeOf(process);
   if (participant === null || state === null) return [];
   if (participant.lock !== null) {
     const leads = state === 'leading' || state === 'spreading' ? [say('stance.replaces')] : [];
     const readers = participant.readers.length > 0 ? [token('request', 'read')] : [];
-    return [say('stance.locked'), ...leads, ...(participant.isCommittable ? [precommitToken] : []), ...readers];
+    const words = (isBlocked ? ['blocked', 'asks'] : ['locked']).map((id) => say(`stance.${id}`));
+    return [...words, ...leads, ...(participant.isCommittable ? [precommitToken] : []), ...readers];
   }
   return ['ready', 'aborting', 'committed', 'aborted'].includes(state) ? [say(`stance.${state}`)] : [];
 }

@@ -27,13 +27,33 @@ import { namesFor, say } from './parts';
 import { tokens } from './tokens';
 import { underWay } from './under-way';
 
-/** Who is blocked, and until when. Says nothing while messages are on their way that may still help. */
+/** The card of each process asks for the same answer. */
+const known = new WeakMap<World<AtomicCommit>, readonly CommitProcess[]>();
+
+/** The processes that are blocked and have asked. Empty while messages are on their way that may still help. */
+export function blockedIn(world: World<AtomicCommit>): readonly CommitProcess[] {
+  const blocked = known.get(world) ?? findBlocked(world);
+  known.set(world, blocked);
+  return blocked;
+}
+
+function findBlocked(world: World<AtomicCommit>): readonly CommitProcess[] {
+  const blocked = world.processes.filter((process) => isBlocked(world, process) && !isHelped(world, process));
+  if (blocked.length === 0 || isMoving(world)) return [];
+  // If they ask each other, the sentence begins with the last question, so that the picture shows it.
+  const { config } = world.setup;
+  const isMutual = isTwoPhase(config) && config.cooperation && blocked.length > 1;
+  const isEarly = (process: CommitProcess): boolean =>
+    isMutual ? contextOf(process)?.attempts === 0 : isAsking(world, process);
+  return blocked.some(isEarly) ? [] : blocked;
+}
+
+/** Who is blocked, and until when. */
 export function blockedClaims(past: CommitPast): readonly Claim[] {
   const { setup } = past;
   const { world } = past.head;
-  const blocked = world.processes.filter((process) => isBlocked(world, process) && !isHelped(world, process));
-  if (blocked.length === 0 || isMoving(world) || isAboutAct(past)) return [];
-  if (blocked.some((process) => isAsking(world, process))) return [];
+  const blocked = blockedIn(world);
+  if (blocked.length === 0 || isAboutAct(past)) return [];
   const { coordinator, participants, variant } = setup.config;
   const isTotal = world.processes.every((process) => !isRunning(process) || blocked.includes(process));
   const absent = isTotal ? missingLast(world, blocked[0] as CommitProcess) : [];

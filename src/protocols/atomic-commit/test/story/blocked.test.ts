@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../../../i18n/translator';
+import type { Sentence } from '../../../../kernel/describe';
+import { instant } from '../../../../kernel/ids';
+import { advanceTo } from '../../../../kernel/run';
+import { last, toArray } from '../../../../kernel/vector';
+import { tell } from '../../../../story/telling';
+import { commitPerformanceOf } from '../../explain/run-fixture';
+import { story } from '../../explain/story/story';
+import { type CommitTrace, chaos } from '../properties/chaos';
+import { allVariants } from '../properties/setups';
+
+const translate = createTranslator('en');
+const textOf = ({ id, values }: Sentence): string => translate(id, values);
+
+describe('the story of a blocked transaction', () => {
+  const twoPhase = 'protocol: two-phase-commit';
+  const votedAndDead = ['run until any sends VOTE\n'.repeat(3), 'crash C'];
+  const runOf = (protocol: string, ...commands: readonly string[]): CommitTrace =>
+    commitPerformanceOf(['---', protocol, '---', 'run settled', 'C transfer 10', ...commands].join('\n')).trace;
+
+  it('says that participants ask in vain while a question is on its way', () => {
+    const trace = runOf(`${twoPhase}\nconfig: {cooperation: on}`, ...votedAndDead, 'run settled');
+    const scene = last(tell(trace, story).scenes);
+    expect(scene && textOf(scene.claim.says)).toBe('All three ask each other in vain, and are blocked.');
+    // The page stops after the steps that send what the first step of the scene has prepared.
+    const sent = toArray(trace.steps).find(({ cause }) => cause === scene?.step);
+    expect(sent?.effects).toContainEqual(expect.objectContaining({ message: { type: 'DECISION-REQUEST', tx: 1 } }));
+  });
+
+  it.each([
+    ['run 20ms', 'locked'],
+    ['run settled', 'blocked asks'],
+    ['run settled\nstart C\nrun 1ms', 'locked'],
+  ])('says on the cards that participants are blocked while they are: %s', (commands, words) => {
+    const { world } = runOf(twoPhase, ...votedAndDead, commands).head;
+    const stances = world.processes.slice(1).map((process) => story.place(process, world).stance as Sentence[]);
+    expect(stances.map((stance) => stance.map(textOf).join(' '))).toEqual([words, words, words]);
+  });
+
+  const random = allVariants.flatMap((variant) =>
+    Array.from({ length: 100 }, (_, seed) => chaos(variant, seed, { faults: seed % 3 === 0 ? 'all' : 'crashes' })),
+  );
+
+  it('calls a participant blocked on its card only if time alone does not free its row', () => {
+    const cards = random.flatMap((trace) =>
+      trace.head.world.processes
+        .filter((process) => JSON.stringify(story.place(process, trace.head.world)).includes('stance.blocked'))
+        .map(({ id }) => {
+          const { world } = advanceTo(trace, instant(trace.head.world.now + 1_000_000)).head;
+          return world.processes.flatMap((each) => (each.id === id ? story.place(each, world).role : []));
+        }),
+    );
+    expect(new Set(cards.flat())).toEqual(new Set(['locked']));
+  });
+});
