@@ -25,7 +25,7 @@ export function FieldRow({ runs, fault, variant, chosen, choose, watch }: FieldR
       <legend>{name}</legend>
       {groupsOf(runs.moments).map((group) => (
         <div key={group[0]?.place} className="compare-group" style={{ flexGrow: group.length }}>
-          <span className="compare-deed" aria-hidden="true">
+          <span className="compare-deed" aria-hidden="true" style={{ gridColumn: `1 / span ${group.length}` }}>
             {t(`atomic-commit.panel.compare.deed.${group[0]?.moment.deed.replace(/^writes\..*/, 'writes')}`)}
           </span>
           {group.map(({ moment, place }) => {

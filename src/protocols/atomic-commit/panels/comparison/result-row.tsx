@@ -78,10 +78,12 @@ export function ResultRow(props: ResultRowProps): JSX.Element | null {
 }
 
 const whole = untilRepair + afterRepair;
-/** Even a short span is wide enough to be seen. */
-const narrowest = 0.022;
+/** Even a short span has room for its icon, also on a phone. */
+const narrowest = 0.05;
 /** Spans with a smaller share show only their icon. */
-const roomForText = 0.15;
+const roomForText = 0.2;
+/** The last span says how the run ends, so it always has room for its text. */
+const latestStart = 0.76;
 
 const isDecision = (state: Span['state']): boolean => state === 'commit' || state === 'abort';
 
@@ -113,6 +115,7 @@ function LaneRow({ lane }: { readonly lane: Lane }): JSX.Element {
 /** The share of each span in its lane. Later spans move, so that all stay visible. */
 function widthsOf(spans: readonly Span[]): readonly number[] {
   const starts: number[] = [];
-  for (const { from } of spans) starts.push(Math.max(from / whole, (starts.at(-1) ?? -narrowest) + narrowest));
+  for (const { from } of spans)
+    starts.push(Math.max(Math.min(from / whole, latestStart), (starts.at(-1) ?? -narrowest) + narrowest));
   return starts.map((start, i) => (starts[i + 1] ?? 1) - start);
 }

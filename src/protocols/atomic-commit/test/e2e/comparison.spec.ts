@@ -133,6 +133,21 @@ test('on a phone, two buttons that a thumb can hit go through the moments', asyn
   }
 });
 
+test('on a phone, the fields, the repair and each decision have a name, and no icon is cut', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.keyboard.press('/');
+  await page.getByTestId('all-runs').click();
+  await page.getByTestId('open-overview-commit').click();
+  await expect(fields(page, 'book').getByText('PreCommit', { exact: true })).toBeInViewport();
+  await expect(result(page, 'book').locator('.compare-repair')).toBeVisible();
+  const lock = result(page, 'alone').locator('.is-locked').first();
+  const [span, icon] = [await lock.boundingBox(), await lock.locator('svg').boundingBox()];
+  expect((icon?.x ?? 0) + (icon?.width ?? 0)).toBeLessThan((span?.x ?? 0) + (span?.width ?? 0) - 1);
+  // These participants abort only just before the end.
+  await fields(page, 'alone').getByRole('radio', { name: 'C asks all three' }).check({ force: true });
+  await expect(result(page, 'alone').locator('.is-abort > span:not(.visually-hidden)')).toHaveCount(3);
+});
+
 test('the notes of the speaker show both results', async ({ page }) => {
   await page.keyboard.press('s');
   await expect(page.getByTestId('presenter')).toBeVisible();
