@@ -8,6 +8,7 @@ import { type Counters, countersIn, runningIn } from '../explain/counters';
 import type { Tallies } from '../explain/tallies';
 import { ColumnHeads } from './column-heads';
 import type { CommitPanelProps } from './commit-panel';
+import { forgetView } from './comparison/comparison';
 import { type CostRow, costRows, transactionsAt } from './cost-rows';
 import { talliesAt } from './tallies-at';
 
@@ -27,7 +28,10 @@ export function CountersPanel({ trace, world, process }: CommitPanelProps): JSX.
           type="button"
           className="button to-overview"
           data-testid="open-overview"
-          onClick={() => openDialog('overview-commit')}
+          onClick={() => {
+            forgetView();
+            openDialog('overview-commit');
+          }}
         >
           {t('atomic-commit.panel.compare.show')}
         </button>

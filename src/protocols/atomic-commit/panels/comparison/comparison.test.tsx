@@ -30,17 +30,16 @@ it('a run that the user wants to watch replaces both runs of a comparison', () =
   expect(player.getState().title).toBe('C dies.');
 });
 
-it.each([
-  ['cell-b1', 'alone', 'book'],
-  ['cell-b1-cooperation', 'asking', 'book'],
-  ['cell-b1-skeen', 'alone', 'skeen'],
-])('the comparison begins with the variant of the run behind it: %s', (scenario, ...shown) => {
-  installPlayer(createPlayer(commitRegistry, stillClock(), { scenario }));
-  const markup = renderToStaticMarkup(<Comparison registry={commitRegistry} />);
-  expect([...markup.matchAll(/data-testid="result-(\w+)"/g)].map(([, name]) => name)).toEqual(shown);
-  // The name of a variant is a menu, not a definition.
-  expect(markup.match(/<\/select><span[^>]*>▾/g)).toHaveLength(2);
-});
+it.each(['cell-b1', 'cell-b1-cooperation', 'cell-b1-skeen'])(
+  'the comparison begins with the same variants after %s',
+  (scenario) => {
+    installPlayer(createPlayer(commitRegistry, stillClock(), { scenario }));
+    const markup = renderToStaticMarkup(<Comparison registry={commitRegistry} />);
+    expect([...markup.matchAll(/data-testid="result-(\w+)"/g)].map(([, name]) => name)).toEqual(['alone', 'book']);
+    // The name of a variant is a menu, not a definition.
+    expect(markup.match(/<\/select><span[^>]*>▾/g)).toHaveLength(2);
+  },
+);
 
 describe.each(languages)('the comparison in %s', (language) => {
   const t = createTranslator(language);

@@ -1,8 +1,7 @@
 import { type CSSProperties, type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../i18n/use-words';
-import type { PlayerState, Registry, ScenarioSource } from '../../../../player/contract';
+import type { PlayerState, Registry } from '../../../../player/contract';
 import { covering } from '../../../../player/noted';
-import { currentTrace } from '../../../../player/selectors';
 import { showAlone } from '../../../../player/show-alone';
 import { usePlayerStore } from '../../../../player/use-player';
 import { Cover } from '../../../../views/modal/cover';
@@ -24,6 +23,7 @@ const variantsOf = [
   ['alone', 'asking'],
   ['book', 'skeen'],
 ] as const;
+const id = 'overview-commit';
 const outcomes: readonly Outcome[] = ['waits', 'disagrees', 'agrees'];
 
 /** The user chooses a moment in one of the rows. The other row shows the same moment. */
@@ -34,14 +34,23 @@ interface View {
   readonly place: number;
 }
 
-/** The user may watch a run and then open the comparison again. It should look the same. */
-let last: { readonly view: View; readonly behind: ScenarioSource } | null = null;
+/** The user may watch a run and then return to the comparison. It should look the same. */
+let last: View | null = null;
+
+/** Otherwise it always opens the same way, so that a lecturer knows what the audience will see. */
+export function forgetView(): void {
+  last = null;
+}
+
+function forgetInSearch(now: PlayerState, before: PlayerState): void {
+  if (before.dialog === 'picker' && now.dialog === id) forgetView();
+}
 
 /** The same fault at the same moment in two-phase and in three-phase commit. */
 export function Comparison({ registry }: { readonly registry: Registry }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const [view, setView] = useState(() => firstView(player.getState()));
+  const [view, setView] = useState(() => last ?? viewOf('coordinatorDies', ['alone', 'book']));
   const { fault, variants } = view;
   const rows = useMemo(() => variants.map((variant) => faultRunsOf(variant, fault)), [variants, fault]);
   useMissingRuns(rows);
@@ -49,7 +58,8 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
   const moments = rows[view.row]?.moments ?? [];
   const places = rows.map((row, i) => (i === view.row ? view.place : sameMoment(moments, view.place, row.moments)));
   const show = (next: View): void => {
-    last = { view: next, behind: player.getState().scenario };
+    player.subscribe(forgetInSearch);
+    last = next;
     setView(next);
   };
   const chooseVariant = (row: number, variant: VariantName): void => {
@@ -94,7 +104,7 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
 
   return (
     <Cover
-      id="overview-commit"
+      id={id}
       label={t('atomic-commit.panel.compare.show')}
       title={t('atomic-commit.panel.compare.protocols')}
       choices={
@@ -157,19 +167,6 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
         </div>
       </section>
     </Cover>
-  );
-}
-
-/** Shows the variant of the run that the user has just watched, so that its rules do not change. */
-function firstView(state: PlayerState): View {
-  const { setup } = currentTrace(state);
-  const id = state.entry.portrait.variant(setup)?.id;
-  const isWatched = (name: VariantName): boolean => id === `atomic-commit.variant.${name}`;
-  // The Back button of the browser also returns to the run that was behind the comparison.
-  if (last?.behind === state.scenario || last?.view.variants.some(isWatched)) return last.view;
-  return viewOf(
-    'coordinatorDies',
-    variantsOf.map((names) => names.find(isWatched) ?? names[0]),
   );
 }
 
