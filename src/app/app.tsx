@@ -14,12 +14,12 @@ import {
   FindPage,
   KeysSheet,
   Overview,
+  PageBars,
   PairPage,
   PartitionDialog,
   Presenter,
   ShareDialog,
   StopsDialog,
-  UpdateBar,
   Workbench,
 } from './late-parts';
 
@@ -33,7 +33,7 @@ export function App(): JSX.Element {
     <ErrorBoundary>
       <WordsContext value={words}>
         {isPresenting ? <Presenter answer={Answer} /> : isWorkbench ? <Workbench /> : <Page answer={Answer} />}
-        {isPresenting ? null : <UpdateBar />}
+        {isPresenting ? null : <PageBars />}
         <OpenDialog />
       </WordsContext>
     </ErrorBoundary>

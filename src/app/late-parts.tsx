@@ -19,7 +19,7 @@ export const Inspector = late(async () => (await parts()).ProtocolInspector);
 export const PairPage = late(async () => (await parts()).PairPage);
 export const Presenter = late(async () => withWorkshop((await parts()).ProtocolPresenter), MissingPresenter);
 /** Nobody misses it, so a failed download shows no error. */
-export const UpdateBar = late(updateBar, () => null);
+export const PageBars = late(pageBars, () => null);
 export const Workbench = late(async () => (await parts()).Workbench);
 export const WhyPanel = late(async () => (await parts()).ProtocolWhy);
 
@@ -35,10 +35,10 @@ export const Overview = late(overviewOfAll, MissingDialog);
 export const FindPage = late(findPageOfAll, MissingDialog, undefined, WaitingSearch);
 
 /** This runs once per visit, after the first picture. */
-async function updateBar() {
-  const { UpdateBar, startOffline } = await parts();
+async function pageBars() {
+  const { PageBars, startOffline } = await parts();
   startOffline(window);
-  return UpdateBar;
+  return PageBars;
 }
 
 /** The entrance, with all scenarios and saved runs. */

@@ -18,7 +18,7 @@ export { ShareDialog } from '../views/share/share-dialog';
 export { StopsDialog } from '../views/stops/stops-dialog';
 export { PartitionDialog } from '../views/story/menu/partition-dialog';
 export { startOffline } from './offline/start';
-export { UpdateBar } from './offline/update-bar';
+export { PageBars } from './page-bars';
 export { loadOffers, loadOverviews } from './protocol-parts';
 export { ProtocolAnswer, ProtocolFind, ProtocolInspector, ProtocolPresenter, ProtocolWhy } from './protocol-views';
 export { Workbench } from './workbench';

@@ -1,7 +1,8 @@
+import { createStore } from 'zustand/vanilla';
 import type { StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
-import type { AnyTrace, Registry } from './contract';
+import type { AnyTrace, PlayerState, Registry } from './contract';
 import { madeRunOf } from './made-run';
 import { lockStep } from './pair';
 import type { PlayerStore } from './player';
@@ -11,6 +12,9 @@ interface Shown<P extends ProtocolTypes> {
   readonly trace: Trace<P>;
   readonly step: StepIndex;
 }
+
+/** The last run that was shown alone, and the dialog that opened it. */
+export const origin = createStore<Partial<Pick<PlayerState, 'scenario' | 'dialog'>>>()(() => ({}));
 
 /** Closes the dialog and shows only this run, at this step. A comparison ends. */
 export function showAlone<P extends ProtocolTypes>(
@@ -26,6 +30,8 @@ export function showAlone<P extends ProtocolTypes>(
   // The player knows no protocol.
   const run = trace as unknown as AnyTrace;
   show({ ...madeRunOf(run, entry, title), step, playhead: instantOf(run, step) }, {});
+  const { scenario, dialog } = player.getState();
+  origin.setState({ scenario, dialog });
   // Only now, or the history of the browser would forget the dialog that opened the run.
   openDialog(null);
 }

@@ -55,6 +55,22 @@ test('Back returns from a run to the comparison, as the user left it', async ({ 
   await expect(dialog(page).getByRole('button', { pressed: true })).toHaveText('P1 dies');
 });
 
+test('a button returns from a run to the comparison, and the search opens it anew', async ({ page }) => {
+  await page.keyboard.type('/2pc or 3pc');
+  await page.getByTestId('find-overview-commit').click();
+  await result(page, 'book').getByRole('combobox').selectOption('skeen');
+  await result(page, 'skeen').getByRole('button', { name: 'Watch it' }).click();
+  await expect(dialog(page)).toHaveCount(0);
+  expect(await violationsIn(page, { part: '.way-back' })).toEqual([]);
+  await page.getByRole('button', { name: 'Back to the comparison' }).click();
+  await expect(result(page, 'skeen')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByTestId('open-picker').click();
+  await page.getByTestId('find').fill('2pc or 3pc');
+  await page.getByTestId('find-overview-commit').click();
+  await expect(result(page, 'book')).toBeVisible();
+});
+
 for (const locale of ['en-US', 'zh-CN'])
   for (const [width, height] of [
     [1280, 720],
