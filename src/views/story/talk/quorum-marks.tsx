@@ -2,8 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Era, Tally } from '../../../kernel/story';
 import { nameIn } from '../../../kernel/world';
-import { worldAtPlayhead } from '../../../player/selectors';
-import { usePlayer } from '../../../player/use-player';
+import type { AnyWorld } from '../../../player/contract';
 import { eraColour, eraInk } from '../era-colour';
 import { placesOf, type Quorum, type QuorumPlace } from './places-of';
 import { canAnswer } from './quorum-note';
@@ -18,36 +17,34 @@ const height = 52;
 interface QuorumMarksProps {
   readonly quorum: Quorum;
   readonly tally: Tally;
+  readonly world: AnyWorld;
 }
 
 /** As many places as the quorum needs, then a line. Later answers are behind the line. */
-export function QuorumMarks({ quorum, tally }: QuorumMarksProps): JSX.Element {
+export function QuorumMarks({ quorum, tally, world }: QuorumMarksProps): JSX.Element {
   const t = useWords();
-  const world = usePlayer(worldAtPlayhead);
   const { needed, later } = placesOf(quorum, (id) => canAnswer(world, id, tally.by));
   const size = quorum.need > mostCards ? boxes : cards;
-  const line = needed.length * size.pitch + 1;
-  const width = line + 3 + (later.length === 0 ? 0 : later.length * size.pitch + 6);
   const card = (place: QuorumPlace, x: number): JSX.Element => (
     <Card
       key={x}
-      {...{ x, size }}
+      x={x}
+      size={size}
       era={tally.era}
       type={place.type}
       name={'id' in place ? nameIn(world, place.id) : ''}
     />
   );
+  const line = needed.length * size.pitch + 1;
+  const width = line + 3 + (later.length === 0 ? 0 : later.length * size.pitch + 6);
   const who = quorum.have.map(({ id }) => nameIn(world, id));
   return (
-    <div>
-      {quorum.name === null ? null : <h3>{t(quorum.name)}</h3>}
-      <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img">
-        <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
-        {needed.map((place, i) => card(place, i * size.pitch))}
-        <line x1={line} x2={line} y1="0" y2={height} stroke="var(--ink)" strokeWidth="3" />
-        {later.map((place, i) => card(place, line + 9 + i * size.pitch))}
-      </svg>
-    </div>
+    <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img">
+      <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
+      {needed.map((place, i) => card(place, i * size.pitch))}
+      <line x1={line} x2={line} y2={height} stroke="var(--ink)" strokeWidth="3" />
+      {later.map((place, i) => card(place, line + 9 + i * size.pitch))}
+    </svg>
   );
 }
 
@@ -66,18 +63,18 @@ function Card({ x, size, era, type, name }: CardProps): JSX.Element {
     ...{ fill: 'var(--paper)', strokeWidth: 2.3 },
   };
   const isCard = size === cards;
-  const label = (fill: string, baseline: number): JSX.Element | null =>
-    isCard ? (
+  const label = (fill: string, baseline: number): JSX.Element | false =>
+    isCard && (
       <text x={x + size.width / 2} y={baseline} fill={fill} textAnchor="middle">
         {name}
       </text>
-    ) : null;
+    );
   switch (type) {
     case 'counted':
       return (
         <g>
           <rect x={x} y={y} width={size.width} height={size.height} rx={size.radius} fill={eraColour(era)} />
-          {isCard ? <path d={`M${x} ${y + 31.5}h${size.width}`} stroke="var(--paper)" strokeWidth="1.8" /> : null}
+          {isCard && <path d={`M${x} ${y + 31.5}h${size.width}`} stroke="var(--paper)" strokeWidth="1.8" />}
           {label(era === 'vacant' ? 'var(--on-vote)' : 'var(--on)', 30.9)}
         </g>
       );

@@ -5,8 +5,6 @@ import type { Tally } from '../../../kernel/story';
 import { together } from '../../../kernel/together';
 import { positionOf, processOf } from '../../../kernel/world';
 import type { AnyWorld } from '../../../player/contract';
-import { worldAtPlayhead } from '../../../player/selectors';
-import { usePlayer } from '../../../player/use-player';
 
 /** Whether a process can answer the one that counts: it is up or starting, and the network between them is not cut. */
 export function canAnswer(world: AnyWorld, id: ProcessId, by: Tally['by']): boolean {
@@ -28,9 +26,8 @@ export const notesBehind = ({ note, isGeneral }: QuorumNote, term: string, reaso
   (isGeneral ? [term, note] : [note, term]).filter((text) => text !== '' && text !== reason);
 
 /** The text behind a tally: why it cannot be full now, what the protocol says about it, or what a majority is. */
-export function useQuorumNote(tally: Tally | null): QuorumNote {
+export function useQuorumNote(tally: Tally | null, world: AnyWorld): QuorumNote {
   const t = useWords();
-  const world = usePlayer(worldAtPlayhead);
   if (tally === null) return { note: '', isGeneral: true };
   const lacking = tally.quorums.flatMap(({ need, have, missing }) => {
     const unable = missing.filter(({ id }) => !canAnswer(world, id, tally.by));

@@ -1,6 +1,8 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Tally } from '../../../kernel/story';
+import { worldAtPlayhead } from '../../../player/selectors';
+import { usePlayer } from '../../../player/use-player';
 import { useStoryMeasures } from '../use-story';
 import { QuorumMarks } from './quorum-marks';
 import { notesBehind, useQuorumNote } from './quorum-note';
@@ -23,7 +25,8 @@ interface QuorumRowProps {
 /** The line below the cards: who counts already, what that means, and the next question. */
 export function QuorumRow({ tally, more = 0, next, term = '', reason, answer = '' }: QuorumRowProps): JSX.Element {
   const t = useWords();
-  const found = useQuorumNote(tally);
+  const world = usePlayer(worldAtPlayhead);
+  const found = useQuorumNote(tally, world);
   const notes = notesBehind(found, term, reason);
   // Only the first ones may have room. An audience cannot ask what a box is.
   const isKeyFirst = useStoryMeasures().kind === 'projector' && term === '' && found.isGeneral;
@@ -36,7 +39,10 @@ export function QuorumRow({ tally, more = 0, next, term = '', reason, answer = '
             <h2>{t(tally.of)}</h2>
             {tally.quorums.map((quorum, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: the quorums of a tally keep their order
-              <QuorumMarks key={i} quorum={quorum} tally={tally} />
+              <div key={i}>
+                {quorum.name && <h3>{t(quorum.name)}</h3>}
+                <QuorumMarks quorum={quorum} tally={tally} world={world} />
+              </div>
             ))}
             {more === 0 ? null : <span className="story-more">{t('story.more', { count: more })}</span>}
           </section>
