@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createTranslator } from '../i18n/translator';
+import type { PlayerStore } from '../player/player';
 import { playerOf } from '../player/player-fixture';
 import { type HandoutInput, handout } from './handout';
 import { otherBranches, typedLink } from './handout-texts';
@@ -12,6 +13,12 @@ function inputOf(...lines: readonly string[]): HandoutInput {
   const player = playerOf(['---', 'servers: 3', '---', ...lines].join('\n'));
   player.getState().toEnd();
   return handoutInput(player);
+}
+
+function elected(): PlayerStore {
+  const player = playerOf('---\nservers: 5\n---\nrun settled\n');
+  player.getState().toEnd();
+  return player;
 }
 
 const made = async (input: HandoutInput): Promise<string> => (await handout(input, easel, idle)).join('');
@@ -29,11 +36,27 @@ describe('a handout', () => {
     expect(await made(handoutInput(player))).toContain('text-decoration="line-through"');
   });
 
+  test('shows the quorum below the cards, and explains its boxes once', async () => {
+    const html = await made(handoutInput(elected()));
+    expect(html).toMatch(/<\/svg>\n<p class="tally"><b>Votes for S5<\/b> <svg [^\n]*\n(?:(?!<\/svg>).)*>S5<\/text>/s);
+    expect(html.match(/<li>Each box is one answer/g)).toHaveLength(1);
+  });
+
+  test('draws a faint message only with its way', async () => {
+    const pictures = (await made(handoutInput(elected()))).replaceAll(/\n\s*/g, '').split('<section>').slice(1);
+    const count = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+    for (const picture of pictures) {
+      const [, faint = ''] = /<g opacity="0.42">(.*?<\/g><\/g>)<\/g>/.exec(picture) ?? [];
+      const arrows = count(picture, /l-7 -10h14z/g);
+      expect(count(faint, /<g transform/g)).toBeLessThanOrEqual(arrows);
+    }
+  });
+
   test('has six moments, each with a picture, a claim and a reason', async () => {
     const html = await made(troubled);
     expect(html.split(/<section>\n<h2[^>]*>.*<\/h2>\n<p>.*<\/p>\n<svg /)).toHaveLength(7);
     expect(claimsIn(html)).toHaveLength(6);
-    expect(html).not.toMatch(/var\(|class="(?!broken|protocol|key|course)|NaN|undefined/);
+    expect(html).not.toMatch(/var\(|class="(?!broken|protocol|key|course|tally)|NaN|undefined/);
   });
 
   test('shows the faults, and how the run ends', async () => {

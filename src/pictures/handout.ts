@@ -11,7 +11,9 @@ import type { StepRange } from '../trace-formats/step-range';
 import { isLocal } from '../views/share/is-local';
 import { PrintedStage } from '../views/story/stage/printed-stage';
 import { keyMarks, markView } from '../views/story/talk/key-marks';
+import { shownTally } from '../views/story/talk/places-of';
 import { protocolNameIn } from '../views/story/talk/protocol-name';
+import { QuorumMarks } from '../views/story/talk/quorum-marks';
 import type { Easel } from './easel';
 import type { OtherBranch, TypedLink } from './handout-texts';
 import { chaptersIn, type KeyMoment, keyMoments, type Line, linesOf } from './key-moments';
@@ -60,6 +62,14 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     const parts = marks.map(({ id, mark }) => `${print(createElement('svg', { viewBox: markView }, mark))}${t(id)}`);
     return `<p class="key">${parts.join(' ')}</p>\n`;
   };
+  const count = (world: AnyWorld): string => {
+    const { tally } = shownTally(entry.story.tallies(world));
+    if (tally === null) return '';
+    const quorums = tally.quorums.map(
+      (quorum) => `${say(quorum.name)}${print(createElement(QuorumMarks, { quorum, tally, world }))}`,
+    );
+    return `<p class="tally"><b>${say(tally.of)}</b> ${quorums.join('')}</p>\n`;
+  };
   const section = (
     part: Omit<StagePart, 'entry'>,
     now: Instant,
@@ -69,7 +79,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   ): string => {
     const picture = print(createElement(PrintedStage, { ...part, entry, now }));
     const heading = `<h2${tone === 'broken' ? ' class="broken"' : ''}>${escaped(part.title)}</h2>`;
-    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}`;
+    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${count(worldOf(part.trace, stepAt(part.trace, now)))}`;
   };
   const chapters = chaptersIn(run, range);
   const heads = chapters.map(({ title }) => `<li>${say(title)}</li>`);
@@ -100,6 +110,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const terms = new Set(termsIn.filter(({ id }, i) => termsIn.findIndex((term) => term.id === id) === i).map(say));
   const writes = writesIn(moments.flatMap(cellsAt), cellsIn(worldOf(trace, stepIndex(-1))));
   if (writes.length > 0) terms.add(escaped(t('export.handout.writes', { writes: writes.join(', ') })));
+  if (parts.join().includes('"tally"')) terms.add(t('story.dashed'));
   parts.push('</main>\n');
   if (terms.size > 0)
     parts.push(`<h3>${t('export.handout.terms')}</h3>\n<ul><li>${[...terms].join('</li><li>')}</li></ul>\n`);
@@ -153,11 +164,11 @@ ol { padding-bottom: 2mm; border-bottom: 0.3mm solid #b9b8b0; }
 li { break-inside: avoid; }
 ol li { display: inline; font-weight: 600; }
 ol li + li::before { content: ' › '; }
-a { color: inherit; }
+a, .tally { color: inherit; }
 .typed, .course { color: inherit; font-size: 10pt; overflow-wrap: anywhere; }
 .course { margin: 2mm 0; }
 h3 { break-after: avoid; }
-section { margin: 0 0 3mm; break-inside: avoid; }
+section { margin: 0 0 2mm; padding-top: 1mm; break-inside: avoid; }
 section > svg { width: 92%; }
 body > section > svg { width: 66%; }
 h2 { margin: 0; font-size: 17pt; line-height: 1.2; }
@@ -167,6 +178,7 @@ h1 + p { margin: 0 0 3mm; }
 p { margin: 0.5mm 0 1mm; color: #565f6e; }
 svg { display: block; width: 100%; height: auto; }
 .key svg { display: inline; width: 6mm; margin: 0 1.5mm 0 4mm; vertical-align: -0.8mm; }
+.tally svg { display: inline; width: auto; height: 6.5mm; margin: 0 2mm; font-size: 23px; font-weight: 600; vertical-align: -2mm; }
 @media print {
   body { max-width: none; padding: 0; }
   .screen { display: none; }

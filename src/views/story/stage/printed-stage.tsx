@@ -37,7 +37,7 @@ export interface PrintedStageProps {
 /** A projector has the largest letters. */
 const measures = measure({ width: 1280, height: 720 }, true);
 const sizes = allSizes[measures.kind];
-/** Below the cards, for the number of messages that wait at a cut. */
+/** Below the cards, if the picture has a claim. */
 const foot = 44;
 /** Half of a dashed border is outside its card. */
 const border = 2;
@@ -62,22 +62,25 @@ export function PrintedStage({
   const wayOf = waysOver(row, measures, heights);
   const sky = { world, run, row, story, wayOf, textOf, measures, size: sizes.message };
   const { named, crowd, losses } = flightsIn(sky, now);
+  // In a handout nothing moves, so a faint message without its way or a cross would be a stray dot.
+  const faint =
+    hasClaim || losses.length > 0 ? crowd : crowd.filter(({ id }) => named.some((flight) => flight.id === id));
   const held = heldIn(sky);
   const { width, margin } = measures;
   // An empty sky would only cost paper.
-  const top = named.length + crowd.length === 0 && !hasCutLink(world) ? row.top - 2 * sizes.step : measures.sky.top - 6;
+  const top = named.length === 0 && !hasCutLink(world) ? row.top - 2 * sizes.step : measures.sky.top - 6;
   return (
     <svg
       className="story-stage"
       viewBox={
         hasClaim
           ? `0 ${claimTop} ${width} ${row.bottom + foot - claimTop}`
-          : `${margin - border} ${top} ${width - 2 * (margin - border)} ${row.bottom + (held.length > 0 ? foot : border) - top}`
+          : `${margin - border} ${top} ${width - 2 * (margin - border)} ${row.bottom + border - top}`
       }
     >
       <title>{title}</title>
       {hasClaim && <Claimed scene={at(run.telling.scenes, sceneAt(run, step))} height={row.bottom + foot} />}
-      <Crowd flights={crowd} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
+      <Crowd flights={faint} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
       <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
       <Cuts {...{ held, losses, sky }} />
       {row.boxes.map((box, i) => {
