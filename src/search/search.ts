@@ -31,6 +31,11 @@ interface IndexedWord {
 const synonyms = [...english.same, ...chinese.same].map((phrases) => ({ phrases, forms: phrases.map(stemmed) }));
 /** People ask about these, but few runs are about them. An answer must mention them. */
 const subjects = `${english.subjects}, ${chinese.subjects}`.split(', ');
+/**
+ * These mean something else in each protocol: a row lock of 2PC says nothing about a lock in ZooKeeper. Only a run of the meant
+ * protocol that mentions the topic is even near.
+ */
+const ownTopics = new RegExp(`${english.ownTopics}|${chinese.ownTopics}`, 'i');
 /** "What is a partition?" is not a wish to split the network. */
 const asksWhat = /\b(what|why)\b|什么|怎么办|吗/i;
 /** Whether a text asks something, also without a question mark. */
@@ -116,7 +121,8 @@ interface Options {
  * Finds what fits the query. If that asks several questions, the answer to each comes first. Otherwise a run that mentions a word
  * of each would come before them.
  */
-export function search(index: SearchIndex, query: string, options: Options = {}): Found {
+export function search(index: SearchIndex, typed: string, options: Options = {}): Found {
+  const query = spelledOut(index, typed);
   const withCurrent = comparisonsWithCurrent(index, query, options);
   if (withCurrent !== null) return withCurrent;
   const found = searchWhole(index, query, options);
@@ -132,8 +138,20 @@ export function search(index: SearchIndex, query: string, options: Options = {})
   return { ...found, ids, isAnswer: found.isAnswer || answers.length > 0 };
 }
 
+/**
+ * The query in the words of the runs. "What is 2PC?" has only a name, which fits all its runs. It asks how 2PC works.
+ * The Chinese word for that also serves English queries, because each run is indexed in both languages.
+ */
+function spelledOut(index: SearchIndex, typed: string): string {
+  const query = typed.replace(/啥/g, '什么').replace(/咋/g, '怎么');
+  const names = namesIn(query, protocolsIn(index));
+  const name = query.replace(asksMeaning, ' ');
+  return name !== query && names.length === 1 && hasOnlyNames(name, names) ? `${name} 原理` : query;
+}
+const asksMeaning = /\bwhat( i|'|’)?s\b|stands? for|full name|是?什么(意思|是)?|全称/i;
+
 const comparing =
-  /\b(vs|versus|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|[不异]同|对比|比较/i;
+  /\b(vs|versus|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|关系|[不异]同|对比|比较/i;
 const mostComparisons = 3;
 
 /**
@@ -207,6 +225,8 @@ function searchWhole(index: SearchIndex, query: string, { least = 'one word', pr
   const main = findables.find((each) => each.protocol)?.protocol;
   const shareOfProtocol = protocolsMeant(asked, protocol ?? main, main);
   const candidates = findables.filter((findable) => shareOfProtocol(findable) > 0);
+  const [topic] = ownTopics.exec(query) ?? [];
+  const meant: readonly Findable['protocol'][] = asked.length > 0 ? asked : [protocol ?? main];
   const queried = fitsWithoutSeams(termsOf(query), words);
   const terms = queried.map(({ fits }) => fits);
   // A rare word says more about what is meant than one that most candidates have.
@@ -222,17 +242,23 @@ function searchWhole(index: SearchIndex, query: string, { least = 'one word', pr
   const found = candidates.flatMap((findable) => {
     const fits = terms.map((term) => term.get(findable) ?? 0);
     const count = fits.filter((fit) => fit > 0).length;
+    if (count < fewest) return [];
+    if (topic && !(meant.includes(findable.protocol) && mentions(findable, topic))) return [];
     const isAction = findable.protocol === null;
     const share =
       shareOfProtocol(findable) *
       (findable.isStatement ? handicap.statement : 1) *
       (asked.length < 2 && compares(findable, protocols) ? handicap.comparison : 1) *
+      // A query without a name hardly means a variant, such as Paxos Commit.
+      (asked.length === 0 && findable.protocol !== protocol && namesIn(findable.protocol ?? '', protocols).length > 1
+        ? handicap.otherProtocol
+        : 1) *
       (isName && !wordsIn(findable.texts.flat().join(' ')).includes(word) ? handicap.otherName : 1) *
       // A table compares, but it does not say why.
       (findable.protocol === undefined && /^why\b|为什么/i.test(query) ? handicap.comparison : 1) *
       (isAction && (count < terms.length || asksWhat.test(query)) ? handicap.action : 1);
     const score = share * sum(fits.map((fit, i) => fit * (weights[i] ?? 0)));
-    return count < fewest ? [] : { id: findable.id, findable, score, fits };
+    return { id: findable.id, findable, score, fits };
   });
   const hits = found.toSorted((a, b) => b.score - a.score);
   const best = hits[0]?.score ?? 0;

@@ -25,7 +25,7 @@ describeSearch([
   ['崩溃恢复', 'main-leader-dies'],
   ['为什么要 5 台', 'main-job'],
   ['单点故障', 'main-job'],
-  ['ZAB 协议', 'main-leader-dies'],
+  ['ZAB 协议', 'bc-1'],
   ['why a majority', 'fle-7'],
   ['how is a leader elected', 'fle-1'],
   ['odd number of servers', 'ops-1'],
@@ -155,9 +155,9 @@ describeSearch([
   ['ZooKeeper 怎么保证顺序一致性', 'bc-4'],
   ['What consistency does ZooKeeper guarantee?', 'bc-4'],
   ['How does ZooKeeper guarantee order?', 'bc-4'],
-  ['ZAB 是什么', 'main-leader-dies'],
-  ['介绍一下 ZAB 协议', 'main-leader-dies'],
-  ['What is ZAB?', 'main-leader-dies'],
+  ['ZAB 是什么', 'bc-1'],
+  ['介绍一下 ZAB 协议', 'bc-1'],
+  ['What is ZAB?', 'bc-1'],
   ['ZooKeeper 的 Leader 怎么选', 'fle-1'],
   ['ZooKeeper 的写请求为什么都由 Leader 处理？', 'bc-1'],
   ['Why must all ZooKeeper writes go through the leader?', 'bc-1'],
@@ -217,6 +217,18 @@ describeSearch([
   ['假死', 'rec-9'],
   ['如何保证事务的顺序一致性', 'bc-4'],
   ['FIFO', 'bc-4'],
+  ['ZAB的全称', 'bc-1'],
+  ['zab啥意思', 'bc-1'],
+  ['what does zab stand for', 'bc-1'],
+  ['收不到过半ack', 'rec-6-commits'],
+  ['如果没收到过半follower ack，会怎么样？', 'rec-6-commits'],
+  ['what if no quorum of acks', 'rec-6-commits'],
+  ['leader发了proposal就挂了', 'rec-3-survives'],
+  ['上一任leader残留的数据怎么处理', 'rec-2-trunc'],
+  ['选举啥时候触发', 'main-leader-dies'],
+  ['when does an election start', 'main-leader-dies'],
+  ['FastLeaderElection', 'fle-1'],
+  ['zab和paxos的关系', 'bc-6'],
   ['数据同步有哪几种方式', 'rec-7-drill'],
   ['选票包含什么', 'fle-3', 'ZooKeeper'],
   ['What does a vote contain?', 'fle-3', 'ZooKeeper'],
@@ -230,6 +242,18 @@ it.each([
   const { ids } = searchRuns(query);
   expect(ids[0]).toBe('fle-1');
   expect(ids.slice(0, 4)).toContain('raft-election');
+});
+
+it.each([
+  'session过期',
+  '会话管理',
+  'how do watches work',
+  '监听通知是永久的吗',
+  'zk怎么实现锁',
+  'lock holder dies',
+  '客户端断线重连',
+])('offers for "%s" no run of another protocol or topic', (query) => {
+  expect(searchRuns(query, 'ZooKeeper')).toEqual({ ids: [], isAnswer: false });
 });
 
 /** The page also finds the table that compares what a write costs in each protocol. */
