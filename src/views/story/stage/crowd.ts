@@ -21,7 +21,7 @@ interface Sprite {
   readonly height: number;
 }
 const sprites = new Map<string, Sprite>();
-/** Pixels in a unit. The browser computes a layout before it tells the width of the window. */
+/** Pixels in a unit. The browser computes a layout before it tells the width of the canvas. */
 const scales = new WeakMap<Measures, number>();
 
 /**
@@ -35,19 +35,23 @@ export function attachCrowd(
   measures: Measures,
 ): (now: number) => void {
   const { width, card } = measures;
-  const scale = scales.get(measures) ?? (window.innerWidth * window.devicePixelRatio) / width;
+  const scale = scales.get(measures) ?? ((canvas.clientWidth || width) * window.devicePixelRatio) / width;
   scales.set(measures, scale);
   // The canvas ends behind the cards.
   const size = { width: Math.round(width * scale), height: Math.round((card.top + 20) * scale) };
   // Setting a size clears the canvas, even if the size is the same. Most runs never need a context, and the first takes long.
   if (flights.length === 0 || canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size);
+  const pixelsPerInstant = Math.max(...flights.map(({ way, at, sentAt }) => (way.length * scale) / (at - sentAt)));
+  let painted = Number.NaN;
   let theme: string | undefined;
   let signs: readonly (Sprite & { readonly flight: Flight })[] = [];
   return (now) => {
     const context = flights.length === 0 ? null : canvas.getContext('2d');
-    if (context === null) return;
-    context.clearRect(0, 0, canvas.width, canvas.height);
     const { theme: present = '' } = document.documentElement.dataset;
+    // Marks stand on whole pixels, and in a large crowd they need several frames for one.
+    if (context === null || (present === theme && Math.abs(now - painted) * pixelsPerInstant < 1)) return;
+    painted = now;
+    context.clearRect(0, 0, canvas.width, canvas.height);
     if (present !== theme)
       signs = flights.flatMap((flight) =>
         flight.tokens.slice(0, 1).map((token) => ({ flight, ...spriteOf(token, look, canvas, scale, present) })),
