@@ -51,3 +51,12 @@ test('the same run without a safety rule breaks', async ({ page }) => {
   await expect(run(page, 2).locator('.is-broken')).toBeVisible();
   await expect(run(page, 1).locator('.is-broken')).toHaveCount(0);
 });
+
+test('only the run whose participants disagree has red decisions', async ({ page }) => {
+  await openPage(page);
+  await openPair(page, 'main-book');
+  await page.keyboard.press('End');
+  const decisionIn = (number: 1 | 2) => processIn(page, number, 'P1').locator('.token-committed .token-plate');
+  await expect(decisionIn(1)).toHaveCSS('fill', 'rgb(198, 44, 15)');
+  await expect(decisionIn(2)).not.toHaveCSS('fill', 'rgb(198, 44, 15)');
+});
