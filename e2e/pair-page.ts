@@ -12,7 +12,7 @@ export const timeIn = async (page: Page, number: 1 | 2): Promise<number> =>
 export async function openPair(page: Page, scenario: string): Promise<void> {
   await pick(page, scenario);
   await page.keyboard.press('v');
-  await page.getByRole('radio', { name: 'made for this comparison' }).check();
-  await page.getByTestId('put-beside').click();
+  await expect(page.getByRole('radio', { name: 'made for this comparison' })).toBeChecked();
+  await page.keyboard.press('Enter');
   await expect(page.getByTestId('pair')).toBeVisible();
 }

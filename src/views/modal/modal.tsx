@@ -30,7 +30,6 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
     if (target === element.current && element.current.querySelector('form') === null) close();
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a native modal dialog without our code
     <dialog
       ref={element}
       className="modal"
@@ -39,6 +38,7 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
       aria-labelledby={`${id}-title`}
       onClose={() => openDialog(null)}
       onClick={closeOnBackdrop}
+      onKeyDown={({ key, target }) => key === 'Enter' && target === element.current && submit(element.current)}
     >
       <header className="field-row">
         <h2 className="is-wide" id={`${id}-title`}>
@@ -53,3 +53,6 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
     </dialog>
   );
 }
+
+/** At first no field has the focus, but Enter accepts what the form proposes. */
+const submit = (dialog: HTMLDialogElement): void => dialog.querySelector<HTMLElement>('[type="submit"]')?.click();
