@@ -95,17 +95,25 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   await expect(page.getByTestId('presenter')).toHaveCount(0);
 });
 
-test('on a projector, both runs have sentences of at least 24 px', async ({ page }) => {
+test('on a projector, both runs have texts of at least 24 px, and the speaker can end the comparison', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page);
   await openPair(page, 'rec-3-lost');
   await page.keyboard.press('s');
   await expect(page.getByTestId('pair')).toHaveAttribute('data-kind', 'projector');
-  const sizes = await page
-    .locator('.story-claim, .story-reason, .story-protocol')
-    .evaluateAll((texts) => texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize)));
-  expect(sizes).toHaveLength(6);
-  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
+  await expect(run(page, 2)).toContainText('2 ZooKeeper');
+  const sizes = await page.locator('.pair-title, .story-claim, .card text, .time-name').evaluateAll((texts) =>
+    texts.map((text) => {
+      const scale = text instanceof SVGTextElement ? (text.getScreenCTM()?.a ?? 0) : 1;
+      return [text.textContent, Math.round(Number.parseFloat(getComputedStyle(text).fontSize) * scale)] as const;
+    }),
+  );
+  expect(sizes.length).toBeGreaterThan(40);
+  expect(sizes.filter(([, size]) => size < 24)).toEqual([]);
+  await page.getByTestId('end-pair').click();
+  await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
 });
 
 test('each label of the dialog has room while presenting', async ({ page }) => {

@@ -1,10 +1,11 @@
-import { type JSX, useMemo } from 'react';
+import { type JSX, type PropsWithChildren, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
 import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../player/use-player';
 import { branchName } from '../branches/branch-name';
 import { compactMeasures, type Measures } from '../story/measures';
 import { StoryPart } from '../story/story-part';
+import { ProtocolName } from '../story/talk/protocol-name';
 import type { AnswerType } from '../story/talk/story-talk';
 import { type SharedTime, StoryTime } from '../story/time/story-time';
 import { ShortStory } from './short-story';
@@ -24,7 +25,7 @@ interface HalfProps {
 export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JSX.Element {
   const t = useWords();
   // With new measures, the page would draw both time lines again for each sentence.
-  const measures = useMemo(() => halfOf(page), [page]);
+  const measures = useMemo(() => (page.kind === 'projector' ? projected(page) : halfOf(page)), [page]);
   return (
     <PlayerContext value={pair.runs[side]}>
       <section
@@ -41,8 +42,14 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
           </ShortStory>
         ) : (
           <>
-            <RunTitle side={side} pair={pair} />
-            <StoryPart measures={measures} answer={answer}>
+            <RunTitle side={side} pair={pair}>
+              {page.kind === 'projector' && (
+                <>
+                  <ProtocolName /> ·
+                </>
+              )}
+            </RunTitle>
+            <StoryPart {...measures} answer={answer}>
               <StoryTime shared={time} />
             </StoryPart>
           </>
@@ -53,7 +60,7 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
 }
 
 /** Its number, the scenario, and the branch if there are several. A scenario that both runs share would push out the branch. */
-function RunTitle({ side, pair }: Pick<HalfProps, 'side' | 'pair'>): JSX.Element {
+function RunTitle({ side, pair, children }: PropsWithChildren<Pick<HalfProps, 'side' | 'pair'>>): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const title = usePlayer((state) => state.title);
@@ -63,24 +70,42 @@ function RunTitle({ side, pair }: Pick<HalfProps, 'side' | 'pair'>): JSX.Element
   );
   return (
     <p className="pair-title">
-      <strong>{side + 1}</strong> {isShared && branch ? null : title}
+      <strong>
+        {side + 1} {children}
+      </strong>{' '}
+      {isShared && branch ? null : title}
       {branch === undefined ? null : <strong> {branchName(branch, player.getState(), t)}</strong>}
     </p>
   );
 }
 
-/** Above and below the two runs are their titles and the bar. A laptop also has a head. */
-const others = { projector: 34 + 40, laptop: 34 + 52 + 54 };
+/** The head of the page, the title of a run and the bar. */
+const others = 54 + 34 + 52;
 
 /** A claim can have two lines here, so everything below it is lower than elsewhere. The texts are placed in lock-step.css. */
-function halfOf({ kind, width, height }: Measures): Measures {
-  const isProjected = kind === 'projector';
-  const half = compactMeasures(width / 2, height - others[isProjected ? 'projector' : 'laptop']);
-  const lower = <Part extends { readonly top: number }>(part: Part): Part => ({
-    ...part,
-    top: part.top + (isProjected ? 44 : 20),
-  });
-  const time = isProjected ? { top: 474, head: 36, pitch: 27, bar: 19 } : lower(half.time);
-  const sky = isProjected ? { ...half.sky, top: 174 } : lower(half.sky);
-  return { ...half, sky, card: lower(half.card), time };
+function halfOf({ width, height }: Measures) {
+  const half = compactMeasures(width / 2, height - others);
+  const lower = <Part extends { readonly top: number }>(part: Part): Part => ({ ...part, top: part.top + 20 });
+  return { measures: { ...half, sky: lower(half.sky), card: lower(half.card), time: lower(half.time) } };
+}
+
+/** The smallest text on a phone is 15 units high, and a projector needs 24. Also in lock-step.css. */
+const magnified = 24 / 15;
+const border = 4;
+
+/** Half a projector is as narrow as a phone for texts of its size. So it shows the pictures of a phone, magnified. */
+function projected({ width, height }: Measures) {
+  const half = compactMeasures(width / 2, height - border);
+  const card = { top: 160, memory: 70, disk: 72 };
+  const near: Measures = {
+    ...{
+      kind: 'phone',
+      width: half.width / magnified,
+      height: half.height / magnified,
+      margin: half.margin / magnified,
+    },
+    ...{ gap: 6, sky: { top: 98, turn: 14 }, card, fullCard: card },
+    time: { top: 335, head: 27, pitch: 17, bar: 14 },
+  };
+  return { measures: { ...half, card: { ...half.card, top: card.top * magnified } }, near };
 }

@@ -40,6 +40,11 @@ describe('the sentence about two runs', () => {
     expect(differenceText([dead], t)).toBe('C differs: “dead” in run 1, “waits” in run 2.');
   });
 
+  it('does not list a large cluster', () => {
+    const many = Array.from({ length: 25 }, (_, i) => ({ ...living, name: `P${i + 1}` }));
+    expect(differenceText(many, t)).toContain('P2, P3, P4, …, P25 differ too.');
+  });
+
   it('leaves out the others if the bar has only one line', () => {
     expect(differenceText([dead, living], t, [[], []], true)).toBe(
       'P1 differs: “aborted” in run 1, “committed” in run 2.',

@@ -7,7 +7,6 @@ import type { PlayerState } from '../../player/contract';
 import { type Difference, isSameNetwork, type Two } from '../../player/differences';
 import { declineOffer, endLockStep, setMirrored, takeOffer } from '../../player/lock-step';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
-import { usePresenting } from '../../player/presenting';
 import { usePlayerStore } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
@@ -21,8 +20,7 @@ type Acts = ReturnType<typeof useDifferences>['acts'][0];
 export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  // An embedded page has texts as on a projector, but always shows both runs.
-  const isPresenting = usePresenting((now) => now.isOn);
+  // An embedded page has texts as on a projector.
   const hasControls = useStoryMeasures().kind !== 'projector';
   const { now, networks, parting, acts } = useDifferences(pair);
   // An act in only one run is a difference too, even if no process shows it yet.
@@ -52,22 +50,46 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
         </button>
       )}
       {hasControls ? (
-        <label>
-          <input
-            type="checkbox"
-            checked={pair.isMirrored}
-            data-testid="mirror"
-            onChange={({ target }) => setMirrored(target.checked)}
-          />
-          {t('lock-step.mirror')}
-        </label>
-      ) : null}
-      {hasControls || isPresenting ? (
-        <button type="button" data-testid="end-pair" onClick={endLockStep}>
-          {t('lock-step.end')}
-        </button>
+        <>
+          <label>
+            <input
+              type="checkbox"
+              checked={pair.isMirrored}
+              data-testid="mirror"
+              onChange={({ target }) => setMirrored(target.checked)}
+            />
+            {t('lock-step.mirror')}
+          </label>
+          <button type="button" data-testid="end-pair" onClick={endLockStep}>
+            {t('lock-step.end')}
+          </button>
+        </>
       ) : null}
     </footer>
+  );
+}
+
+/** What a speaker needs of the bar. */
+export function PairSigns({ pair: { offer } }: { readonly pair: Pair }): JSX.Element {
+  const end = useWords()('lock-step.end');
+  return (
+    <>
+      <button
+        type="button"
+        className="pair-end"
+        title={end}
+        aria-label={end}
+        data-testid="end-pair"
+        onClick={endLockStep}
+      >
+        ✕
+      </button>
+      {offer === null ? null : (
+        <footer className="pair-bar pair-offer">
+          <OfferText offer={offer} />
+        </footer>
+      )}
+    </>
   );
 }
 
@@ -110,16 +132,19 @@ export function differenceText(
   const names = differences.map(({ name }) => name);
   const say: Say = (id, name, values) => {
     const others = names.filter((other) => other !== name && !isShort);
-    return t(`lock-step.${id}`, { ...values, name, others, count: others.length });
+    return t(`lock-step.${id}`, { ...values, name, others: listed(others), count: others.length });
   };
   if (clearest !== undefined) return say('differs', clearest.name, { first: clearest.first, second: clearest.second });
-  return diskText(differences, t, say) ?? t('lock-step.differ', { names, count: names.length });
+  return diskText(differences, t, say) ?? t('lock-step.differ', { names: listed(names), count: names.length });
 }
 
 type Say = (id: string, name: string, values: Parameters<Translate>[1]) => string;
 
 /** More would not fit. */
-const [mostParts, mostActs] = [3, 2];
+const [mostParts, mostActs, mostNames] = [3, 2, 6];
+
+const listed = (names: readonly string[]): readonly string[] =>
+  names.length > mostNames ? [...names.slice(0, mostParts), '…', ...names.slice(-1)] : names;
 
 /** The first of these acts of a run, in sentences. */
 export function actsText(acts: Acts, state: PlayerState, t: Translate): string {

@@ -7,7 +7,7 @@ import { StoryHead } from '../story/talk/story-head';
 import type { AnswerType } from '../story/talk/story-talk';
 import { MeasuresContext } from '../story/use-story';
 import { Half } from './half';
-import { PairBar } from './pair-bar';
+import { PairBar, PairSigns } from './pair-bar';
 import { useSharedTime } from './use-shared-time';
 import './lock-step.css';
 
@@ -35,7 +35,7 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
         <main className="pair-runs" aria-label={t('lock-step.title')}>
           <Halves {...{ pair, page, answer, isShort }} />
         </main>
-        <PairBar pair={pair} />
+        {isPresenting && !isShort ? <PairSigns pair={pair} /> : <PairBar pair={pair} />}
       </div>
     </MeasuresContext>
   );

@@ -8,18 +8,24 @@ import './story.css';
 interface StoryPartProps {
   /** In the units of the page. */
   readonly measures: Measures;
+  /** Those of the pictures, if they are magnified. */
+  readonly near?: Measures;
   readonly answer: AnswerType;
   /** Drawn in the same units, such as the time of this run. */
   readonly children?: ReactNode;
 }
 
 /** The claim, the reason and the processes of a run in a part of the page. */
-export const StoryPart = ({ measures, answer, children }: StoryPartProps): JSX.Element => (
+export const StoryPart = ({ measures, near = measures, answer, children }: StoryPartProps): JSX.Element => (
   <MeasuresContext value={measures}>
     <div className="story" data-kind={measures.kind}>
       <StoryTalk answer={answer} />
-      <StoryStage />
-      {children}
+      <MeasuresContext value={near}>
+        <div className="story-near">
+          <StoryStage />
+          {children}
+        </div>
+      </MeasuresContext>
     </div>
   </MeasuresContext>
 );
