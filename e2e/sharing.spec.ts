@@ -234,3 +234,13 @@ test('a changed run stays in the list when its scenario opens again', async ({ p
   }
   expect((await runs()).length).toBeGreaterThanOrEqual(3);
 });
+
+test('the head of the story leads to the link, the handout and the projector', async ({ page }) => {
+  await openPage(page);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Handout and pictures' }).click();
+  await expect(page.getByTestId('dialog-export')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Present' }).click();
+  await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
+});

@@ -5,7 +5,7 @@ import { compactMeasures, useMeasures } from '../views/story/measures';
 import { StoryPage } from '../views/story/story-page';
 import { StoryPart } from '../views/story/story-part';
 import { NoticeLine, useIsNoticed } from '../views/story/talk/notice-line';
-import { StoryHead } from '../views/story/talk/story-head';
+import { ShowToOthers, StoryHead } from '../views/story/talk/story-head';
 import { BenchBar } from '../views/workbench/bench-bar';
 import { NearTime } from '../views/workbench/near-time';
 import { Tools } from '../views/workbench/tools';
@@ -30,7 +30,9 @@ export function Workbench(): JSX.Element {
           <InvariantsLine />
           <Details />
           <CommandLine />
-          <Tools />
+          <Tools>
+            <ShowToOthers />
+          </Tools>
         </div>
       </>
     );

@@ -11,11 +11,20 @@ import './share-dialog.css';
 /** A link to the current view, and the HTML to embed it in another page. */
 export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Element {
   const t = useWords();
+  const open = usePlayer((state) => state.openDialog);
   // The link for the moment when the dialog opened. Null until it is ready.
   const [made, setMade] = useState<MadeLink | null>(null);
   useEffect(() => void ports.link().then(setMade), [ports]);
   return (
-    <Modal id="share" title={t('share.title')}>
+    <Modal
+      id="share"
+      title={t('share.title')}
+      footer={
+        <button type="button" className="button" onClick={() => open('export')}>
+          {t('find.export')}
+        </button>
+      }
+    >
       {made === null ? <p role="status">{t('share.making')}</p> : <Made made={made} ports={ports} />}
     </Modal>
   );

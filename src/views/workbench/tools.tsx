@@ -1,13 +1,12 @@
-import type { JSX } from 'react';
+import type { JSX, PropsWithChildren } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Dialog } from '../../player/contract';
-import { presenting } from '../../player/presenting';
 import { usePlayer } from '../../player/use-player';
 
-const dialogs: readonly Dialog[] = ['builder', 'beside', 'share', 'export', 'keys'];
+const dialogs: readonly Dialog[] = ['builder', 'beside', 'export', 'keys'];
 
 /** The dialogs that the story offers only in its search. */
-export function Tools(): JSX.Element {
+export function Tools({ children }: PropsWithChildren): JSX.Element {
   const t = useWords();
   const openDialog = usePlayer((state) => state.openDialog);
   return (
@@ -17,9 +16,7 @@ export function Tools(): JSX.Element {
           {t(`workbench.tool.${dialog}`)}
         </button>
       ))}
-      <button type="button" data-testid="present" onClick={() => presenting.begin(Date.now())}>
-        {t('workbench.tool.present')}
-      </button>
+      {children}
     </nav>
   );
 }

@@ -1,6 +1,7 @@
 import type { JSX, ReactNode } from 'react';
 import { type LanguageTag, otherThan } from '../../../i18n/languages';
 import { useWords } from '../../../i18n/use-words';
+import { presenting } from '../../../player/presenting';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { turnLanguage, turnTheme } from '../../preferences';
 import { useStoryMeasures, useToldRun } from '../use-story';
@@ -36,6 +37,7 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
       </button>
       {isNoticed && tools === null ? <NoticeLine /> : <span className="story-title">{title}</span>}
       {tools}
+      <ShowToOthers />
       <button type="button" aria-keyshortcuts="/" data-testid="open-picker" onClick={find}>
         {t('story.find')} <kbd>/</kbd>
       </button>
@@ -66,6 +68,21 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
         </svg>
       </button>
     </header>
+  );
+}
+
+export function ShowToOthers(): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  return (
+    <>
+      <button type="button" data-testid="open-share" onClick={() => player.getState().openDialog('share')}>
+        {t('story.share')}
+      </button>
+      <button type="button" data-testid="present" onClick={() => presenting.begin(Date.now())}>
+        {t('story.present')}
+      </button>
+    </>
   );
 }
 
