@@ -111,6 +111,8 @@ function draw(
   context.lineWidth = 1.8;
   if (isSolid) context.fill();
   else context.stroke();
+  // A faint tick on a faint plate would leave a grey dot.
+  if (isSolid) context.globalAlpha = 1;
   if (token.form === 'yes') {
     context.scale(height / 26, height / 26);
     context.stroke(new Path2D(tick));
