@@ -6,6 +6,13 @@ test.beforeEach(async ({ page }) => {
   await expect(page.getByTestId('claim')).toBeVisible();
 });
 
+test('the entrance has the questions of a first lecture, on one screen', async ({ page }) => {
+  await page.keyboard.press('/');
+  const questions = page.getByRole('option');
+  await expect(questions).toContainText([/five servers/, /leader dies/, /network splits/, /two-phase commit block/]);
+  await expect(questions.last()).toBeInViewport({ ratio: 1 });
+});
+
 test('the user finds a run with a few words, and it plays', async ({ page }) => {
   // The search must not lose what the user types before it has loaded.
   await page.keyboard.type('/leader dies');

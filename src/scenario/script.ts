@@ -17,7 +17,7 @@ export interface Script<P extends ProtocolTypes> {
   readonly covers: readonly string[];
   /** The scenario to compare it with, by its file name without the ending. */
   readonly beside: string | null;
-  /** The question that it answers. The entrance of the page lists it. */
+  /** The question that it answers. */
   readonly question: Texts | null;
   readonly entry: ProtocolEntry<P>;
   readonly setup: Setup<P>;
@@ -108,9 +108,9 @@ function readHeader(fields: Readonly<Record<string, unknown>>): Header {
   const { covers = [] } = fields;
   const areIds = Array.isArray(covers) && covers.every((id): id is string => typeof id === 'string');
   if (!areIds) problems.push({ path: ['covers'], found: foundIn(covers), expected: 'scenario.covers' });
-  const { opens = '1' } = fields;
-  if (!/^[1-9]\d{0,2}$/.test(String(opens)))
-    problems.push({ path: ['opens'], found: foundIn(opens), expected: 'scenario.numberIn 1..999' });
+  for (const key of ['entrance', 'opens'])
+    if (!/^[1-9]\d{0,2}$/.test(String(fields[key] ?? 1)))
+      problems.push({ path: [key], found: foundIn(fields[key]), expected: 'scenario.numberIn 1..999' });
   return {
     title: texts('title'),
     summary: texts('summary'),

@@ -177,6 +177,7 @@ describe('wrong front matter', () => {
     ['beside: [a]', '2:9 ["a"] -> scenario.text'],
     ['question: {zh-CN: a}', '2:11 {"zh-CN":"a"} -> scenario.texts'],
     ['covers: FLE-01', '2:9 FLE-01 -> scenario.covers'],
+    ['entrance: yes', '2:11 yes -> scenario.numberIn'],
     ['opens: 0', '2:8 0 -> scenario.numberIn'],
     ['- a', '2:1 - a -> scenario.frontMatterMap'],
     ['text', '2:1 text -> scenario.frontMatterMap'],
@@ -192,7 +193,7 @@ describe('wrong front matter', () => {
   it('lists all keys if one is unknown', () => {
     const read = readScript({ file: 'a.txt', text: '---\nbogus: 1\n---\n' }, [entry]);
     const keys = 'servers, observers, start, seed, timing, config, disks, rules';
-    const common = 'title, summary, group, covers, beside, question, opens, protocol';
+    const common = 'title, summary, group, covers, beside, question, entrance, opens, protocol';
     expect(read.ok ? '' : problemText(read.problems[0] ?? failed(), english.words)).toContain(`${keys}, ${common}`);
   });
 

@@ -149,14 +149,7 @@ export const isRun = (choice: Choice): choice is ScenarioSource => typeof choice
 /** The user's own runs have another list. */
 const none: readonly ScenarioSource[] = [];
 
-/** At most this many questions, so that they fit on one screen. */
-const mostQuestions = 11;
+const placeOf = ({ parts }: ScenarioSource): number => Number(parts.fields.entrance ?? 0);
 
-/** The first question about each protocol, and then as many others as have room. */
-function questionsIn({ scenarios }: Registry): readonly ScenarioSource[] {
-  const all = scenarios.filter(({ parts }) => parts.fields.question !== undefined);
-  const protocolOf = ({ parts }: ScenarioSource): unknown => parts.fields.protocol;
-  const first = all.filter((each) => all.find((other) => protocolOf(other) === protocolOf(each)) === each);
-  const others = all.filter((each) => !first.includes(each)).slice(0, mostQuestions - first.length);
-  return all.filter((each) => first.includes(each) || others.includes(each));
-}
+const questionsIn = ({ scenarios }: Registry): readonly ScenarioSource[] =>
+  scenarios.filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));
