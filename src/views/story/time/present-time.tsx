@@ -1,11 +1,13 @@
 import { select } from 'd3-selection';
 import { type JSX, type ReactNode, useRef } from 'react';
+import { useWords } from '../../../i18n/use-words';
 import type { Instant } from '../../../kernel/ids';
 import { currentTrace } from '../../../player/selectors';
 import { instantOf } from '../../../player/timeline';
 import type { ToldRun } from '../../../player/told-run';
 import { usePlayer } from '../../../player/use-player';
 import type { Flight } from '../../../story/telling';
+import { textWidth } from '../text-width';
 import { useScene } from '../use-story';
 import { arrowPaths, arrowsOn, clearFlights, headOf, lineOf } from './arrows';
 import { roundedBar, short } from './lanes';
@@ -47,6 +49,7 @@ export function PresentTime({ hold, chapters, children, ...lanes }: PresentProps
             .map((_, i) => roundedBar(2, laneTop(layout, i) + bar * 0.1, right - left, bar * 0.8))
             .join('')}
         />
+        <Hint layout={layout} room={right - positionOf(scale, now)} />
       </g>
       <rect
         className="time-ground"
@@ -69,6 +72,18 @@ export function PresentTime({ hold, chapters, children, ...lanes }: PresentProps
       <TimeSlider scale={scale} layout={layout} hold={hold} />
     </svg>
   );
+}
+
+/** In the first run, the empty future says what the lanes are. */
+function Hint({ layout, room }: Pick<LanesProps, 'layout'> & { readonly room: number }): JSX.Element | null {
+  const text = useWords()('story.time.hint');
+  const isFirst = usePlayer(({ scenario }) => scenario.parts.fields.entrance === '1');
+  const size = layout.type.period;
+  return isFirst && room > textWidth(text, size) + 6 * size ? (
+    <text className="time-periods" x={size} y={laneTop(layout, 2) + layout.bar / 2 + size * 0.35} fontSize={size}>
+      {text}
+    </text>
+  ) : null;
 }
 
 /** Cuts off what lies outside the lanes. */
