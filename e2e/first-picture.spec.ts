@@ -20,7 +20,9 @@ test('the first picture appears before the scripts load, in the user’s languag
     await openWithoutLife(page);
     await expect(visible(page)).toHaveCount(1);
     await expect(visible(page).locator('.card-name')).toHaveCount(5);
-    await expect(claim(page)).toContainText(reader.locale === 'zh-CN' ? '5 台服务器存同一份数据' : 'Five servers keep the same data');
+    await expect(claim(page)).toContainText(
+      reader.locale === 'zh-CN' ? '5 台服务器存同一份数据' : 'Five servers keep the same data',
+    );
     await expect(page.locator('html')).toHaveAttribute('lang', reader.locale === 'zh-CN' ? 'zh-CN' : 'en');
     await expect(page.locator('html')).toHaveAttribute('data-theme', reader.colorScheme);
     await page.close();

@@ -17,15 +17,12 @@ import { leaderKnownTo, logOf, placeOf } from '../ensemble';
 import { seeking } from './chapter';
 import { whyItSurvives } from './fate';
 import { whyMajority } from './majority';
-import { hasWrite, isCut, isOpen, overviewOf } from './overview';
+import { hasWrite, isCut, overviewOf } from './overview';
 import { answerClaim } from './request-claims';
 import { say } from './say';
 import { sequel } from './sequel';
-import { requestLabel } from './tokens';
-import { reachedBy, requestChapter } from './write-claims';
-
-/** The longest request in a claim. */
-const longestRequest = 24;
+import { meaningOfWrite, requestText } from './write-act';
+import { reachedBy } from './write-claims';
 
 /** What the user did, and what it means for the ensemble. */
 export function actClaim(
@@ -33,11 +30,7 @@ export function actClaim(
   { index, occurrence, effects }: Step<ZooKeeper>,
   world: World<ZooKeeper>,
 ): Claim | null {
-  const [plain] = actClaims(
-    rewind(past, index, { world, ghost: null }),
-    (request) => requestLabel(request, longestRequest),
-    world.setup.config.voters,
-  );
+  const [plain] = actClaims(rewind(past, index, { world, ghost: null }), requestText, world.setup.config.voters);
   if (plain === undefined || occurrence.type !== 'act') return null;
   const { act } = occurrence;
   // A server answers a read at once, and refuses all clients while it has no leader.
@@ -70,7 +63,7 @@ function meaningOf(world: World<ZooKeeper>, act: Act<ZooKeeper>): Partial<Claim>
     case 'request':
       return isRead(act.request) || processOf(world, act.process)?.status !== 'up'
         ? {}
-        : { ...because(afterWrite(world, act.process)), chapter: requestChapter(world, act.process) };
+        : meaningOfWrite(world, act.process);
     case 'start':
       return started(world, act.process);
     default:
@@ -167,15 +160,4 @@ function afterHeal(before: World<ZooKeeper>, world: World<ZooKeeper>): Sentence 
     return connection !== null && isRunning(server) && server.sockets.has(connection);
   });
   return say(`because.heal.${arriving.length === sent.length ? 'all' : arriving.length > 0 ? 'some' : 'none'}`);
-}
-
-function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
-  const leader = leaderKnownTo(processOf(world, id));
-  if (leader === null) return null;
-  const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
-  if (leader === id && overviewOf(world).leader?.id !== id) return say('because.oldLeader', values);
-  if (world.processes.length === 1) return null;
-  const isAlone = world.processes.every((other) => other.id === id || isCut(world, id, other.id));
-  if (leader === id) return say(isAlone ? 'because.held' : 'because.proposes', values);
-  return say(isOpen(world, id, leader) ? 'because.forwards' : 'because.holds', values);
 }

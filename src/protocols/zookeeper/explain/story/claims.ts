@@ -8,18 +8,18 @@ import type { ZooKeeper } from '../../model/state';
 import { onItsBasis } from './basis';
 import { brokenClaim } from './broken-claim';
 import { electionClaim, misledClaim, openingClaim } from './election-claims';
-import { latestNews } from './news';
+import type { NewsFinder } from './news';
 import { overviewOf } from './overview';
 import { lateSyncClaims } from './sync-claims';
 import { tokens } from './tokens';
 import { bannedClaim, cutOffClaim, pendingClaim, retold, strandedClaim } from './write-claims';
 
 /** The latest event, and what the servers are doing now. */
-export function claims(past: Past<ZooKeeper>): readonly Claim[] {
+export function claims(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Claim[] {
   if (past.steps.length === 0) return [openingClaim(past.head.world)];
   const news = latestNews(past);
   const told = news === null ? null : { ...retold(past.head.world, news.claim), step: news.step };
-  return [brokenClaim(past), told, ...situation(past)]
+  return [brokenClaim(past), told, ...situation(past, latestNews)]
     .filter((claim) => claim !== null)
     .map((claim) => onItsBasis(claim, past.setup.rulesOff));
 }
@@ -31,32 +31,32 @@ const situations = new WeakMap<Step<ZooKeeper>, readonly Claim[]>();
  * What the servers are doing now. An event and its result begin with the same step, so a new result waits for the next step.
  * Otherwise the page could say only one of them.
  */
-function situation(past: Past<ZooKeeper>): readonly Claim[] {
+function situation(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Claim[] {
   const step = last(past.steps);
   if (step === undefined) return [];
   const known = situations.get(step);
   if (known !== undefined) return known;
-  const now = situationIn(past);
+  const now = situationIn(past, latestNews);
   const told =
     latestNews(past)?.step === step.index
-      ? now.filter(({ says }) => situationBefore(past).some((claim) => isSame(claim.says, says)))
+      ? now.filter(({ says }) => situationBefore(past, latestNews).some((claim) => isSame(claim.says, says)))
       : now;
   situations.set(step, told);
   return told;
 }
 
 /** Quiet steps change nothing, so skip them. */
-function situationBefore(past: Past<ZooKeeper>): readonly Claim[] {
+function situationBefore(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Claim[] {
   let index = past.steps.length - 2;
   for (; index >= 0; index--) {
     const step = at(past.steps, index) as Step<ZooKeeper>;
     if (situations.has(step) || isEventful(step, past.head.world, { tokens })) break;
   }
   const step = at(past.steps, index);
-  return (step && situations.get(step)) ?? situation(rewind(past, index));
+  return (step && situations.get(step)) ?? situation(rewind(past, index), latestNews);
 }
 
-function situationIn(past: Past<ZooKeeper>): readonly Claim[] {
+function situationIn(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Claim[] {
   const { world } = past.head;
   const { leader, candidate } = overviewOf(world);
   // An old leader can still serve while the others elect a new one. If they vote for the old one, they only join it again.
@@ -68,7 +68,7 @@ function situationIn(past: Past<ZooKeeper>): readonly Claim[] {
           pendingClaim(world),
           ...lateSyncClaims(past),
           bannedClaim(world),
-          strandedClaim(world, () => beforeNews(past)),
+          strandedClaim(world, () => beforeNews(past, latestNews)),
           misledClaim(world),
         ];
   return found.filter((claim) => claim !== null);
@@ -77,7 +77,7 @@ function situationIn(past: Past<ZooKeeper>): readonly Claim[] {
 /** The latest world before an event. Many steps ask for the same one, and replaying it is slow. */
 let replayed: { readonly event: Step<ZooKeeper> | undefined; readonly world: World<ZooKeeper> } | null = null;
 
-function beforeNews(past: Past<ZooKeeper>): World<ZooKeeper> {
+function beforeNews(past: Past<ZooKeeper>, latestNews: NewsFinder): World<ZooKeeper> {
   const index = latestNews(past)?.step ?? 0;
   const event = at(past.steps, index);
   if (replayed === null || replayed.event !== event) replayed = { event, world: worldAt(past, index - 1) };

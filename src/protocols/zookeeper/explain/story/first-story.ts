@@ -2,17 +2,22 @@ import type { Story } from '../../../../kernel/story';
 import { nameIn } from '../../../../kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { claims } from './claims';
+import { newsWith } from './news';
 import { overviewOf } from './overview';
 import { place } from './place';
 import { say } from './say';
 import { sequel } from './sequel';
 import { tallies } from './tallies';
 import { tokens } from './tokens';
+import { writeAct } from './write-act';
 import { canCommit } from './write-claims';
+
+const latestNews = newsWith(writeAct);
 
 /** What the first picture needs of the story. The user cannot write yet. */
 export const firstStory: Story<ZooKeeper> = {
-  ...{ claims, place, tokens, tallies, sequel, write: () => null, nodes: () => [] },
+  claims: (past) => claims(past, latestNews),
+  ...{ place, tokens, tallies, sequel, write: () => null, nodes: () => [] },
   period(world) {
     const { leader } = overviewOf(world);
     // The duration follows on the time line, so the name must not end in a number.

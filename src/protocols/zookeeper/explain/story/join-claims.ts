@@ -12,7 +12,7 @@ import { contextOf, placeOf } from '../ensemble';
 import { actClaim } from './act-claim';
 import { claims } from './claims';
 import { votersUp } from './election-claims';
-import { newsFinder } from './news';
+import { newsFinder, newsWith } from './news';
 import { isCut, overviewOf } from './overview';
 import { say } from './say';
 import { canCommit, reachedBy } from './write-claims';
@@ -20,13 +20,14 @@ import { canCommit, reachedBy } from './write-claims';
 /** All claims, and why a server does not get into the ensemble. The first run never needs that. */
 export function claimsWithJoins(past: Past<ZooKeeper>): readonly Claim[] {
   const failed = latestFailure(past);
-  return claims(past).map((each) =>
+  return claims(past, latestNews).map((each) =>
     failed !== null && each.step !== undefined && each.step <= failed.step
       ? { ...failed.claim, step: failed.step }
       : each,
   );
 }
 
+const latestNews = newsWith(actClaim);
 const latestFailure = newsFinder(new Set(['follower-ahead', 'learner-silent', 'election-resend']), failureIn);
 
 /** A server has asked several times who leads once it waits this many milliseconds for answers. */

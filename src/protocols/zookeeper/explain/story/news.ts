@@ -10,7 +10,6 @@ import { about, claim, ifDies, news } from '../../../shared/story';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { contextOf, leaderKnownTo, logOf, type Server, voteOf } from '../ensemble';
-import { actClaim } from './act-claim';
 import { seeking } from './chapter';
 import { hasCounted, votersUp } from './election-claims';
 import { fateOfWrites } from './fate';
@@ -27,14 +26,18 @@ interface News {
   readonly step: StepIndex;
 }
 
-/** The latest event. Its claim describes the world right after it, so it stays the same until the next event. */
-export const latestNews = newsFinder(
-  new Set(['reach', 'reply', 'abandon', 'exit', 'votes-quorum', 'learner-silent']),
-  newsOf,
-);
+/** The claim about a step, if it has one. The world is the one after the step. */
+export type Teller = (past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>) => Claim | null;
+export type NewsFinder = (past: Past<ZooKeeper>) => News | null;
+
+/** Finds the latest event. Its claim describes the world right after it, so it stays the same until the next event. */
+export const newsWith = (actClaim: Teller): NewsFinder =>
+  newsFinder(new Set(['reach', 'reply', 'abandon', 'exit', 'votes-quorum', 'learner-silent']), (past, step, world) =>
+    (step.occurrence.type === 'act' ? actClaim : eventClaim)(past, step, world),
+  );
 
 /** Finds the latest step that `tell` has a claim for. It asks only about acts, and steps with one of these effects or rules. */
-export function newsFinder(notable: ReadonlySet<string>, tell: typeof newsOf): (past: Past<ZooKeeper>) => News | null {
+export function newsFinder(notable: ReadonlySet<string>, tell: Teller): NewsFinder {
   const latest = new WeakMap<Step<ZooKeeper>, News | null>();
   const isNotable = ({ occurrence, effects }: Step<ZooKeeper>): boolean =>
     occurrence.type === 'act' ||
@@ -57,9 +60,9 @@ export function newsFinder(notable: ReadonlySet<string>, tell: typeof newsOf): (
   };
 }
 
-function newsOf(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {
+function eventClaim(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {
   const { occurrence, effects } = step;
-  if (occurrence.type === 'act') return actClaim(past, step, world);
+  if (occurrence.type === 'act') return null;
   for (const effect of effects) {
     const found = claimOf({ past, step, world, actor: occurrence.process }, effect);
     if (found !== null) return found;

@@ -1,0 +1,39 @@
+import type { Sentence } from '../../../../kernel/describe';
+import type { ProcessId } from '../../../../kernel/ids';
+import type { Claim } from '../../../../kernel/story';
+import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { about, claim, news } from '../../../shared/story';
+import type { ZooKeeper } from '../../model/state';
+import { leaderKnownTo } from '../ensemble';
+import type { Teller } from './news';
+import { isCut, isOpen, overviewOf } from './overview';
+import { say } from './say';
+import { requestLabel } from './tokens';
+import { requestChapter } from './write-claims';
+
+/** The only act of the first run is a write. The claims about all other acts load later (act-claim.ts). */
+export const writeAct: Teller = (_, { occurrence }, world) => {
+  if (occurrence.type !== 'act' || occurrence.act.type !== 'request') return null;
+  const { process, request } = occurrence.act;
+  const says = { id: 'story.act.request', values: { name: nameIn(world, process), request: requestText(request) } };
+  return claim(says, news, { about: about(process), ...meaningOfWrite(world, process) });
+};
+
+const longestRequest = 24;
+export const requestText = (request: ZooKeeper['request']): string => requestLabel(request, longestRequest);
+
+export const meaningOfWrite = (world: World<ZooKeeper>, id: ProcessId): Partial<Claim> => ({
+  because: afterWrite(world, id),
+  chapter: requestChapter(world, id),
+});
+
+function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
+  const leader = leaderKnownTo(processOf(world, id));
+  if (leader === null) return null;
+  const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
+  if (leader === id && overviewOf(world).leader?.id !== id) return say('because.oldLeader', values);
+  if (world.processes.length === 1) return null;
+  const isAlone = world.processes.every((other) => other.id === id || isCut(world, id, other.id));
+  if (leader === id) return say(isAlone ? 'because.held' : 'because.proposes', values);
+  return say(isOpen(world, id, leader) ? 'because.forwards' : 'because.holds', values);
+}
