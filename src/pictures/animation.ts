@@ -12,11 +12,7 @@ interface Animation {
   readonly blob: Blob;
   readonly frames: number;
   readonly seconds: number;
-  readonly hurried: number;
 }
-
-/** The last frame stays longer, so that readers can see the end. */
-const lastFrameMs = 1600;
 
 /** Paints the frames of a GIF. A worker encodes them. */
 export async function animate(
@@ -40,7 +36,7 @@ export async function animate(
       const frame = await raster.pixels(paint(now));
       await written;
       writer ??= gifWriter(frame.width, frame.height, colours);
-      written = writer.add(frame, i === frames - 1 ? lastFrameMs : plan.frameMs);
+      written = writer.add(frame, plan.delays[i] ?? 0);
       // `await written` reports the error. Without this line, a failed painting would leave it unhandled.
       written.catch(() => {});
       work.report((i + 1) / (frames + 1));
@@ -48,7 +44,7 @@ export async function animate(
     await written;
     const blob = await (writer as GifWriter).finish();
     work.signal.throwIfAborted();
-    return { blob, frames, seconds: ((frames - 1) * plan.frameMs + lastFrameMs) / 1000, hurried: plan.hurried };
+    return { blob, frames, seconds: plan.delays.reduce((sum, delay) => sum + delay) / 1000 };
   } finally {
     writer?.close();
   }

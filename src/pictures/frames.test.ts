@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { stepIndex } from '../kernel/ids';
 import { playerOf } from '../player/player-fixture';
 import { endOf, instantOf } from '../player/timeline';
+import { lengthOf } from '../story/reading';
 import { type FramePlan, frameMs, mostFrames, planFrames } from './frames';
 import { handoutInput } from './picture-fixture';
 
@@ -21,8 +22,8 @@ describe('the frames of an animation', () => {
 
   test('show a message for as long as the page does', () => {
     // Between two steps of an election messages fly; each takes about 900 ms of wall time.
-    const { instants, hurried } = plan(10, 30);
-    expect(hurried).toBe(1);
+    const { instants, delays } = plan(10, 30);
+    expect(new Set(delays.slice(0, -1))).toEqual(new Set([frameMs]));
     expect(instants.length * frameMs).toBeGreaterThan(900);
     expect(instants.length * frameMs).toBeLessThan(20_000);
   });
@@ -32,10 +33,10 @@ describe('the frames of an animation', () => {
     expect(Math.abs(fast - slow / 2)).toBeLessThan(3);
   });
 
-  test('are never more than make a file that can be sent, and then run faster', () => {
-    const { instants, hurried } = plan(0, last, 0.02);
+  test('are never more than make a file that can be sent, but leave as much time to read', () => {
+    const { instants, delays } = plan(0, last, 0.02);
     expect(instants).toHaveLength(mostFrames);
-    expect(hurried).toBeGreaterThan(2);
+    expect(delays.reduce((sum, delay) => sum + delay) / (lengthOf(run.reading) * 50_000)).toBeCloseTo(1, 1);
     expect(instants.at(-1)).toBe(endOf(trace));
   });
 

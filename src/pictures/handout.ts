@@ -17,7 +17,7 @@ import { QuorumMarks } from '../views/story/talk/quorum-marks';
 import type { Easel } from './easel';
 import type { OtherBranch, TypedLink } from './handout-texts';
 import { chaptersIn, type KeyMoment, keyMoments, type Line, linesOf } from './key-moments';
-import { narrowSans, type PrintLook, printer } from './printed';
+import { fontFace, narrowSans, type PrintLook, printer } from './printed';
 import type { StagePart } from './stage-svg';
 import { escaped } from './svg-node';
 import { breather, type Work } from './work';
@@ -137,9 +137,6 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
 const mostLines = 20;
 const sectionEnd = '</section>\n';
 const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:";
-
-const fontFace = (font: string): string =>
-  `@font-face { font-family: 'Source Sans 3'; src: url(${font}) format('woff2'); font-weight: 400 700; }`;
 
 const head = (title: string, language: LanguageTag, font: string | null): string => `<!doctype html>
 <html lang="${language}">

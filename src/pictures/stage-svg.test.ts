@@ -19,6 +19,10 @@ describe('a picture of the stage', () => {
     expect(svg).toContain('>Each first votes for itself.');
   });
 
+  test('shows the quorum, as the page does', () => {
+    expect(stagePainter(part, look, easel)(instant(10_000))).toMatch(/>Votes for S3<.*<title>\d of 2/s);
+  });
+
   test('needs no other files or style sheets, in each theme', () => {
     for (const theme of ['light', 'dark'] as const) {
       const paint = stagePainter(part, { ...look, theme }, easel);

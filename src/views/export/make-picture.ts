@@ -32,7 +32,7 @@ export async function makePicture(kind: PictureKind, wish: PictureWish, work: Wo
   const { state, t } = source;
   const pictures = await import('../../pictures');
   const easel = pictures.openEasel(document);
-  const look = { theme: settings.theme, width: settings.width, t };
+  const look = { theme: settings.theme, width: settings.width, t, font: await fontText() };
   const drawn = async (name: string, svg: string, scale: number): Promise<Made> =>
     kind.endsWith('svg')
       ? fileOf(`${name}.svg`, [svg], 'image/svg+xml')
@@ -61,12 +61,11 @@ export async function makePicture(kind: PictureKind, wish: PictureWish, work: Wo
           { easel, document },
           work,
         );
-        const id = `export.said.${made.hurried > 1.05 ? 'hurried' : 'frames'}`;
-        const values = { frames: made.frames, seconds: Math.round(made.seconds), factor: made.hurried.toFixed(1) };
-        return { name: `${stem}.gif`, blob: made.blob, said: [{ id, values }] };
+        const values = { frames: made.frames, seconds: Math.round(made.seconds) };
+        return { name: `${stem}.gif`, blob: made.blob, said: [{ id: 'export.said.frames', values }] };
       }
       case 'handout': {
-        const input = { ...(await aboutHandout(source, pictures)), font: await fontText(), range };
+        const input = { ...(await aboutHandout(source, pictures)), font: look.font, range };
         return fileOf(`${stem}.handout.html`, await pictures.handout(input, easel, work), 'text/html');
       }
     }
@@ -88,7 +87,7 @@ async function aboutHandout({ t, ...source }: Source, pictures: typeof import('.
   return { ...partOf(state), ...pictures.headingOf(state, t), link, typed, others, language: state.language, t };
 }
 
-/** The font as a data URL. Without it, the handout has another font, but is still complete. */
+/** The font as a data URL. Without it, a picture has another font, but is still complete. */
 async function fontText(): Promise<string | null> {
   try {
     const file = await (await fetch(fontFile)).blob();

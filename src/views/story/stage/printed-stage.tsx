@@ -2,14 +2,17 @@ import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { ProtocolEntry } from '../../../kernel/entry';
 import type { Instant } from '../../../kernel/ids';
+import type { Tally } from '../../../kernel/story';
 import { at } from '../../../kernel/vector';
 import { hasCutLink, nameIn } from '../../../kernel/world';
-import type { AnyTrace } from '../../../player/contract';
+import type { AnyTrace, AnyWorld } from '../../../player/contract';
 import { worldOf } from '../../../player/selectors';
 import { stepAt } from '../../../player/timeline';
 import { sceneAt, type ToldRun } from '../../../player/told-run';
 import type { Scene } from '../../../story/telling';
 import { measure } from '../measures';
+import { shownTally } from '../talk/places-of';
+import { QuorumMarks } from '../talk/quorum-marks';
 import { sayingSizes } from '../talk/saying';
 import { textWidth } from '../text-width';
 import { voteBefore } from './before';
@@ -37,8 +40,8 @@ export interface PrintedStageProps {
 /** A projector has the largest letters. */
 const measures = measure({ width: 1280, height: 720 }, true);
 const sizes = allSizes[measures.kind];
-/** Below the cards, if the picture has a claim. */
-const foot = 44;
+/** A picture with a claim has its quorum below the cards. */
+const foot = 72;
 /** Half of a dashed border is outside its card. */
 const border = 2;
 const claimTop = 50;
@@ -80,6 +83,7 @@ export function PrintedStage({
     >
       <title>{title}</title>
       {hasClaim && <Claimed scene={at(run.telling.scenes, sceneAt(run, step))} height={row.bottom + foot} />}
+      {hasClaim && <Counted tally={shownTally(story.tallies(world)).tally} world={world} top={row.bottom + 10} />}
       <Crowd flights={faint} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
       <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
       <Cuts {...{ held, losses, sky }} />
@@ -95,6 +99,44 @@ export function PrintedStage({
   );
 }
 
+interface CountedProps {
+  readonly tally: Tally | null;
+  readonly world: AnyWorld;
+  readonly top: number;
+}
+
+/** Several quorums share the width, and are smaller if they must be. */
+function Counted({ tally, world, top }: CountedProps): JSX.Element | null {
+  const words = useWords();
+  if (tally === null) return null;
+  const [size, height] = [28, 52];
+  const after = (x: number, text: string): number => x + (text === '' ? 0 : textWidth(text, size, true) + 16);
+  const left = after(measures.margin, words(tally.of));
+  const room = (measures.width - measures.margin - left) / tally.quorums.length;
+  return (
+    <g fill="var(--ink)" fontSize={size} fontWeight="650">
+      <text x={measures.margin} y={top + 36}>
+        {words(tally.of)}
+      </text>
+      {tally.quorums.map((quorum, i) => {
+        const [name, x] = [quorum.name === null ? '' : words(quorum.name), left + i * room];
+        return (
+          <svg key={name} x={x} y={top} width={room} height={height} aria-hidden="true">
+            <text y="36">{name}</text>
+            <QuorumMarks
+              {...{ quorum, tally, world }}
+              x={after(0, name)}
+              width={room - after(0, name) - 16}
+              fontSize="21.4"
+              preserveAspectRatio="xMinYMid"
+            />
+          </svg>
+        );
+      })}
+    </g>
+  );
+}
+
 interface ClaimedProps {
   readonly scene: Scene | undefined;
   readonly height: number;
@@ -103,7 +145,8 @@ interface ClaimedProps {
 function Claimed({ scene, height }: ClaimedProps): JSX.Element {
   const words = useWords();
   const { width, margin } = measures;
-  const room = width - 2 * margin;
+  // A program that ignores the font of the file takes a wider one.
+  const room = (width - 2 * margin) / 1.08;
   const [says, because] = [scene?.claim.says, scene?.claim.because].map((part) =>
     part == null ? '' : words(part.id, part.values),
   ) as [string, string];

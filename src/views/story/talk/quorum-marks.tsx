@@ -1,4 +1,4 @@
-import type { JSX } from 'react';
+import type { JSX, SVGProps } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Era, Tally } from '../../../kernel/story';
 import { nameIn } from '../../../kernel/world';
@@ -14,14 +14,14 @@ const mostCards = 8;
 /** The line is higher than the cards. */
 const height = 52;
 
-interface QuorumMarksProps {
+interface QuorumMarksProps extends SVGProps<SVGSVGElement> {
   readonly quorum: Quorum;
   readonly tally: Tally;
   readonly world: AnyWorld;
 }
 
 /** As many places as the quorum needs, then a line. Later answers are behind the line. */
-export function QuorumMarks({ quorum, tally, world }: QuorumMarksProps): JSX.Element {
+export function QuorumMarks({ quorum, tally, world, ...frame }: QuorumMarksProps): JSX.Element {
   const t = useWords();
   const { needed, later } = placesOf(quorum, (id) => canAnswer(world, id, tally.by));
   const size = quorum.need > mostCards ? boxes : cards;
@@ -39,7 +39,7 @@ export function QuorumMarks({ quorum, tally, world }: QuorumMarksProps): JSX.Ele
   const width = line + 3 + (later.length === 0 ? 0 : later.length * size.pitch + 6);
   const who = quorum.have.map(({ id }) => nameIn(world, id));
   return (
-    <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img">
+    <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img" {...frame}>
       <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
       {needed.map((place, i) => card(place, i * size.pitch))}
       <line x1={line} x2={line} y2={height} stroke="var(--ink)" strokeWidth="3" />
