@@ -23,7 +23,8 @@ export function Says({ saying, isBroken = false, children }: SaysProps): JSX.Ele
     <>
       {/* A new text is a new element, so that it fades in. */}
       <h1 key={claim} className={`story-claim fits-${claimFit}${isBroken ? ' is-broken' : ''}`} data-testid="claim">
-        {claim}
+        {/* A Chinese number stays with its measure word. */}
+        {claim.replace(/(\d) (?=[台个条张])/g, '$1\u00a0')}
       </h1>
       <div className="story-because">
         <p key={reason} className={`story-reason fits-${reasonFit}`} data-testid="reason">
