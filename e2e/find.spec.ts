@@ -99,7 +99,7 @@ test('a group starts at its top, however far the user has scrolled', async ({ pa
 
 test('Enter opens no run that does not answer the question', async ({ page }) => {
   await page.keyboard.type('/What is a vector clock?');
-  await expect(page.getByText(/^No run answers exactly this/)).toBeVisible();
+  await expect(page.getByText(/^No run matches all your words/)).toBeVisible();
   await expect(page.getByRole('option', { selected: true })).toHaveCount(0);
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('find')).toBeVisible();
@@ -156,7 +156,7 @@ test('the key for "why" only asks, and the Workbench answers too', async ({ page
   await page.keyboard.press('y');
   await expect(page.getByTestId('asked')).toHaveCount(0);
 
-  for (let scene = 0; scene < 6; scene++) await page.keyboard.press('ArrowRight');
+  for (let scene = 0; scene < 7; scene++) await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('next-question')).toContainText('Why is');
   await page.keyboard.press('d');
   await expect(page.getByTestId('workbench-page')).toBeVisible();

@@ -64,6 +64,7 @@ const handicap = {
   mainProtocol: 0.97,
   otherProtocol: 0.94,
   oneOfSeveral: 0.85,
+  mention: 0.75,
   statement: 0.85,
   comparison: 0.85,
   otherName: 0.85,
@@ -148,7 +149,7 @@ function spelledOut(index: SearchIndex, typed: string): string {
   const name = query.replace(asksMeaning, ' ');
   return name !== query && names.length === 1 && hasOnlyNames(name, names) ? `${name} 原理` : query;
 }
-const asksMeaning = /\bwhat( i|'|’)?s\b|stands? for|full name|是?什么(意思|是)?|全称/i;
+const asksMeaning = /\bwhat( i|'|’)?s\b|stands? for|full name|是?什么(意思|是)?|全称|的过程/i;
 
 const comparing =
   /\b(vs|versus|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|关系|[不异]同|对比|比较/i;
@@ -306,7 +307,7 @@ const protocolsMeant =
     if (named.some((each) => each === protocol)) return named.length > 1 ? handicap.oneOfSeveral : 1;
     // "Why not Paxos?" is about the current protocol too, if one of its runs has Paxos in its title.
     if (named.length > 0)
-      return protocol === current && namesIn(findable.names.join(' '), named).length > 0 ? handicap.oneOfSeveral : 0;
+      return protocol === current && namesIn(findable.names.join(' '), named).length > 0 ? handicap.mention : 0;
     if (protocol === null || protocol === current) return 1;
     return protocol === main ? handicap.mainProtocol : handicap.otherProtocol;
   };

@@ -29,6 +29,9 @@ describeSearch(
     ['3PC 比 2PC 好吗', comparison],
     ['Why does 2PC hold locks?', 's-2pc-5'],
     ['Does three-phase commit solve what two-phase commit cannot?', comparison],
+    ['两阶段提交是哪两个阶段', 's-2pc-1'],
+    ['两阶段提交的过程', 's-2pc-1'],
+    ['3pc超时后提交还是回滚', 's-3pc-3'],
     ['2pc', 's-2pc-5'],
     ['2PC 为什么会阻塞？3PC 呢？', 's-2pc-5'],
     ['Why does 2PC block? And 3PC?', 's-2pc-5'],
@@ -55,8 +58,8 @@ describeSearch(
     ['why can they not ask each other?', 's-2pc-5', 'Two-phase commit'],
     ['why can the participants not decide together', 's-2pc-5'],
     ['参与者为什么不能互相询问', 's-2pc-5', '两阶段提交'],
-    ['2PC 有哪两个阶段？', 's-2pc-5'],
-    ['2PC 分哪两个阶段', 's-2pc-5', '两阶段提交'],
+    ['2PC 有哪两个阶段？', 's-2pc-1'],
+    ['2PC 分哪两个阶段', 's-2pc-1', '两阶段提交'],
     ['what are the two phases of 2PC', 's-2pc-1'],
     ['what are the two phases of 2PC', 's-2pc-1', 'Two-phase commit'],
     ['3PC 有哪三个阶段？', 's-3pc-2-phases'],
@@ -120,7 +123,7 @@ it('does not find ZooKeeper by the Chinese word for two phases', () => {
 
 it('finds both two-phase commit and Paxos by what their phases are called', () => {
   for (const query of ['Prepare', '两个阶段'])
-    expect(ask(query).ids.slice(0, 5)).toEqual(expect.arrayContaining(['s-2pc-5', 'paxos-one-value']));
+    expect(ask(query).ids.slice(0, 5)).toEqual(expect.arrayContaining(['s-2pc-1', 'paxos-one-value']));
 });
 
 it('finds the comparison with English words on a Chinese page', () => {

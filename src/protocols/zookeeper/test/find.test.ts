@@ -263,6 +263,8 @@ const costs = {
 } as const;
 describeSearch(
   [
+    ['什么时候用snap什么时候用trunc', 'rec-7-drill'],
+    ['旧leader假死又活了', 'rec-9'],
     ['Who sends the commit message in ZAB?', 'bc-1'],
     ['谁发 COMMIT 消息？', 'bc-1'],
     ['Why does ZooKeeper not use Paxos?', 'bc-6'],
