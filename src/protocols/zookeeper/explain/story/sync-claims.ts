@@ -50,14 +50,14 @@ function claimsFor(past: Past<ZooKeeper>, lead: Lead, learners: readonly Learner
 /** The server that connected first comes first. */
 const receivers = ({ head }: Past<ZooKeeper>, lead: Lead): readonly LearnerHandler[] =>
   Object.values(lead.role.learners)
-    .filter((learner) => isReceiving(head.world, lead, learner))
+    .filter((learner) => isReceiving(head.world, learner))
     .sort((a, b) => a.connection - b.connection);
 
-/** From the command of the leader (DIFF, TRUNC or SNAP) until the learner serves. */
-function isReceiving(world: World<ZooKeeper>, { id }: Lead, { sid, syncMode }: LearnerHandler): boolean {
+/** From the command of the leader (DIFF, TRUNC or SNAP) until the learner serves. A leader can still have an old connection to it. */
+function isReceiving(world: World<ZooKeeper>, { sid, syncMode, connection }: LearnerHandler): boolean {
   const server = processOf(world, sid);
   const role = contextOf(server)?.role;
-  const isOpen = role?.type === 'learner' && role.leader === id && syncMode !== null;
+  const isOpen = role?.type === 'learner' && role.connection === connection && syncMode !== null;
   return isOpen && placeOf(server)?.phase !== 'broadcast';
 }
 

@@ -1,0 +1,11 @@
+import { describe, expect, it } from 'vitest';
+import { toldIn } from './told-in';
+
+describe('the story of a ZooKeeper run with leftovers of an earlier attempt', () => {
+  const three = (...more: readonly string[]): readonly string[] => ['---', 'servers: 3', ...more, '---'];
+
+  it('does not tell the synchronization of an old connection when a server returns', () => {
+    const said = toldIn(...three(), 'run settled', 'S3 create /a', 'run settled', 'die S1', 'start S1', 'run 1s');
+    expect(said.filter((text) => text === 'S1 starts.')).toHaveLength(1);
+  });
+});
