@@ -113,12 +113,12 @@ function logAt(world: World<ZooKeeper>, id: ProcessId): Vector<Transaction> {
 }
 const cuts: ReadonlySet<string> = new Set(['truncate-divergent', 'sync-snapshot']);
 
-/** Whether all followers have the log of the leader. A write can still be on its way to one of them. */
-const areEqual = ({ processes }: World<ZooKeeper>, { id, context: { stable } }: Lead): boolean =>
+/** Whether all followers have the log of the leader. A write can still be on its way to one, or a snapshot to one that has died. */
+const areEqual = ({ processes }: World<ZooKeeper>, { id, role, context: { stable } }: Lead): boolean =>
   processes.every((server) => {
     const log = logOf(server);
     const isSame = log.length === stable.history.length && last(log)?.zxid === last(stable.history)?.zxid;
-    return isSame || leaderKnownTo(server) !== id;
+    return role.learners[server.id]?.syncMode !== 'SNAP' && (isSame || leaderKnownTo(server) !== id);
   });
 
 function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim | null {
