@@ -10,6 +10,7 @@ import { brokenClaim } from './broken-claim';
 import { electionClaim, misledClaim, openingClaim } from './election-claims';
 import type { NewsFinder } from './news';
 import { overviewOf } from './overview';
+import { say } from './say';
 import { lateSyncClaims } from './sync-claims';
 import { tokens } from './tokens';
 import { bannedClaim, cutOffClaim, pendingClaim, retold, strandedClaim } from './write-claims';
@@ -62,7 +63,7 @@ function situationIn(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Cl
   // An old leader can still serve while the others elect a new one. If they vote for the old one, they only join it again.
   const found =
     leader === null || (candidate !== null && candidate !== leader.id)
-      ? [electionClaim(past)]
+      ? [electionClaim(past, (name) => isNewsOld(past, latestNews, name))]
       : [
           cutOffClaim(world),
           pendingClaim(world),
@@ -72,6 +73,16 @@ function situationIn(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Cl
           misledClaim(world),
         ];
   return found.filter((claim) => claim !== null);
+}
+
+/** Whether a situation has followed the latest news, or that news is the count for another candidate. The page must not fall back on it. */
+function isNewsOld(past: Past<ZooKeeper>, latestNews: NewsFinder, candidate: string): boolean {
+  const news = latestNews(past);
+  if (news === null || news.step === past.steps.length - 1) return false;
+  const { id, values } = news.claim.says;
+  return (
+    situationBefore(past, latestNews).length > 0 || (id === say('claim.counted').id && values.leader !== candidate)
+  );
 }
 
 /** The latest world before an event. Many steps ask for the same one, and replaying it is slow. */

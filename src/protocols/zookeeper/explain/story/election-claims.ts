@@ -17,8 +17,11 @@ import { beats, countsLog, isFirst, type Lead, majoritySide, type Overview, over
 import { say } from './say';
 import { syncClaim } from './sync-claims';
 
+/** Whether the latest news is too old to end the election of this candidate. */
+type IsNewsOld = (candidate: string) => boolean;
+
 /** What is true while no leader serves: whom the servers elect, and what the elected one still needs. */
-export function electionClaim(past: Past<ZooKeeper>): Claim | null {
+export function electionClaim(past: Past<ZooKeeper>, isNewsOld?: IsNewsOld): Claim | null {
   const { world } = past.head;
   const overview = overviewOf(world);
   const lead = overview.leads.find(({ id, serves }) => !serves && id === overview.candidate);
@@ -27,7 +30,7 @@ export function electionClaim(past: Past<ZooKeeper>): Claim | null {
     unledClaim(world, overview) ??
     whyNobodyCanLead(world, overview) ??
     unawareClaim(world, overview) ??
-    voting(past, overview)
+    voting(past, overview, isNewsOld)
   );
 }
 
@@ -128,14 +131,18 @@ function whatRemains({ processes }: World<ZooKeeper>): Sentence {
     : say('because.onNoDisk', { count: lost.length, zxid: shortZxid(first) });
 }
 
-function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview): Claim | null {
+function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview, isNewsOld?: IsNewsOld): Claim | null {
   const { world } = past.head;
   if (candidate === null) return null;
   const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
   const chapter = say('chapter.whoLeads');
-  // Once a server has counted the votes, the news says so.
+  // Once a server has counted the votes, the news says so. But a count is no news if another server still waits after an earlier one.
   if (isQuorum(config, supporters) && supporters.some((id) => hasCounted(world, id)))
-    return unanswered(world, candidate) ?? outdated(world, supporters, candidate);
+    return (
+      unanswered(world, candidate) ??
+      outdated(world, supporters, candidate) ??
+      (supporters.length > 1 && isNewsOld?.(nameIn(world, candidate)) ? best(world, electors, candidate) : null)
+    );
   if (!isBrandNew(world) && isQuorum(config, supporters))
     return claim(say('claim.enough', { name: nameIn(world, candidate) }), news, {
       because: whyUnanswered(world, candidate) ?? say('because.notCounted'),

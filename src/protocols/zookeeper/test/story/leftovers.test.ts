@@ -16,4 +16,16 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
       'All followers of S3 already have its log.',
     );
   });
+
+  const restart = ['run until S1 sends FOLLOWERINFO', 'restart S3', 'run 1s'];
+
+  it('says once that a winner starts again, although a server still follows it', () => {
+    const said = toldIn(...three('seed: 5'), ...restart);
+    expect(said.filter((text) => text === 'S3 starts.')).toHaveLength(1);
+  });
+
+  it('does not stay with the count of an earlier round while the others elect another server', () => {
+    const said = toldIn(...three('seed: 19'), 'run settled', 'crash leader', 'start S3', ...restart);
+    expect(said).toContain('S2 has the best vote so far, so others vote for it.');
+  });
 });
