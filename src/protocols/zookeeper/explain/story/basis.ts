@@ -8,6 +8,7 @@ import { say } from './say';
 const bases: Readonly<Record<string, readonly SafetyRule[]>> = {
   'because.promised': ['epoch-promise', 'accepted-epoch-on-disk'],
   'because.serves': ['new-leader-quorum', 'sync-on-disk-first', 'truncate-divergent', 'vote-last-logged'],
+  'because.sync.dropped': ['commit-before-apply'],
   // Without this rule, the zxid that a server reports is older than the end of its log.
   'because.sync.snapshot': ['vote-last-logged'],
 };

@@ -155,7 +155,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
     because: wasCommitted(past, range.first)
       ? say('broken.leader-completeness', { committed: range.first ?? '', leader: name })
       : say(
-          `because.sync.${drops ? (isAcross ? 'newEpoch' : 'drop') : told}`,
+          `because.sync.${drops && !hasDropped ? (isAcross ? 'newEpoch' : 'drop') : told}`,
           way === 'equal' ? { epoch: role.epoch } : { name, zxid, epoch: epochOf(first), ...range },
         ),
     chapter: role.serves ? null : say('chapter.sameLog'),

@@ -17,6 +17,15 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
     );
   });
 
+  it.each([
+    ['on', 'No client was told that it was done.'],
+    ['off', 'Rule off: '],
+  ])('gives a new reason once a write is dropped (commit-before-apply is %s)', (rule, reason) => {
+    const cut = ['run settled', 'S3 create /a', 'run settled', 'isolate S3', 'S3 create /b', 'run 20s'];
+    const said = toldIn(...three(`rules: {commit-before-apply: ${rule}}`), ...cut, 'heal', 'run settled');
+    expect(said[said.indexOf('S3 now drops write 1.2.') + 1]).toContain(reason);
+  });
+
   const restart = ['run until S1 sends FOLLOWERINFO', 'restart S3', 'run 1s'];
 
   it('says once that a winner starts again, although a server still follows it', () => {

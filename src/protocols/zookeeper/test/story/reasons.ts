@@ -1,5 +1,7 @@
 import type { ProcessId } from '../../../../kernel/ids';
+import { toArray } from '../../../../kernel/vector';
 import { isRunning, nameIn } from '../../../../kernel/world';
+import { noZxid, shortZxid } from '../../model/zxid';
 import {
   answering,
   isFinalizing,
@@ -73,6 +75,11 @@ export const lastingReasons: Readonly<Record<string, Truth>> = {
   'zookeeper.story.because.notCounted': (world, { name }) => named(world, name)?.status === 'up',
   'zookeeper.story.because.willSurvive': (world, { zxid }) => suffices(world, onDisks(world, zxid)),
   'zookeeper.story.because.unknownButSafe': (world, { zxid }) => suffices(world, onDisks(world, zxid)),
+  'zookeeper.story.because.sync.dropped': ({ requests }, { first, zxid }) =>
+    toArray(requests).every(
+      ({ outcome }) =>
+        outcome?.type !== 'answered' || ![first, zxid].includes(shortZxid(outcome.result.zxid ?? noZxid)),
+    ),
   'zookeeper.story.because.ruleOff': ({ setup }, { rule }) => String(setup.rulesOff) === rule,
 };
 
