@@ -83,13 +83,13 @@ function falseAt(world: World<ZooKeeper>, claim: Claim | null, isFirst: boolean)
   );
 }
 
-/** Two solid leaders never exist at one instant. A leader has every committed write, if a commit needs a majority. */
+/** Two solid leaders never exist at one instant. A leader has every committed write, if a majority commits and the newest log wins. */
 function wrongCards(world: World<ZooKeeper>): readonly string[] {
   const cards = world.processes.map((server) => ({ server, place: story.place(server, world) }));
   const leaders = cards.filter(({ place }) => place.role === 'leads').map(({ server }) => server);
   const committed = cards.flatMap(({ place }) => place.cells.filter((cell) => cell.committed));
   const [leader] = leaders;
-  const isSafe = !world.setup.rulesOff.includes('majority-commits');
+  const isSafe = !world.setup.rulesOff.some((rule) => rule === 'majority-commits' || rule === 'most-recent-leads');
   const log = isSafe && isRunning(leader) ? leader.state.context.stable.history : null;
   const lost = committed.filter(
     ({ slot, label }) => log !== null && shortZxid(at(log, slot)?.zxid ?? noZxid) !== label,
