@@ -1,12 +1,13 @@
-import { instant } from '../../../../kernel/ids';
-import { advanceTo } from '../../../../kernel/run';
+import { instant, type ProcessId } from '../../../../kernel/ids';
+import { advanceTo, worldAfter, worldAt } from '../../../../kernel/run';
 import { type Claim, isWhatIf } from '../../../../kernel/story';
 import { last, toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import { isRunning, processOf } from '../../../../kernel/world';
 import { tryAct } from '../../../shared/test/chaos';
 import { coordinatorId } from '../../explain/dialect/setup-reader';
 import type { CommitMessage, Decision } from '../../model/messages';
 import type { CommitProcess } from '../../model/processes';
+import type { CommitSnapshot } from '../../model/state';
 import type { CommitTrace } from '../properties/chaos';
 
 /**
@@ -140,9 +141,23 @@ function awaitsEach(scene: Scene): boolean {
   });
 }
 
-/** The logs have both decisions for one transaction, or the client got the other one. */
+/** The states that a process has had. A crash erases an abort that is not on disk yet, and a vote that is not sent yet. */
+export function statesOf(trace: CommitTrace, id: ProcessId): readonly CommitSnapshot[] {
+  let world = worldAt(trace, -1);
+  return toArray(trace.steps).flatMap((step) => {
+    world = worldAfter(trace, world, step);
+    const process = processOf(world, id);
+    return isRunning(process) ? [process.state] : [];
+  });
+}
+
+/** The logs or earlier states have both decisions for one transaction, or the client got the other one. */
 function disagree({ trace, subjects }: Scene): boolean {
-  const made = subjects.flatMap((process) => logOf(process)).map(({ tx, type }) => `${type} ${tx}`);
+  const logged = subjects.flatMap((process) => logOf(process)).map(({ tx, type }) => `${type} ${tx}`);
+  const aborted = subjects
+    .flatMap(({ id }) => statesOf(trace, id))
+    .flatMap(({ value, context }) => (value === 'aborted' ? [`abort ${context.tx}`] : []));
+  const made = [...logged, ...aborted];
   const told = toArray(trace.head.world.requests).flatMap(({ id, outcome }) =>
     outcome?.type === 'answered' ? [`${outcome.result.value} ${id + 1}`] : [],
   );

@@ -5,6 +5,7 @@ import { at, toArray } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../kernel/world';
 import { story } from '../../explain/story/story';
 import type { CommitTrace } from '../properties/chaos';
+import { statesOf } from './evidence';
 
 /**
  * Checks the reasons that name processes, disks or clients. Like the checks of claims, they read messages and disks, and
@@ -34,9 +35,8 @@ const areAmong = (
 const names: typeof areAmong = (trace, values, key, ids) =>
   values[`${key}Count`] === ids.length && areAmong(trace, values, key, ids);
 
-/** The votes and the PreCommit of a participant in the newest transaction, in order. */
-function talkOf(trace: CommitTrace, id: ProcessId): string {
-  const tx = transaction(trace);
+/** The votes and the PreCommit of a participant in a transaction, in order. */
+function talkOf(trace: CommitTrace, id: ProcessId, tx: number): string {
   return toArray(trace.steps)
     .filter((step) => actorOf(step) === id)
     .flatMap(({ occurrence, effects }) => [
@@ -51,8 +51,8 @@ function talkOf(trace: CommitTrace, id: ProcessId): string {
     ])
     .join(' ');
 }
-const talking = (trace: CommitTrace, pattern: RegExp): readonly ProcessId[] =>
-  trace.setup.config.participants.filter((id) => pattern.test(talkOf(trace, id)));
+const talking = (trace: CommitTrace, pattern: RegExp, tx = transaction(trace)): readonly ProcessId[] =>
+  trace.setup.config.participants.filter((id) => pattern.test(talkOf(trace, id, tx)));
 
 const allSaidYes: Check = (trace) => talking(trace, /YES/).length === trace.setup.config.participants.length;
 
@@ -82,18 +82,43 @@ const isDecided = (log: Log, wanted: number): boolean =>
 /** The newest transaction of a participant can be older than that of the coordinator. */
 const prepared = (trace: CommitTrace): readonly ProcessId[] =>
   participantsWith(trace, (log) => log.some(({ tx, type }) => type === 'prepared' && !isDecided(log, Number(tx))));
-const knowing = (trace: CommitTrace): readonly ProcessId[] =>
-  participantsWith(trace, (log) => isDecided(log, transaction(trace)));
+/** The transaction for which the first blocked participant waits. */
+function awaited(trace: CommitTrace, { who1 }: Claim['says']['values']): number {
+  const process = trace.head.world.processes.find(({ id }) => nameIn(trace, id) === who1);
+  return Number(isRunning(process) ? process.state.context.tx : null);
+}
+const knowing = (trace: CommitTrace, tx: number): readonly ProcessId[] =>
+  participantsWith(trace, (log) => isDecided(log, tx));
+/** The participants whose No has reached the coordinator before it decided. */
+function refusing(trace: CommitTrace): readonly ProcessId[] {
+  const tx = transaction(trace);
+  const decided = statesOf(trace, trace.setup.config.coordinator).find(
+    ({ context }) => context.tx === tx && context.type === 'coordinator' && context.decision !== null,
+  )?.context;
+  return talking(trace, /\bNO\b/).filter((id) => decided?.type === 'coordinator' && decided.votes[id] === 'NO');
+}
+/** The participants that have answered PreCommit with No, or have crashed before they could send it. */
+const failing = (trace: CommitTrace): readonly ProcessId[] =>
+  talking(trace, /PreCommit/).filter(
+    (id) =>
+      talking(trace, /PreCommit.* NO/).includes(id) ||
+      statesOf(trace, id).some(({ context: { outbox } }) =>
+        outbox.some(
+          ({ message }) => message.type === 'VOTE' && message.vote === 'NO' && message.tx === transaction(trace),
+        ),
+      ),
+  );
 const down = ({ setup, head }: CommitTrace): readonly ProcessId[] =>
   setup.config.participants.filter((id) => !isRunning(processOf(head.world, id)));
 
 const checks: Readonly<Record<string, Check>> = {
   'abort.no': (trace, values) =>
-    names(trace, values, 'who', talking(trace, /\bNO\b/)) && talking(trace, /YES.* NO/).length === 0,
+    names(trace, values, 'who', refusing(trace)) && talking(trace, /YES.* NO/).length === 0,
   'abort.late': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit.* NO/)),
   'blocked.because': (trace, values) => areAmong(trace, values, 'who', prepared(trace)),
   // Until the message has arrived, nobody has been told.
-  'blocked.told': (trace, values) => areAmong(trace, values, 'those', talking(trace, /COMMIT$|COMMIT |ROLLBACK/)),
+  'blocked.told': (trace, values) =>
+    areAmong(trace, values, 'those', talking(trace, /COMMIT$|COMMIT |ROLLBACK/, awaited(trace, values))),
   // Who only knows the outcome has no lock, and its card says so.
   'blocked.unasked': (trace, { those1 }) =>
     trace.head.world.processes.some(
@@ -104,7 +129,7 @@ const checks: Readonly<Record<string, Check>> = {
       trace,
       values,
       'those',
-      knowing(trace).filter((id) => down(trace).includes(id)),
+      knowing(trace, awaited(trace, values)).filter((id) => down(trace).includes(id)),
     ),
   'blocked.either': (trace, values) => names(trace, values, 'those', down(trace)),
   'blocked.absent': (trace, values) => names(trace, values, 'those', down(trace)),
@@ -123,7 +148,7 @@ const checks: Readonly<Record<string, Check>> = {
   },
   'broken.partly': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit/)),
   'broken.returned': ({ head, setup }) => (processOf(head.world, setup.config.coordinator)?.incarnation ?? 0) > 1,
-  'broken.failed': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit.* NO/)),
+  'broken.failed': (trace, values) => names(trace, values, 'who', failing(trace)),
   'dies.decided.because': (trace, { client, disk }) => {
     const { head, setup } = trace;
     const tx = transaction(trace);
