@@ -6,6 +6,8 @@ import { slice, toArray } from '../../../../kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../kernel/world';
 import { about, alarm, news } from '../../../shared/story';
 import { sumOf } from '../../model/invariants';
+import { transactionId } from '../../model/messages';
+import { decisionIn } from '../../model/records';
 import { claimOf, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, courseOf, decisionsIn, rulesIn } from './course';
 import { namesFor, say } from './parts';
@@ -64,11 +66,14 @@ export function lastingDamage(past: CommitPast, course: Course): Sentence | null
 /** Who has committed, and who has aborted. */
 function sidesOf(past: CommitPast, course: Course) {
   const { participants, coordinator } = past.setup.config;
-  const decisions = decisionsIn(course);
-  const isAmongThem = new Set(participants.flatMap((id) => decisions.get(id) ?? [])).size > 1;
+  // The disk comes first. A process can crash before its milestone, or later abort a transaction that has no number.
+  const decisionOf = (id: ProcessId) =>
+    decisionIn(processOf(past.head.world, id)?.disk.stable.log ?? [], transactionId(course.tx)) ??
+    decisionsIn(course).get(id);
+  const isAmongThem = new Set(participants.flatMap((id) => decisionOf(id) ?? [])).size > 1;
   // If the participants agree, the coordinator is the one that decided otherwise.
   const among = isAmongThem ? participants : [coordinator, ...participants];
-  const deciding = (decision: string) => among.filter((id) => decisions.get(id) === decision);
+  const deciding = (decision: string) => among.filter((id) => decisionOf(id) === decision);
   return { isAmongThem, commits: deciding('commit'), aborts: deciding('abort') };
 }
 

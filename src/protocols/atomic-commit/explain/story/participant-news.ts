@@ -107,7 +107,8 @@ function finish(past: CommitPast, course: Course): Claim | null {
   const open = participants.filter((id) => !decisions.has(id));
   const [decision, ...others] = new Set(decided.map((id) => decisions.get(id)));
   if (decision === undefined || others.length > 0 || open.some((id) => isRunning(processOf(world, id)))) return null;
-  const inDoubt = open.filter((id) => {
+  // A participant that has aborted can crash before that is on its disk.
+  const inDoubt = participants.filter((id) => {
     const process = processOf(world, id);
     return process !== undefined && isInDoubt(process);
   });

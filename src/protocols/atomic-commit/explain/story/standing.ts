@@ -141,7 +141,8 @@ function whyBlocked({ head: { world }, setup }: CommitPast, from: ProcessId) {
   // The page says only one sentence about a crash that blocks others, so its reason must name who crashed.
   const down = participants.filter((id) => !isRunning(processOf(world, id)));
   const lost = areAsked ? down.filter((id) => outcomeAt(world, id, from) === 'abort') : [];
-  if (lost.length > 0) return { why: 'blocked.lost', those: lost };
+  if (lost.length > 0 && down.every((id) => outcomeAt(world, id, from) !== 'commit'))
+    return { why: 'blocked.lost', those: lost };
   if (down.length > 0) return { why: variant === 'skeen' ? 'blocked.absent' : 'blocked.either', those: down };
   return { why: `blocked.${variant === 'skeen' ? 'cooperation' : variant === 'book' ? 'book' : 'because'}`, those: [] };
 }
@@ -158,15 +159,21 @@ function indispensable(world: World<AtomicCommit>, waiting: CommitProcess): read
     if (isRunning(absent)) return [];
     const others = world.processes.filter(({ id }) => id !== absent.id);
     const returned = Object.fromEntries(others.map((each) => [each.id, lastSeenBy(stableOf(each), tx)]));
-    const canDecide = others.some((each) => isHelpful(each, tx)) || awaitedBy(config, returned).length === 0;
+    const canDecide = others.some((each) => isHelpful(each, tx, config)) || awaitedBy(config, returned).length === 0;
     return canDecide ? [] : [absent.id];
   });
 }
 
 /** Whether a process that is down will know the outcome when it returns, or will be free to abort. */
-const isHelpful = (process: CommitProcess, tx: TransactionId | null): boolean => {
+const isHelpful = (process: CommitProcess, tx: TransactionId | null, config: CommitConfig): boolean => {
   const { log } = process.disk.stable;
-  const hasPromised = hasRecord(log, tx, isParticipant(process) ? 'prepared' : 'start', 'precommit');
+  // A coordinator without PreCommit aborts, unless it must ask first.
+  const hasPromised = hasRecord(
+    log,
+    tx,
+    isParticipant(process) || config.recovery !== 'ask' ? 'prepared' : 'start',
+    'precommit',
+  );
   return !isRunning(process) && (decisionIn(log, tx) !== null || !hasPromised);
 };
 

@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../../../i18n/translator';
+import { commitPerformanceOf } from '../../explain/run-fixture';
+import { story } from '../../explain/story/story';
+import { chaos } from '../properties/chaos';
+import { isTrue } from './evidence';
+import { isReasonTrue } from './reasons';
+
+const translate = createTranslator('en');
+
+/** The claims and reasons after a transfer and these commands, in English. All of them must be true. */
+function saidAfter(protocol: string, ...commands: readonly string[]): readonly string[] {
+  const { trace } = commitPerformanceOf(
+    ['---', protocol, '---', 'run settled', 'C transfer 10', ...commands].join('\n'),
+  );
+  const claims = story.claims(trace);
+  expect(claims.filter((claim) => !isTrue(trace, claim) || !isReasonTrue(trace, claim))).toEqual([]);
+  return claims.flatMap(({ says, because }) =>
+    [says, because ?? []].flat().map(({ id, values }) => translate(id, values)),
+  );
+}
+
+describe('the story of a transaction after rare crashes', () => {
+  const votes = 'run until any sends VOTE\n'.repeat(3);
+  const book = 'protocol: three-phase-commit\nconfig: {variant: book}';
+  const split = ['run until C sends PreCommit', 'crash C'];
+
+  it('does not wait for certain participants if the coordinator would abort after a restart', () => {
+    const skeen = 'protocol: three-phase-commit\nconfig: {variant: skeen}';
+    const asked = ['run until any sends STATE', 'run until any sends STATE'];
+    const said = saidAfter(skeen, votes, 'crash C', ...asked, 'crash P1 P2 P3', 'start P1', 'run 1s');
+    expect(said).toContain('Nobody can decide until another process is back.');
+  });
+
+  it('says that a participant will ask if it crashed before its abort was on disk', () => {
+    const abort = ['run until P3 sends VOTE', 'drop all VOTE P3 -> C', 'crash P3', 'run aborted P1', 'crash P1'];
+    const said = saidAfter('protocol: two-phase-commit\nconfig: {variant: presumed-abort}', ...abort, 'run 1s');
+    expect(said).toContain('P1 and P3 will ask for the outcome after a restart.');
+  });
+
+  it('does not take the abort of a later transaction for a side of the disagreement', () => {
+    const commit = ['run until C receives ACK\n'.repeat(3), 'crash C', 'run 1s'];
+    const said = saidAfter(book, ...commit, 'P1 begin', 'run 1s', 'start C', 'run 1s');
+    expect(said).toContain('Three participants commit, but C aborts.');
+  });
+
+  it('calls no abort the outcome if another participant has committed', () => {
+    const asking = 'protocol: three-phase-commit\nconfig: {variant: book, cooperation: on, recovery: ask}';
+    const said = saidAfter(
+      asking,
+      'run until C sends PreCommit',
+      ...split,
+      'run 20ms',
+      'crash P2',
+      'run 1s',
+      'crash P1 P3',
+      'start P2',
+      'run 1s',
+    );
+    expect(said).toContain('P2 cannot see whether P1 and P3 committed or aborted, so it must wait.');
+  });
+
+  it.each([
+    ['participants wait for an older transaction', 'presumed-abort', 10848],
+    ['the one that knows an older outcome is down', 'presumed-nothing', 10587],
+    ['a second No comes after the decision', 'presumed-nothing', 11084],
+    ['a crash erases the abort of the coordinator', 'book', 10996],
+    ['a crash erases a No to PreCommit', 'book', 10231],
+    ['an abort is only on a disk', 'book', 10184],
+    ['four participants have PreCommit', 'book', 10276],
+    ['five participants disagree, and money is extra', 'book', 10419],
+  ] as const)('is true and short when %s', (_, variant, seed) => {
+    const trace = chaos(variant, seed, { faults: seed % 3 === 0 ? 'all' : 'crashes' });
+    const claims = story.claims(trace);
+    expect(claims.filter((claim) => !isTrue(trace, claim) || !isReasonTrue(trace, claim))).toEqual([]);
+    const chinese = createTranslator('zh-CN');
+    for (const { says, because } of claims) {
+      expect(chinese(says.id, says.values).length).toBeLessThanOrEqual(22);
+      if (because === null) continue;
+      expect(translate(because.id, because.values).length).toBeLessThanOrEqual(85);
+      expect(chinese(because.id, because.values).length).toBeLessThanOrEqual(40);
+    }
+  });
+});
