@@ -23,6 +23,7 @@ export function scenarioParts() {
     async load(id) {
       const [, path, wanted] = scenario.exec(id) ?? [];
       if (path === undefined) return null;
+      if (wanted === 'recording' && basename(path, '.txt') !== (await firstScenario())) return 'export {};';
       this.addWatchFile(path);
       reader ??= load('../src/scenario/front-matter.ts');
       const { cutScenario } = await reader;
@@ -30,6 +31,13 @@ export function scenarioParts() {
       return wanted === 'parts' ? moduleOf(cut) : recordingModule(path, cut);
     },
   };
+}
+
+/** The page starts with one protocol, so it never loads the recordings of the others. */
+async function firstScenario() {
+  /** @type {typeof import('../src/protocols/packages')} */
+  const { packages } = await load('../src/protocols/packages.ts');
+  return packages[0].firstScenario;
 }
 
 /**
