@@ -17,3 +17,11 @@ it('names a run after what the user has done, in the past of the scenario or aft
   player.getState().command('cut S1 S2');
   expect(name()).toMatch(/^Three: start S3, /);
 });
+
+it('does not name the write that the page adds', () => {
+  const player = playerOf(['---', 'title: Three', 'servers: 3', '---', 'run settled'].join('\n'));
+  player.getState().setWorkbench(false);
+  player.getState().toEnd();
+  player.getState().command('crash S3');
+  expect(runName(player.getState())).toBe('Three: crash S3');
+});
