@@ -4,6 +4,7 @@ import { expect, test } from '@playwright/test';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { command, exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
 import { chooseSteps, openExport, pngSize, readGif, readSvg, saved } from './export-files';
+import { openPair } from './pair-page';
 
 test.use(inWorkbench);
 
@@ -189,4 +190,13 @@ test('the user can copy text', async ({ page, context }) => {
   await expect(page.getByTestId('export-said')).toHaveText('Copied.');
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(copied).toBe((await saved(page, 'mermaid')).text);
+});
+
+test('the handout of two runs also has the second one', async ({ page }) => {
+  await openPage(page);
+  await openPair(page, 'rec-3-lost');
+  await page.keyboard.press('e');
+  expect((await saved(page, 'handout')).text).toContain(
+    '<h2>ZooKeeper: What if the leader dies after a proposal?</h2>',
+  );
 });

@@ -4,9 +4,11 @@ import { at, last } from '../kernel/vector';
 import { sharedSteps } from '../player/branches';
 import type { AnyTrace, PlayerState } from '../player/contract';
 import { actsAfter } from '../player/own-acts';
+import { currentTrace } from '../player/selectors';
 import { sceneAt, toldRun } from '../player/told-run';
 import type { Scene } from '../story/telling';
 import { isLocal } from '../views/share/is-local';
+import { protocolNameIn } from '../views/story/talk/protocol-name';
 
 /** Leaves out notes such as “Now it is your turn: kill the leader.” Nobody can do that on paper. */
 export const onPaper = <T extends Pick<PlayerState, 'notes'>>(state: T): T => ({
@@ -18,6 +20,7 @@ export const onPaper = <T extends Pick<PlayerState, 'notes'>>(state: T): T => ({
 export interface OtherBranch {
   readonly title: string;
   readonly trace: AnyTrace;
+  readonly entry: PlayerState['entry'];
   readonly run: ReturnType<typeof toldRun>;
   /** The handout tells what happens after this step. The end alone would seem to follow from the title. */
   readonly after: number;
@@ -37,8 +40,18 @@ export function otherBranches(state: PlayerState, t: Translate): readonly OtherB
     const [first] = parent === null ? [] : actsAfter(branch, parent.step);
     const title = first === undefined ? t('branches.first') : t(first.says);
     const shared = at(run.telling.scenes, sceneAt(run, sharedSteps(state)))?.step ?? 0;
-    return end === undefined ? [] : [{ title, trace, run, after: first?.step ?? shared - 1, end }];
+    return end === undefined ? [] : [{ title, trace, run, entry: state.entry, after: first?.step ?? shared - 1, end }];
   });
+}
+
+/** The run beside this one, told from its opening. Empty if it is a branch of this one, because those are told anyway. */
+export function runBeside(state: PlayerState, other: PlayerState | undefined, t: Translate): readonly OtherBranch[] {
+  if (other === undefined) return [];
+  const [trace, run, { entry }] = [currentTrace(other), toldRun(other), other];
+  const end = last(run.telling.scenes);
+  if (end === undefined || state.branches.some((branch) => last(branch.trace.steps) === last(trace.steps))) return [];
+  const title = t('export.handout.variant', { name: protocolNameIn(entry, trace, t).name, variant: other.title });
+  return [{ title, trace, run, entry, after: run.opening?.step ?? -1, end }];
 }
 
 /** A short address for paper, and the act of the user that it does not contain. */

@@ -154,7 +154,7 @@ describe('a handout', () => {
       'Original run',
     ]);
     const html = await made({ ...troubled, others });
-    expect(html.split('<h3>Other branches</h3>')[1]).toMatch(
+    expect(html.split('<h3>For comparison</h3>')[1]).toMatch(
       /^\n<section>\n<h2>S3 dies.<\/h2>\n<p class="course">.*<\/p>\n<p><b>.*<\/b>.*<\/p>\n<svg /,
     );
   });

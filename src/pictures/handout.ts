@@ -62,24 +62,18 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
     const parts = marks.map(({ id, mark }) => `${print(createElement('svg', { viewBox: markView }, mark))}${t(id)}`);
     return `<p class="key">${parts.join(' ')}</p>\n`;
   };
-  const count = (world: AnyWorld): string => {
-    const { tally } = shownTally(entry.story.tallies(world));
+  const count = ({ story }: StagePart['entry'], world: AnyWorld): string => {
+    const { tally } = shownTally(story.tallies(world));
     if (tally === null) return '';
     const quorums = tally.quorums.map(
       (quorum) => `${say(quorum.name)}${print(createElement(QuorumMarks, { quorum, tally, world }))}`,
     );
     return `<p class="tally"><b>${say(tally.of)}</b> ${quorums.join('')}</p>\n`;
   };
-  const section = (
-    part: Omit<StagePart, 'entry'>,
-    now: Instant,
-    { tone }: Claim,
-    text: string,
-    before = '',
-  ): string => {
-    const picture = print(createElement(PrintedStage, { ...part, entry, now }));
+  const section = (part: StagePart, now: Instant, { tone }: Claim, text: string, before = ''): string => {
+    const picture = print(createElement(PrintedStage, { ...part, now }));
     const heading = `<h2${tone === 'broken' ? ' class="broken"' : ''}>${escaped(part.title)}</h2>`;
-    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${count(worldOf(part.trace, stepAt(part.trace, now)))}`;
+    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${count(part.entry, worldOf(part.trace, stepAt(part.trace, now)))}`;
   };
   const chapters = chaptersIn(run, range);
   const heads = chapters.map(({ title }) => `<li>${say(title)}</li>`);
@@ -95,7 +89,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const breathe = breather(work);
   for (const [i, moment] of moments.entries()) {
     const { claim } = moment.scene;
-    const part = { run, trace, title: t(claim.says) };
+    const part = { run, trace, entry, title: t(claim.says) };
     parts.push(
       section(part, moment.now, claim, say(claim.because)),
       moment === firstOpen ? key(moment) : '',
@@ -126,7 +120,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   if (others.length > 0) parts.push(`<h3>${t('export.handout.others')}</h3>\n`);
   for (const other of others) {
     const { claim, step } = other.end;
-    const before = course(null, linesOf({ ...other, entry }), other.after, step);
+    const before = course(null, linesOf(other), other.after, step);
     parts.push(section(other, endOf(other.trace), claim, told(claim), before), sectionEnd);
     await breathe();
   }

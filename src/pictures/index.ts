@@ -3,7 +3,7 @@ export { headingOf } from '../player/own-acts';
 export { animate } from './animation';
 export { openEasel } from './easel';
 export { handout } from './handout';
-export { onPaper, otherBranches, typedLink } from './handout-texts';
+export { onPaper, otherBranches, runBeside, typedLink } from './handout-texts';
 export { rasterOf } from './raster';
 export { stagePainter } from './stage-svg';
 export { timeFile } from './time-svg';

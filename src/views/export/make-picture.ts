@@ -1,6 +1,7 @@
 import { stepIndex } from '../../kernel/ids';
 import type { StagePart } from '../../pictures/stage-svg';
 import type { Work } from '../../pictures/work';
+import { lockStep, otherSide } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { instantOf } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
@@ -83,8 +84,13 @@ async function aboutHandout({ t, ...source }: Source, pictures: typeof import('.
   const made = await source.link();
   const link = made.ok ? made.link : null;
   const typed = made.ok && made.isShipped ? pictures.typedLink(state, made.link.replace(/#.*/s, '')) : null;
-  const others = pictures.otherBranches(state, t);
-  return { ...partOf(state), ...pictures.headingOf(state, t), link, typed, others, language: state.language, t };
+  const { pair } = lockStep.getState();
+  const beside = pictures.runBeside(state, pair?.runs[otherSide(pair.side)].getState(), t);
+  const others = [...beside, ...pictures.otherBranches(state, t)];
+  const { title, summary: text } = pictures.headingOf(state, t);
+  // Under the question of the scenario, the acts alone would read as its answer.
+  const summary = text === state.summary ? text : t('export.handout.changed', { text });
+  return { ...partOf(state), title, summary, link, typed, others, language: state.language, t };
 }
 
 /** The font as a data URL. Without it, a picture has another font, but is still complete. */
