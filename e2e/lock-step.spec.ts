@@ -87,7 +87,7 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   await page.keyboard.press('k');
   await compare.click();
   // Both runs have the same scenario, so its title would only push out what tells them apart.
-  await expect(run(page, 2).locator('.pair-title')).toHaveText('2 Original run');
+  await expect(run(page, 2).locator('.pair-title')).toHaveText('2 ZooKeeper · Original run');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('pair')).toHaveCount(0);
   await expect(page.getByTestId('presenter')).toBeVisible();

@@ -1,11 +1,12 @@
-import { type JSX, type PropsWithChildren, useMemo } from 'react';
+import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
+import { currentTrace } from '../../player/selectors';
 import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../player/use-player';
 import { branchName } from '../branches/branch-name';
 import { compactMeasures, type Measures } from '../story/measures';
 import { StoryPart } from '../story/story-part';
-import { ProtocolName } from '../story/talk/protocol-name';
+import { protocolNameIn, useProtocolName } from '../story/talk/protocol-name';
 import type { AnswerType } from '../story/talk/story-talk';
 import { type SharedTime, StoryTime } from '../story/time/story-time';
 import { ShortStory } from './short-story';
@@ -42,13 +43,7 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
           </ShortStory>
         ) : (
           <>
-            <RunTitle side={side} pair={pair}>
-              {page.kind === 'projector' && (
-                <>
-                  <ProtocolName /> ·
-                </>
-              )}
-            </RunTitle>
+            <RunTitle side={side} pair={pair} hasProtocol={page.kind === 'projector'} />
             <StoryPart {...measures} answer={answer}>
               <StoryTime shared={time} />
             </StoryPart>
@@ -59,21 +54,28 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
   );
 }
 
-/** Its number, the scenario, and the branch if there are several. A scenario that both runs share would push out the branch. */
-function RunTitle({ side, pair, children }: PropsWithChildren<Pick<HalfProps, 'side' | 'pair'>>): JSX.Element {
+interface RunTitleProps extends Pick<HalfProps, 'side' | 'pair'> {
+  readonly hasProtocol?: boolean;
+}
+
+/** Its number, the scenario, and the branch if there are several. What both runs share would push out what tells them apart. */
+function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const title = usePlayer((state) => state.title);
-  const isShared = useRun(pair.runs[otherSide(side)], (state) => state.title) === title;
+  const other = pair.runs[otherSide(side)];
+  const isShared = useRun(other, (state) => state.title) === title;
+  const { name, variant } = useProtocolName();
+  const theirs = useRun(other, (state) => protocolNameIn(state.entry, currentTrace(state), t).variant);
   const branch = usePlayer(({ branches, branch }) =>
     branches.length === 1 ? undefined : branches.find(({ id }) => id === branch),
   );
   return (
     <p className="pair-title">
       <strong>
-        {side + 1} {children}
-      </strong>{' '}
-      {isShared && branch ? null : title}
+        {side + 1} {hasProtocol && name}
+      </strong>
+      {hasProtocol && `${variant === theirs ? '' : ` ${variant}`} ·`} {isShared && branch ? null : title}
       {branch === undefined ? null : <strong> {branchName(branch, player.getState(), t)}</strong>}
     </p>
   );
@@ -105,7 +107,7 @@ function projected({ width, height }: Measures) {
       margin: half.margin / magnified,
     },
     ...{ gap: 6, sky: { top: 98, turn: 14 }, card, fullCard: card },
-    time: { top: 335, head: 27, pitch: 17, bar: 14 },
+    time: { top: 338, head: 25, pitch: 17, bar: 14 },
   };
   return { measures: { ...half, card: { ...half.card, top: card.top * magnified } }, near };
 }

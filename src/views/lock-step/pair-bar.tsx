@@ -7,10 +7,10 @@ import type { PlayerState } from '../../player/contract';
 import { type Difference, isSameNetwork, type Two } from '../../player/differences';
 import { declineOffer, endLockStep, setMirrored, takeOffer } from '../../player/lock-step';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
-import { usePlayerStore } from '../../player/use-player';
+import { usePlayer, usePlayerStore } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
-import { PlayButtons } from '../story/time/time-buttons';
+import { outlines, PlayButtons, Sign } from '../story/time/time-buttons';
 import { useStoryMeasures } from '../story/use-story';
 import { useDifferences } from './use-differences';
 
@@ -72,8 +72,14 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
 /** What a speaker needs of the bar. */
 export function PairSigns({ pair: { offer } }: { readonly pair: Pair }): JSX.Element {
   const end = useWords()('lock-step.end');
+  const isPlaying = usePlayer((state) => state.isPlaying);
   return (
     <>
+      {isPlaying ? null : (
+        <span className="pair-paused button primary">
+          <Sign outline={outlines.pause} />
+        </span>
+      )}
       <button
         type="button"
         className="pair-end"
