@@ -272,3 +272,11 @@ test('the page and the notes have no accessibility problem', async ({ page }) =>
   await page.keyboard.press('PageDown');
   for (const one of [page, await openNotes(page)]) expect(await violationsIn(one)).toEqual([]);
 });
+
+test('the verbs leave the stage when the speaker goes on', async ({ page }) => {
+  await present(page, true);
+  await page.locator('[data-process="S5"]').click();
+  await expect(page.getByTestId('verbs')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('verbs')).toHaveCount(0);
+});

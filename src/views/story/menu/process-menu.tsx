@@ -42,6 +42,9 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
       {other !== undefined && (
         <section>
           <h2>{t('menu.section.network')}</h2>
+          <button type="button" onClick={split} data-menu-item="split">
+            {t('menu.split')}
+          </button>
           <Select
             aria-label={t('menu.peer')}
             value={other.id}
@@ -50,9 +53,6 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
             choose={(id) => choosePeer(id)}
           />
           <MenuRows key={other.id} items={linkItems(world, process, other)} perform={perform} />
-          <button type="button" onClick={split} data-menu-item="split">
-            {t('menu.split')}
-          </button>
         </section>
       )}
       {process.status === 'up' && dialect.requests.length > 0 && (

@@ -3,6 +3,7 @@ import { useWords } from '../../../i18n/use-words';
 import type { ProtocolTypes } from '../../../kernel/protocol';
 import { nameIn, type Process } from '../../../kernel/world';
 import type { AnyWorld } from '../../../player/contract';
+import { presenting } from '../../../player/presenting';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { late } from '../../late/late';
 import type { Measures } from '../measures';
@@ -42,6 +43,11 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
   const name = nameIn(world, process.id);
   const undo = hasActed ? offer : null;
   useStillTime(undo === null);
+  const isPlaying = usePlayer((state) => state.isPlaying);
+  // The speaker goes on without a verb. On a projector, the bar would cover the messages.
+  useEffect(() => {
+    if (isPlaying && presenting.get().isOn && undo === null && player.getState().isPlaying) leave();
+  });
   useEffect(() => {
     const leaveElsewhere = ({ target }: Event) =>
       undo ?? (target as Element).closest('.card, .verbs, button, a') ?? leave();
