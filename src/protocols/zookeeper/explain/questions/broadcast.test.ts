@@ -77,6 +77,7 @@ describe('why a proposal is not committed', () => {
     const along = answersAlong(apart, whole, 'notCommitted', before);
     expect(along.length).toBeGreaterThan(3);
     for (const { findings } of along) expect(idsOf(findings)).toEqual(['commit.acks', 'isCutOff', 'majority']);
+    expect(the(along[0]?.findings ?? [], 'commit.acks').sentence.values).toMatchObject({ can: 2, need: 3 });
   });
 
   it('names the current cut, but no healed one', () => {

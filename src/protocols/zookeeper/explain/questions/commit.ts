@@ -57,7 +57,9 @@ function whyOpen(inquiry: Inquiry, { leader, proposal }: Open): readonly Finding
   // Without a quorum in reach, the write waits for the others, no matter how soon a disk is ready.
   const irrelevant = isQuorum(config, able) ? [] : able;
   const missing = soonestFirst(inquiry, self, zxid).filter((sid) => ![...acks, ...irrelevant].includes(sid));
-  const values = { zxid: shortZxid(zxid), have: acks.length, own: acks.includes(self), leader: self };
+  const most = config.voters.filter((sid) => [...acks, ...able].includes(sid));
+  const reach = { can: config.groups === null && !isQuorum(config, most) ? most.length : 0, need: quorumSize(config) };
+  const values = { ...reach, zxid: shortZxid(zxid), have: acks.length, own: acks.includes(self), leader: self };
   const reasons = missing.map((sid) =>
     sid === self ? ownDisk(inquiry, leader, zxid) : whyNoAck(inquiry, leader, sid, zxid),
   );

@@ -40,7 +40,8 @@ export function answerClaim(
       'unknownButSafe',
       ({ origin }) => origin?.server === server && lost.includes(origin.request),
     );
-    return claim(say('claim.unknown'), news, { ...more, because: safe ?? say('because.unknown') });
+    const subjects = [...lost.map((id) => ({ type: 'request', id }) as const), ...more.about];
+    return claim(say('claim.unknown'), news, { about: subjects, because: safe ?? say('because.unknown') });
   }
   const reply = effects.find((effect) => effect.type === 'reply');
   const request = reply && at(world.requests, reply.request)?.request;
