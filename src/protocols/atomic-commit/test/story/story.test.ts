@@ -329,7 +329,7 @@ describe('the story of a transaction', () => {
   });
 
   it.each([
-    ['s-2pc-1', 'Phase 1: voting', 'Phase 2: decision'],
+    ['s-2pc-1', 'Phase 1: prepare', 'Phase 2: decision'],
     ['s-3pc-2', 'Phase 1: CanCommit', 'Phase 2: PreCommit', 'Phase 3: doCommit'],
     ['s-3pc-3', 'Phase 1: CanCommit', 'Phase 2: PreCommit', 'Phase 3: doCommit'],
     ['s-3pc-1', 'Phase 1: CanCommit', 'Phase 2: Abort'],
@@ -341,7 +341,7 @@ describe('the story of a transaction', () => {
   });
 
   it.each([
-    ['s-3pc-3', 'What if C dies in phase 2?', 'open main-book'],
+    ['s-3pc-3', 'What if only one has PreCommit when C dies?', 'open main-book'],
     ['main-book', 'What if the network splits instead?', 'open s-3pc-5'],
     ['s-3pc-5', 'Is Skeen’s variant better?', 'open main-skeen'],
     ['main-skeen', 'What if the network splits instead?', 'open cell-x5-skeen'],

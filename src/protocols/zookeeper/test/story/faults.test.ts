@@ -280,7 +280,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
       'It no longer hears from a majority. Its client cannot know if the write was done.',
     );
     expect(said[said.indexOf('S5 must drop write 1.2. It gets a snapshot.') + 1]).toBe(
-      'It was never committed. S3 has newer writes, so it sends all its data.',
+      'It was never committed. Newer writes must replace it, so S3 sends all its data.',
     );
   });
 
