@@ -253,9 +253,9 @@ export function stopWaiting(lead: Lead): void {
 /** Ends the transaction. A participant that asks later gets the presumed outcome. */
 export function forget(lead: Lead): void {
   stopTimer(lead, 'acks');
-  const { decision, config } = lead.context;
+  const { decision } = lead.context;
   const isComplete = isAllAcknowledged(lead.context) && !isPresumed(lead.context);
-  because(lead, isComplete || !isTwoPhase(config) ? 'all-acknowledged' : 'forgets', { decision });
+  because(lead, isComplete ? 'all-acknowledged' : 'forgets', { decision });
   reach(lead, 'ended', { decision });
   // The presumed outcome needs no end record.
   if (!isPresumed(lead.context)) write(lead, ['end']);

@@ -49,6 +49,7 @@ const decisionsOfBoth = {
   'repeats-decision': 'Gray 1978, section 5.8.3 (the coordinator repeats until all have acknowledged)',
   'ack-counted': 'R* 1986, section 2',
   'all-acknowledged': 'R* 1986, section 2 (end record)',
+  forgets: 'R* 1986, sections 3.1 and 3.2',
   'recovers-decision': 'BHG 7.4 (recovery of the coordinator)',
   'recovers-undecided': 'BHG 7.4 (no decision record: abort)',
   'recovers-in-doubt': 'BHG 7.4 (recovery of a participant with a yes record)',
@@ -59,7 +60,6 @@ const decisionsOfBoth = {
 const decisionsOfTwoPhase = {
   'presumes-abort': 'R* 1986, section 3.1; BHG 7.4 (no record means abort)',
   'presumes-commit': 'R* 1986, section 3.2',
-  forgets: 'R* 1986, sections 3.1 and 3.2',
   'decides-alone': 'XA specification, XA_HEURCOM and XA_HEURRB',
 } as const;
 
