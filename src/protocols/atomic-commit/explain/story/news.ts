@@ -174,15 +174,18 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
   // The third phase begins after PreCommit, even if it ends with an abort.
   const isThird = values.decision === 'commit' || before.some(({ milestone }) => milestone === 'preCommitted');
   const phase = isTwoPhase(config) ? 'decision' : isThird ? 3 : 2;
+  // A decision that comes after the restart must not begin that chapter again.
+  const isRestart = at(past.steps, reached.step)?.occurrence.type === 'act';
+  const restart = isRestart ? { id: 'story.chapter.starts', values: { name: values.name } } : null;
   const more = {
-    chapter: isBack
-      ? { id: 'story.chapter.starts', values: { name: values.name } }
-      : chapter('decides', { phase, decision: values.decision }),
+    chapter: isBack ? restart : chapter('decides', { phase, decision: values.decision }),
     about: about(coordinator, ...participants),
     next: reached.facts.decision === 'commit' ? ifCrashes(past, coordinator) : null,
   };
   if (kind === 'foundNothing') {
-    const isSafe = isTwoPhase(config) && !rulesOff.includes('decision-before-sent');
+    const isSafe = isTwoPhase(config)
+      ? !rulesOff.includes('decision-before-sent')
+      : config.variant === 'skeen' && rulesOff.length === 0;
     return claimOf(kind, values, { ...more, why: isSafe ? 'foundNothing.because' : 'foundNothing.unsafe' });
   }
   if (isBack || kind === 'withoutSome') return claimOf(kind, values, more);

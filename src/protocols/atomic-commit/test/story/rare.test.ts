@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../i18n/translator';
+import { toArray } from '../../../../kernel/vector';
+import { tell } from '../../../../story/telling';
 import { commitPerformanceOf } from '../../explain/run-fixture';
 import { story } from '../../explain/story/story';
 import { chaos } from '../properties/chaos';
@@ -58,6 +60,26 @@ describe('the story of a transaction after rare crashes', () => {
       'run 1s',
     );
     expect(said).toContain('P2 cannot see whether P1 and P3 committed or aborted, so it must wait.');
+  });
+
+  it('says why a coordinator asks, and names its return only once', () => {
+    const starts = ['P2 P3', 'C', 'P1'].flatMap((who) => [`start ${who}`, 'run settled']);
+    const front = ['---', 'protocol: three-phase-commit', 'config: {variant: skeen}', '---', 'run settled'];
+    const script = [...front, 'C transfer 10', 'run until C sends PreCommit', 'crash all', ...starts];
+    const claims = toArray(tell(commitPerformanceOf(script.join('\n')).trace, story).scenes).map(({ claim }) => claim);
+    const { because, chapter } = claims.find(({ says }) => says.id.endsWith('.learnt')) ?? {};
+    expect(because && translate(because.id, because.values)).toBe(
+      'It found no decision on its disk, so it had to ask.',
+    );
+    expect(chapter).toBeNull();
+  });
+
+  it.each([
+    ['book', 'It does not ask the participants, so it cannot know whether one has committed.'],
+    ['skeen', 'It would have written a commit to its disk before telling anybody.'],
+  ])('says what a coordinator knows without a decision on its disk: %s', (variant, reason) => {
+    const crash = ['run until P3 receives CanCommit', 'run 1ms', 'crash C', 'run settled', 'start C', 'run 20ms'];
+    expect(saidAfter(`protocol: three-phase-commit\nconfig: {variant: ${variant}}`, ...crash)).toContain(reason);
   });
 
   it.each([

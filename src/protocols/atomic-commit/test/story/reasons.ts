@@ -146,6 +146,14 @@ const checks: Readonly<Record<string, Check>> = {
       (off === 0 || Number(sum?.before) - now === off)
     );
   },
+  'learnt.because': ({ steps, setup }) =>
+    toArray(steps).some(
+      (step) =>
+        actorOf(step) === setup.config.coordinator &&
+        step.effects.some((effect) => effect.type === 'send' && effect.message.type === 'DECISION-REQUEST'),
+    ),
+  // Skeen's coordinator can know: without PreCommit on its disk, no participant has committed.
+  'foundNothing.unsafe': ({ setup }) => setup.config.variant === 'book' || setup.rulesOff.length > 0,
   'broken.partly': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit/)),
   'broken.returned': ({ head, setup }) => (processOf(head.world, setup.config.coordinator)?.incarnation ?? 0) > 1,
   'broken.failed': (trace, values) => names(trace, values, 'who', failing(trace)),
