@@ -6,7 +6,7 @@ import { about, claim, news } from '../../../shared/story';
 import type { ZooKeeper } from '../../model/state';
 import { leaderKnownTo } from '../ensemble';
 import type { Teller } from './news';
-import { isCut, isOpen, overviewOf } from './overview';
+import { isOpen, overviewOf } from './overview';
 import { say } from './say';
 import { requestLabel } from './tokens';
 import { requestChapter } from './write-claims';
@@ -33,7 +33,7 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
   if (leader === id && overviewOf(world).leader?.id !== id) return say('because.oldLeader', values);
   if (world.processes.length === 1) return null;
-  const isAlone = world.processes.every((other) => other.id === id || isCut(world, id, other.id));
+  const isAlone = world.processes.every((other) => other.id === id || !isOpen(world, id, other.id));
   if (leader === id) return say(isAlone ? 'because.held' : 'because.proposes', values);
   return say(isOpen(world, id, leader) ? 'because.forwards' : 'because.holds', values);
 }

@@ -103,6 +103,8 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
   'zookeeper.story.because.emptyLog': (world, { name, epoch }) =>
     zxids(world, name).length === 0 && named(world, name)?.disk.stable.currentEpoch === epoch,
   'zookeeper.story.because.forwards': (world, { name, leader }) => isOpen(world, name, leader),
+  'zookeeper.story.because.held': (world, { name }) =>
+    world.processes.every(({ id }) => nameIn(world, id) === name || !isOpen(world, name, nameIn(world, id))),
   'zookeeper.story.because.holds': (world, { name, leader }) => !isOpen(world, name, leader),
   'zookeeper.story.because.slowDisk': (world, { name, zxid }) =>
     (named(world, name)?.disk.slowness ?? 1) > 1 && suffices(world, onDisks(world, zxid)),
