@@ -122,5 +122,5 @@ function parts<P extends ProtocolTypes>({ head: { world } }: Past<P>, voters: re
   if (groups.length !== 2) return { kind: 'many', ...sizes };
   return alone !== undefined && more.length === 0 && others.length > 1
     ? { kind: 'one', ...sizes, alone: nameIn(world, alone.id) }
-    : { kind: 'two', ...sizes };
+    : { kind: sizes.first + sizes.second < sides.length ? 'voters' : 'two', ...sizes };
 }

@@ -248,7 +248,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
 
   it('counts only the votes on each side of a cut', () => {
     const said = toldIn(...observed, 'partition S7 S1 S2 S8 / S3 S4 S5 S6 S9');
-    expect(said).toContain('The network splits: 3 and 4.');
+    expect(said).toContain('The network splits the voters: 3 and 4.');
   });
 
   it('says which death costs the majority', () => {

@@ -208,12 +208,14 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
     world.links[world.processes.findIndex(({ id }) => id === named(world, name)?.id)]?.some(
       ({ slowness }) => slowness === factor,
     ) === true,
-  'story.act.partition': (world, { groups, kind, alone }) => {
+  'story.act.partition': (world, { groups, kind, alone, first, second }) => {
     const { links, processes } = world;
     const reach = links.map((row, i) => row.map(({ cut }, j) => i === j || !(cut || links[j]?.[i]?.cut)));
     for (const k of links.keys())
       for (const row of reach) if (row[k]) for (const j of links.keys()) row[j] ||= reach[k]?.[j] === true;
     const own = reach[processes.findIndex(({ id }) => id === named(world, alone)?.id)];
+    const counted = kind === 'voters' ? voters(world) : kind === 'two' ? processes : null;
+    if (counted !== null && Number(first) + Number(second) !== counted.length) return false;
     return groups === new Set(reach.map(String)).size && (kind !== 'one' || own?.filter(Boolean).length === 1);
   },
   'story.act.cut': (world, { from, to, kind }) =>
