@@ -1,10 +1,11 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import type { Effect } from '../../../../kernel/protocol';
+import type { Effect, Facts } from '../../../../kernel/protocol';
 import type { Claim } from '../../../../kernel/story';
 import { at, slice } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import { isRead, readIn } from '../../model/broadcast/requests';
+import type { ReadRequest } from '../../model/data/data-tree';
 import type { Transaction } from '../../model/messages';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';
@@ -67,17 +68,33 @@ export function answerClaim(
   const id = isKey && leader.applied > own.applied ? 'oldData' : 'reads';
   const isEarly = isOff && own.applied > committed.length;
   const values = {
-    ...{ name, path: shortTo(longest, request.path), value: shortTo(longest, value ?? '') },
-    ...{ kind: error ?? request.type, now: newest.error ?? request.type, newest: shortTo(longest, newest.value ?? '') },
-    leader: nameIn(world, leader.self),
+    ...{ name, leader: nameIn(world, leader.self), newest: shortTo(longest, newest.value ?? '') },
+    ...resultOf(request, reply.result, id === 'oldData' ? newest : reply.result),
   };
-  const because = isKey && isEarly ? early : say(`because.${id}`, values);
+  const newer = { ...values, ...resultOf(request, newest, reply.result) };
+  const because = isKey && isEarly ? early : say(`because.${id}`, newer);
   const [old, now] = [own, leader].map((knows) => lastWriteTo(request.path, knows));
   const terms =
     id === 'oldData' && request.type === 'getData' && old !== undefined && now !== undefined && newest.error === null
       ? [say('term.values', { ...values, old: shortZxid(old.zxid), now: shortZxid(now.zxid) })]
       : [];
   return claim(say(`claim.${id}`, values), news, { ...more, because, isKey, terms });
+}
+
+type Result = ReturnType<typeof readIn>;
+
+/** How the page says the result of a read. If it differs from another one, the page names only the difference. */
+function resultOf({ type, path }: ReadRequest, { error, value }: Result, other: Result): Facts {
+  const shown = (kind: string, node = path): Facts => ({
+    ...{ kind, path: shortTo(longest, node) },
+    value: shortTo(longest, (type === 'getChildren' ? value?.replaceAll(' ', ', ') : value) ?? ''),
+  });
+  if (error !== null || other.error !== null) return shown(error ?? 'exists');
+  if (type !== 'getChildren') return shown(value === '' ? 'empty' : type);
+  const [own = [], others = []] = [value, other.value].map((list) => list?.split(' '));
+  const child = [...own, ...others].find((each) => each !== '' && own.includes(each) !== others.includes(each));
+  if (child === undefined) return shown(value === '' ? 'childless' : type);
+  return shown(own.includes(child) ? 'exists' : 'NONODE', `${path === '/' ? '' : path}/${child}`);
 }
 
 /** The log has only zxids, so the page must say which of them wrote a value. */

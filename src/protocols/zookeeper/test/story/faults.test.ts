@@ -148,7 +148,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const slow = ['S5 create /a "1"', 'run settled', 'slow S5 S1 1000x', 'S5 set /a "2"', 'S5 create /a/b', 'run 50ms'];
     const reads = ['get /a', 'exists /a/b', 'children /a'].flatMap((read) => [`S1 ${read}`, 'run 1ms']);
     const said = toldIn('---', 'servers: 5', '---', 'run settled', ...slow, ...reads);
-    const newest = ['is “2”', 'exists', 'has [b]'].map((now) => expect.stringContaining(`On S5, it ${now} by now.`));
+    const newest = ['/a is “2”', '/a/b exists'].map((now) => expect.stringContaining(`S5 has newer data: ${now}.`));
     expect(said).toEqual(expect.arrayContaining(newest));
   });
 

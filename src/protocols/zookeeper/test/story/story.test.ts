@@ -192,7 +192,7 @@ describe('the story of a ZooKeeper run', () => {
   it('says what a client reads', () => {
     const reads = ['get /a', 'get /b', 'exists /a', 'children /a'].flatMap((read) => [`S1 ${read}`, 'run 1s']);
     const said = toldIn(...settled(3), 'S1 create /a "1"', 'run settled', ...reads);
-    const results = ['/a is “1”', 'there is no /b', '/a exists', '/a has []'];
+    const results = ['/a is “1”', 'there is no /b', '/a exists', '/a has no children'];
     expect(said).toEqual(expect.arrayContaining(results.map((read) => `S1 answers from its own copy: ${read}.`)));
   });
 
