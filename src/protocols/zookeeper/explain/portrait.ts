@@ -188,7 +188,7 @@ function leaderRows(role: LeaderRole, nameOf: NameOf): [string, unknown][] {
     ],
     ...Object.values(role.learners).map((h): [string, unknown] => [
       `learner ${nameOf(h.sid)}`,
-      `${h.stage} ${h.syncMode ?? ''} acked ${shortZxid(h.acked)} deadline ${h.ackDeadline}`,
+      `${h.stage} ${h.syncMode ?? ''} acked ${shortZxid(h.acked)} deadline tick ${h.ackDeadline}`,
     ]),
   ];
 }
