@@ -60,10 +60,10 @@ function vainAct(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooK
   const meant =
     act?.type === 'heal'
       ? reconnected(worldAt(past, step.index - 1), world)
-      : act?.type === 'start' && hasCutLink(world)
+      : act?.type === 'start'
         ? [act.process]
         : [];
-  const reasons = meant.map((id) => whyExcluded(world, id));
+  const reasons = meant.map((id) => (act?.type === 'heal' ? whyExcluded(world, id) : whyStartsOutside(world, id)));
   const [because] = reasons;
   const told = because && !reasons.includes(null) ? actClaim(past, step, world) : null;
   if (!because || told === null) return null;
@@ -84,6 +84,16 @@ function whyExcluded(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   if (leader !== null && canCommit(world) && isCut(world, id, leader.id))
     return join('cut', { name, leader: nameIn(world, leader.id) });
   return reachesQuorum(world, id, votersUp(world)) ? null : join('few', { name });
+}
+
+/** Even without a cut, a leader can have too few followers to confirm it. Then the server waits until that leader steps down. */
+function whyStartsOutside(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
+  const excluded = whyExcluded(world, id);
+  if (excluded !== null) return hasCutLink(world) ? excluded : null;
+  const { leader, candidate } = overviewOf(world);
+  return leader === null || candidate !== null || reachesQuorum(world, id, reachedBy(world, leader.id))
+    ? null
+    : join('unconfirmed', { name: nameIn(world, id), leader: nameIn(world, leader.id) });
 }
 
 const reachesQuorum = (world: World<ZooKeeper>, id: ProcessId, among: readonly ProcessId[]): boolean =>

@@ -43,11 +43,26 @@ describe('the story of a server that cannot join', () => {
   });
 
   it.each([
-    ['crash S2\ncut S1 S3', 'A majority must confirm that S5 leads, but it reaches too few of its followers.'],
+    ['crash S2\ncut S1 S3', 'A majority must confirm that S5 leads, but S1 reaches too few of its followers.'],
     ['slow S1 2000x', 'Its links are so slow that too few answers have arrived.'],
   ])('says why it keeps asking after: %s', (acts, reason) => {
     const said = toldIn(...down, acts, 'start S1', 'run 20s');
     expect(said.slice(-2)).toEqual(['S1 keeps asking who leads, and has not joined S5.', reason]);
+  });
+
+  it('says at once that nobody can confirm a leader that has lost its followers', () => {
+    const said = toldIn('---', 'servers: 3', '---', 'run settled', 'die S1 S2', 'run 1s', 'start S1', 'run 5s');
+    expect(said.slice(-2)).toEqual([
+      'S1 starts, but it cannot join a leader.',
+      'A majority must confirm that S3 leads, but S1 reaches too few of its followers.',
+    ]);
+  });
+
+  it('names the server that has promised a newer epoch', () => {
+    const disks = 'disks: {S1: {currentEpoch: 1, acceptedEpoch: 5, log: [1.1]}, S2: {log: [1.1]}, S3: {log: [1.1]}}';
+    const starts = ['start S2 S3', 'run settled', 'start S1', 'run 1s'];
+    const said = toldIn('---', 'servers: 3', 'start: none', disks, '---', ...starts);
+    expect(said).toContain('S3 leads epoch 2, but S1 has already promised epoch 5.');
   });
 
   it('says that it takes too long to catch up', () => {
