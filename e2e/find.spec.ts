@@ -9,7 +9,13 @@ test.beforeEach(async ({ page }) => {
 test('the entrance has the questions of a first lecture, on one screen', async ({ page }) => {
   await page.keyboard.press('/');
   const questions = page.getByRole('option');
-  await expect(questions).toContainText([/five servers/, /leader dies/, /network splits/, /two-phase commit block/]);
+  await expect(questions).toContainText([
+    /five servers/,
+    /leader dies/,
+    /network splits/,
+    /Compare 2PC and 3PC/,
+    /two-phase commit block/,
+  ]);
   await expect(questions.last()).toBeInViewport({ ratio: 1 });
 });
 

@@ -30,6 +30,8 @@ export interface Overview {
   readonly labelId: string;
   /** The text of its most important answer. */
   readonly aboutId: string;
+  /** Its place among the first questions of the page, as for a scenario. */
+  readonly entrance?: number;
   /** The names of its protocols, if these texts do not have them. */
   readonly nameIds?: readonly string[];
   readonly component: (props: { readonly registry: Registry }) => JSX.Element;

@@ -9,6 +9,7 @@ export const overview: Overview = {
   group: 'atomic-commit.group.matrix',
   labelId: 'atomic-commit.panel.compare.show',
   aboutId: 'atomic-commit.panel.compare.about',
+  entrance: 7,
   component: Comparison,
 };
 export const panels: readonly ProtocolPanel[] = [

@@ -54,7 +54,7 @@ export function Choices({ group, choices, registry, kind, isAnswered, active, ac
             {isRun(choice) ? (
               <Run source={choice} registry={registry} kind={kind} isFirst={place === 0} />
             ) : (
-              <Other choice={choice} />
+              <Other choice={choice} isShort={kind === 'question'} />
             )}
           </div>
         ))}
@@ -74,14 +74,20 @@ function idOf(choice: Choice): string {
 }
 
 /** Anything but a run: what it does, and below that what it is about. */
-function Other({ choice }: { readonly choice: Exclude<Choice, ScenarioSource> }): JSX.Element {
+function Other({
+  choice,
+  isShort,
+}: {
+  readonly choice: Exclude<Choice, ScenarioSource>;
+  readonly isShort: boolean;
+}): JSX.Element {
   const t = useWords();
   const lines = (text: string, sign: ReactNode = null, about = ''): JSX.Element => (
     <>
       <span className="find-text is-alone">
         {text} {sign}
       </span>
-      <span className="find-summary is-alone">{about}</span>
+      {isShort ? null : <span className="find-summary is-alone">{about}</span>}
     </>
   );
   if (typeof choice === 'string') return lines(t('find.do', { what: choice }));

@@ -65,7 +65,7 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
     setEntered(text.endsWith('\n'));
   }, [typed]);
   const groups = useMemo(() => groupsOf(registry), [registry]);
-  const questions = useMemo(() => questionsIn(registry), [registry]);
+  const questions = useMemo(() => questionsIn(registry, overviews), [registry, overviews]);
   const found = useSearch(registry, overviews, query);
   const about = useRunQuestions(query);
   const offered = useOffered(query);
@@ -149,7 +149,8 @@ export const isRun = (choice: Choice): choice is ScenarioSource => typeof choice
 /** The user's own runs have another list. */
 const none: readonly ScenarioSource[] = [];
 
-const placeOf = ({ parts }: ScenarioSource): number => Number(parts.fields.entrance ?? 0);
+type Listed = ScenarioSource | Overview;
+const placeOf = (each: Listed): number => Number((isRun(each) ? each.parts.fields : each).entrance ?? 0);
 
-const questionsIn = ({ scenarios }: Registry): readonly ScenarioSource[] =>
-  scenarios.filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));
+const questionsIn = ({ scenarios }: Registry, overviews: readonly Overview[]): readonly Listed[] =>
+  [...scenarios, ...overviews].filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));
