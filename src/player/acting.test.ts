@@ -4,6 +4,7 @@ import { playerOf } from './player-fixture';
 
 it.each([
   ['crash S1\nrun settled\nstart S1\nrun settled', 'commands.left'],
+  ['S1 create /a\nrun settled', 'commands.done'],
   ['run 100ms', 'commands.done'],
 ])('says if an act in the past leaves out later ones: %j', (later, id) => {
   const { getState } = playerOf(`---\nservers: 3\n---\nrun settled\n${later}`);

@@ -7,6 +7,7 @@ import { toArray } from '../kernel/vector';
 import { isForTime, limitOf } from '../scenario/execute';
 import { readCommand } from '../scenario/script';
 import { placeAt } from './advance';
+import { isChanged } from './branches';
 import { runLine } from './command-line';
 import { commandText } from './command-text';
 import type { AnyTrace, Notice, PlayerActions, PlayerState } from './contract';
@@ -98,11 +99,11 @@ function elapsed(state: PlayerState, clock: Instant): Partial<PlayerState> {
   return { ...moved(state, placeAt(currentTrace(state), clock)), isPlaying: false, running: null };
 }
 
-/** Whether the new branch lacks acts that the user has seen. Otherwise a comparison would show more than one difference. */
+/** Whether the new branch lacks faults, or requests of the user. Otherwise a comparison would show more than one difference. */
 const leavesOut = (state: PlayerState, branch: number): boolean =>
   branch !== state.branch &&
   toArray(currentTrace(state).interventions).some(
-    ({ step, act }) => step > state.step && !(act.type === 'request' && act.isAdded === true),
+    ({ step, act }) => step > state.step && !(act.type === 'request' && (act.isAdded === true || !isChanged(state))),
   );
 const left: Notice = { kind: 'info', id: 'commands.left', values: {} };
 
