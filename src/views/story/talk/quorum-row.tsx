@@ -30,7 +30,8 @@ export function QuorumRow({ tally, more = 0, next, term = '', reason, answer = '
   const notes = notesBehind(found, term, reason);
   // Only the first ones may have room. An audience cannot ask what a box is.
   const isKeyFirst = useStoryMeasures().kind === 'projector' && term === '' && found.isGeneral;
-  const said = tally?.enough === false ? [...notes, t('story.dashed')] : notes;
+  const key = t('story.dashed');
+  const said = tally?.enough === false ? [...notes, key] : notes;
   return (
     <div className="story-row">
       <div className="story-count">
@@ -50,7 +51,9 @@ export function QuorumRow({ tally, more = 0, next, term = '', reason, answer = '
         {answer === '' ? (
           <p className="story-note">
             {(isKeyFirst ? said.toReversed() : said).map((text) => (
-              <span key={text}>{text}</span>
+              <span key={text} data-key={text === key || undefined}>
+                {text}
+              </span>
             ))}
           </p>
         ) : (
