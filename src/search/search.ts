@@ -205,6 +205,9 @@ function comparisons(index: SearchIndex, query: string, found: readonly string[]
 /** "Why does 2PC block, and 3PC?" asks two questions. So does "Why an odd number and a majority?" */
 function questionsIn(index: SearchIndex, query: string): readonly string[] {
   const protocols = protocolsIn(index);
+  // `2PC 的流程和缺点` asks for two things about one protocol.
+  const [, owner = '', ...things] = /^(.+的)(\p{Script=Han}{2,3})和(\p{Script=Han}{2,3})$/u.exec(query) ?? [];
+  if (namesIn(owner, protocols).length === 1) return things.map((thing) => owner + thing);
   const split = (separator: RegExp): readonly string[] => query.split(separator).filter((part) => part.trim() !== '');
   const parts = split(/[?？]|[,，;；](?:\s*and\b)?|\band (?=how|what|why)/i);
   if (parts.length > 1 && parts.every((part, i) => isQuestion(part) || (i > 0 && namesIn(part, protocols).length > 0)))

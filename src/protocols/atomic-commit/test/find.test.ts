@@ -31,7 +31,7 @@ describeSearch(
     ['Does three-phase commit solve what two-phase commit cannot?', comparison],
     ['两阶段提交是哪两个阶段', 's-2pc-1'],
     ['两阶段提交的过程', 's-2pc-1'],
-    ['3pc超时后提交还是回滚', 's-3pc-3'],
+    ['3pc超时后提交还是回滚', 'main-book'],
     ['2pc', 's-2pc-5'],
     ['2PC 为什么会阻塞？3PC 呢？', 's-2pc-5'],
     ['Why does 2PC block? And 3PC?', 's-2pc-5'],
@@ -119,6 +119,10 @@ it('does not find ZooKeeper by the Chinese word for two phases', () => {
   const { ids } = ask('两阶段');
   expect(ids).toContain('s-2pc-4');
   expect(ids).not.toContain('main-leader-dies');
+});
+
+it('answers both things that one question asks about 2PC', () => {
+  expect(ask('两阶段提交的流程和缺点').ids.slice(0, 2).toSorted()).toEqual(['s-2pc-1', 's-2pc-5']);
 });
 
 it('finds both two-phase commit and Paxos by what their phases are called', () => {

@@ -15,7 +15,7 @@ export function deedText(t: Translate, moment: Moment, fault: FaultName, twins: 
   const same = twins.filter((twin) => twin.phase === phase);
   const message = [...new Set(same.map(({ deed }) => deed.split('.')[1]))].join(' / ');
   const id = verb === 'writes' ? verb : phase;
-  return t(`atomic-commit.panel.compare.phase.${id}`, { name, count, record, lost, message });
+  return t(`atomic-commit.panel.compare.phase.${id}`, { name, count, record, lost, message, rows: same.length });
 }
 
 /** The fault and its moment: "C sends COMMIT to one of three, and dies." */

@@ -43,7 +43,7 @@ describe('the story of a server that cannot join', () => {
   });
 
   it.each([
-    ['crash S2\ncut S1 S3', 'A majority must confirm that S5 leads, but S1 reaches too few of its followers.'],
+    ['crash S2\ncut S1 S3', 'A majority must confirm that S5 leads, but S1 reaches too few who follow it.'],
     ['slow S1 2000x', 'Its links are so slow that too few answers have arrived.'],
   ])('says why it keeps asking after: %s', (acts, reason) => {
     const said = toldIn(...down, acts, 'start S1', 'run 20s');
@@ -54,7 +54,7 @@ describe('the story of a server that cannot join', () => {
     const said = toldIn('---', 'servers: 3', '---', 'run settled', 'die S1 S2', 'run 1s', 'start S1', 'run 5s');
     expect(said.slice(-2)).toEqual([
       'S1 starts, but it cannot join a leader.',
-      'A majority must confirm that S3 leads, but S1 reaches too few of its followers.',
+      'A majority must confirm that S3 leads, but S1 reaches too few who follow it.',
     ]);
   });
 
