@@ -105,11 +105,13 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
   // A leader that has lost its quorum also has a crown, but its card is hatched.
   const { word, sign, rest } = place.role === 'stale' ? { ...status, sign: crown } : status;
   const [x, y] = [middleOf(box), row.line - sizes.ballot * 0.69];
-  const size = { font: sizes.words, mark: Math.min(sizes.ballot, box.width - 4) };
+  const size = { font: sizes.words, mark: sign === padlock ? 20 : Math.min(sizes.ballot, box.width - 4) };
   const marks = rest.filter(isToken).slice(0, 1);
   const said = word === null ? rest.slice(0, 1) : [word];
   const line = lineOf(marks.length === 0 ? said : marks, null, box.width - 4, size, words);
   const isWriting = place.cells.some(({ where }) => where === 'memory');
+  // Whether a locked participant has PreCommit, or is blocked, decides what it may do.
+  const hasLine = !isWriting && (sign === null || (sign === padlock && line.pieces.length > 0));
   return (
     <>
       <text className="card-name" x={x} y={top + sizes.name * 1.27} fontSize={sizes.name} textAnchor="middle">
@@ -118,9 +120,12 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
       {(line.pieces.length === 0 || marks.length > 0) && <RoleAbove {...{ box, sizes, place, words, top }} />}
       {/* Without its crown, the real leader would look less important than a stale one. */}
       {sign !== null && (
-        <Sign d={sign} {...(isWriting ? { x: box.x + box.width - 9, y: top + 9, size: 14 } : { x, y, size: 24 })} />
+        <Sign
+          d={sign}
+          {...(isWriting || hasLine ? { x: box.x + box.width - 10, y: top + 11, size: 14 } : { x, y, size: 24 })}
+        />
       )}
-      {!isWriting && sign === null && <Pieces line={line} x={x - line.width / 2} y={y} />}
+      {hasLine && <Pieces line={line} x={x - line.width / 2} y={y} />}
     </>
   );
 }

@@ -52,6 +52,16 @@ test('the same run without a safety rule breaks', async ({ page }) => {
   await expect(run(page, 1).locator('.is-broken')).toHaveCount(0);
 });
 
+test('on a projector, locked cards of two runs say what tells them apart', async ({ page }) => {
+  await openPage(page);
+  await openPair(page, 's-2pc-5');
+  await page.keyboard.press('s');
+  await expect(page.getByTestId('pair')).toHaveAttribute('data-kind', 'projector');
+  for (let scene = 0; scene < 4; scene++) await page.keyboard.press('ArrowLeft');
+  await expect(processIn(page, 1, 'P3')).toContainText('blocked');
+  await expect(processIn(page, 2, 'P3')).toContainText('PreCommit');
+});
+
 test('only the run whose participants disagree has red decisions', async ({ page }) => {
   await openPage(page);
   await openPair(page, 'main-book');
