@@ -66,3 +66,13 @@ describe('the menu of a message', () => {
     expect(messageItems(item, true)[0]?.actFor?.(0)).toEqual({ type: 'heal', who: [processId(3), item.to] });
   });
 });
+
+it.each([
+  ['S1 S2 S3 / S4 S5', []],
+  ['S1 S2 S3 S4 / S5', [5]],
+  ['S1 S2 / S3 / S4 S5', [5]],
+])('reconnects S5 together with its side only if that ends the split: %s', (groups, who) => {
+  const world = worldAfter(`partition ${groups}`, 5);
+  const [, heal] = verbsFor(world.processes[4] as Process<ProtocolTypes>, world, entry);
+  expect(heal?.deed).toEqual({ type: 'heal', who });
+});
