@@ -47,3 +47,16 @@ export function commandsAfter(
     text: commandOfAct(trace, done, entry),
   }));
 }
+
+/** The same without the writes that the page has added to test a new leader. The user would not recognize those. */
+export function ownCommandsAfter(
+  trace: AnyTrace,
+  step: StepIndex,
+  entry: ProtocolEntry,
+  most = Number.POSITIVE_INFINITY,
+) {
+  const added = [...slice(trace.interventions)].filter(({ act }) => act.type === 'request' && act.isAdded === true);
+  return commandsAfter(trace, step, entry, most + added.length)
+    .filter((command) => !added.some((write) => write.step === command.step))
+    .slice(-most);
+}

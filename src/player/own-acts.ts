@@ -2,7 +2,7 @@ import type { Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
 import type { StepIndex } from '../kernel/ids';
 import { sharedSteps } from './branches';
-import { commandsAfter, sentenceOfAct } from './command-text';
+import { ownCommandsAfter, sentenceOfAct } from './command-text';
 import type { PlayerState } from './contract';
 import { currentTrace } from './selectors';
 
@@ -25,7 +25,7 @@ export const actsAfter = (
   state: PlayerState,
   after: StepIndex,
 ): readonly { readonly step: number; readonly says: Sentence }[] =>
-  commandsAfter(currentTrace(state), after, state.entry)
+  ownCommandsAfter(currentTrace(state), after, state.entry)
     .slice(0, mostActs)
     .flatMap(({ step }) => {
       const says = sentenceOfAct(state, step);
