@@ -11,8 +11,9 @@ import { isStartByHand, openAndPlay } from '../open-and-play';
 
 /** Shows a second run next to the current one, at the same moment. */
 export function putBeside(player: PlayerStore, second: PlayerStore, { clock }: Workshop): void {
-  const { playhead, openDialog } = player.getState();
+  const { playhead, openDialog, select } = player.getState();
   openDialog(null);
+  select(null);
   beginLockStep(second, clock);
   // Playing computes both runs to the end of their stories.
   player.getState().play();

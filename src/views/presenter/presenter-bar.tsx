@@ -42,6 +42,8 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
       {button('laser', () => presenting.setPointing(!isPointing))}
       {button('blank', () => perform('blank', walk, player))}
       {button('notes', openNotes)}
+      {button('beside', () => player.getState().openDialog('beside'))}
+      {button('share', () => player.getState().openDialog('share'))}
       {document.fullscreenEnabled ? button('fullscreen', toggleFullscreen) : null}
       {button('leave', presenting.leave)}
     </footer>
