@@ -151,11 +151,12 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
     : way === 'empty' && handler.currentEpoch > 0 && past.setup.rulesOff.includes('vote-last-logged')
       ? 'snapshot'
       : way;
+  const why = way === 'snapshot' && isOnlyInSnapshot(context, lastZxid) ? 'inSnapshot' : told;
   return claim(say(`claim.sync.${told}`, way === 'equal' ? { name } : values), news, {
     because: wasCommitted(past, range.first)
       ? say('broken.leader-completeness', { committed: range.first ?? '', leader: name })
       : say(
-          `because.sync.${drops && !hasDropped ? (isAcross ? 'newEpoch' : 'drop') : told}`,
+          `because.sync.${drops && !hasDropped ? (isAcross ? 'newEpoch' : 'drop') : why}`,
           way === 'equal' ? { epoch: role.epoch } : { name, zxid, epoch: epochOf(first), ...range },
         ),
     chapter: role.serves ? null : say('chapter.sameLog'),
@@ -163,6 +164,10 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
     about: about(lead.id, sid),
   });
 }
+
+/** The card of a server shows a write even if no log file has it. */
+const isOnlyInSnapshot = ({ stable: { history, files, snapshot } }: Lead['context'], zxid: Zxid): boolean =>
+  hasWrite(history, zxid) && lowerBound(history, (txn) => txn.zxid >= zxid) < (files[0]?.from ?? snapshot.length);
 
 /** A learner that returns has everything, but it must write that to its disk. If the disk is slow, this takes long. */
 const hasAll = ({ id, context }: Lead, values: Facts, sid: ProcessId): Claim | null =>

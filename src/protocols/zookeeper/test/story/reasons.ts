@@ -110,6 +110,14 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
     (named(world, name)?.disk.slowness ?? 1) > 1 && suffices(world, onDisks(world, zxid)),
   'zookeeper.story.because.sync.snapshot': (world, { name, learner, zxid }) =>
     zxid !== '0.0' && sendsSnapshot(world, name, learner),
+  'zookeeper.story.because.sync.inSnapshot': (world, { name, learner, zxid }) => {
+    const server = named(world, name);
+    if (!isRunning(server)) return false;
+    const { snapshot, files } = server.state.context.stable;
+    const slot = zxids(world, name).indexOf(String(zxid));
+    const isLogged = files.some(({ from, to }) => from <= slot && slot < to);
+    return sendsSnapshot(world, name, learner) && slot >= 0 && slot < snapshot.length && !isLogged;
+  },
   'zookeeper.story.because.proposes': (world, { name }) =>
     world.processes.every(({ id }) => (servedEpoch(world, nameIn(world, id)) ?? 0) <= (servedEpoch(world, name) ?? 0)),
   'zookeeper.story.because.heal.left': (world, { leader }) => {
