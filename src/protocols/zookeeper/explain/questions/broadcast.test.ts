@@ -112,7 +112,7 @@ describe('why a proposal is not committed', () => {
   const cut = [1, 2, 3, 4].map((sid) => cutOff(5, sid));
   const alone = goOn(settled, create(5, '/a'), 5, ...cut, 8000, create(5, '/b'), 10_000);
 
-  it('says first that its leader can commit nothing more', () => {
+  it('says first that its leader gets no more ACKs', () => {
     const replaced = [...slice(alone.milestones)].findLast(({ milestone }) => milestone === 'serving')?.step ?? 0;
     const found = situationAt(alone, replaced, server(5)).answerTo('notCommitted');
     expect(idsOf(found)).toEqual(['commit.ignored', 'commit.onDisks', 'commit.newLeaderLacksIt']);

@@ -86,7 +86,7 @@ function soonestFirst({ world }: Inquiry, leader: ProcessId, zxid: Zxid): readon
   return [...new Set([...senders, ...writing, ...world.setup.config.voters])];
 }
 
-/** A majority has promised a newer epoch, so an old leader can commit nothing more. Empty for any other server. */
+/** A majority has promised a newer epoch, so an old leader can commit no new write. Empty for any other server. */
 const whyIgnored = ({ world }: Inquiry, leader: ProcessId): readonly Finding[] =>
   overviewOf(world).leads.some(({ id, isStale }) => id === leader && isStale)
     ? [finding('commit.ignored', { leader }, { holds: false })]

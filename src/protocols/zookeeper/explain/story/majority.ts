@@ -11,7 +11,7 @@ export const whyMajority = (config: ZooKeeperConfig): Sentence =>
     ? say('because.majority', { of: config.voters.length, need: quorumSize(config) })
     : say('because.groups');
 
-/** How many servers may be down or cut off, and how many are. Empty if none may, or if it depends on which ones. */
+/** How many servers may be down or cut off, and how many are. Empty if none may, if too many are, or if it depends on which ones. */
 export function whatMayFail(world: World<ZooKeeper>): readonly Sentence[] {
   const { groups, voters } = world.setup.config;
   const spare = Math.floor((voters.length - 1) / 2);
@@ -19,5 +19,7 @@ export function whatMayFail(world: World<ZooKeeper>): readonly Sentence[] {
   const away = voters.filter(
     (id) => !isRunning(processOf(world, id)) || (leader !== null && id !== leader.id && isCut(world, id, leader.id)),
   ).length;
-  return groups === null && spare > 0 ? [say('term.majority', { of: voters.length, spare, away })] : [];
+  return groups === null && spare > 0 && away <= spare
+    ? [say('term.majority', { of: voters.length, spare, away })]
+    : [];
 }

@@ -15,7 +15,7 @@ export interface Lead {
   readonly role: LeaderRole;
   readonly context: ServerContext;
   readonly serves: boolean;
-  /** A quorum has promised a newer epoch, so this leader can commit nothing more. */
+  /** A quorum has promised a newer epoch, so this leader can commit no new write. */
   readonly isStale: boolean;
 }
 

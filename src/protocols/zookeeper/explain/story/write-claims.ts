@@ -187,12 +187,18 @@ export function commitClaim(world: World<ZooKeeper>, leader: ProcessId, text: st
     history,
     lowerBound(history, (each) => each.zxid >= zxid),
   );
-  const chapter = writeChapter(world, zxid);
+  // An old leader can still find ACKs in its queue. That is no write of the new one.
+  const chapter = overviewOf(world).leader?.id === leader ? writeChapter(world, zxid) : null;
   if (txn?.body.type === 'error')
     return claim(say('claim.refused', { zxid: text }), news, {
       ...{ because: say('because.refused', { error: txn.body.error }), chapter, about: about(leader) },
     });
-  return { ...safetyClaim(world, zxid), chapter };
+  const told = { ...safetyClaim(world, zxid), chapter };
+  const isLate =
+    told.says.id === say('claim.committed').id &&
+    needsDisks(world) &&
+    !isQuorum(world.setup.config, reachedBy(world, leader));
+  return isLate ? { ...told, because: say('because.lateAcks', { name: nameIn(world, leader) }) } : told;
 }
 
 /** Whether a crash can undo a committed write. Without one of its rules, a leader commits before enough disks have it. */

@@ -135,5 +135,8 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
     );
   },
   'zookeeper.story.because.oldLeader': (world, { name }) => serves(world, name),
+  'zookeeper.story.because.lateAcks': (world, { name }) => !suffices(world, answering(world, name)),
+  'zookeeper.story.term.majority': (world, { spare, away }) =>
+    Number(away) <= Number(spare) && voters(world).filter((server) => !isRunning(server)).length <= Number(away),
   'zookeeper.story.because.byId': ({ setup }) => setup.rulesOff.includes('most-recent-leads'),
 };

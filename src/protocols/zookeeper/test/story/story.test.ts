@@ -265,9 +265,9 @@ describe('the story of a ZooKeeper run', () => {
     expect(said).not.toContain('S7 leads epoch 2.');
     expect(said.slice(-4)).toEqual([
       'S6 leads epoch 3.',
-      'S7 still thinks it leads, but it can commit nothing more.',
+      'S7 still thinks it leads, but it cannot get a majority for a new write.',
       'A client asks S7: create /x',
-      'S7 still thinks it leads, but it can commit nothing more.',
+      'S7 still thinks it leads, but it cannot get a majority for a new write.',
     ]);
   });
 

@@ -58,10 +58,12 @@ const isOver = ({ says: { id } }: Claim): boolean => id.startsWith('story.act.')
 /** Whether a claim is about the first write of an epoch. A request has no zxid yet, so its leader must not have committed any. */
 function isFirstWrite({ says }: Claim, { processes, setup }: World<ZooKeeper>): boolean {
   const counterIn = (zxid: string): number => Number(zxid.split('.')[1]) - setup.config.initialCounter;
-  if (says.values.zxid !== undefined) return counterIn(String(says.values.zxid)) === 1;
   const [newest] = processes
     .flatMap((server) => (isRunning(server) && 'leading' in server.state.value ? [server.state.context] : []))
     .toSorted((a, b) => b.stable.currentEpoch - a.stable.currentEpoch);
+  const { zxid } = says.values;
+  if (zxid !== undefined)
+    return counterIn(String(zxid)) === 1 && String(zxid).startsWith(`${newest?.stable.currentEpoch}.`);
   const committed = newest && at(newest.stable.history, newest.committed - 1);
   return committed === undefined || epochOf(committed.zxid) < (newest?.stable.currentEpoch ?? 0);
 }
@@ -78,7 +80,7 @@ function falseAt(world: World<ZooKeeper>, claim: Claim | null, isFirst: boolean)
     const isTrue = (truths: Readonly<Record<string, Truth>>): boolean => truths[id]?.(world, values) ?? true;
     return isTrue(lasting) && (!isFirst || isTrue(first));
   };
-  return [says, because].flatMap((sentence) =>
+  return [says, because, ...claim.terms].flatMap((sentence) =>
     sentence === null || holds(sentence) ? [] : [`false: ${text(sentence, 'en')} (${sentence.id})`],
   );
 }
