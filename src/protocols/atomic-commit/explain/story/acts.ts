@@ -5,7 +5,7 @@ import { inFlight } from '../../../../kernel/intervene';
 import type { Facts } from '../../../../kernel/protocol';
 import { rewind, worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
-import { at, last } from '../../../../kernel/vector';
+import { at, last, slice } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { linksAtOnce, namesOf } from '../../../shared/links-at-once';
@@ -127,10 +127,23 @@ function coordinatorDies(past: CommitPast, course: Course): Claim | null {
   if (first === undefined)
     return isDecided
       ? claimOf('dies.decided', { ...values, ...witnessesOf(past, course) }, more)
-      : claimOf('dies.undecided', values, more);
+      : claimOf('dies.undecided', values, {
+          ...more,
+          why: `dies.undecided.${hasGotVote(past, course) ? 'because' : 'early'}`,
+        });
   const why = isDecided ? 'dies.telling.because' : `dies.telling.${variant}`;
   return claimOf('dies.telling', values, { ...more, why });
 }
+
+/** Whether a vote has reached the coordinator. */
+const hasGotVote = ({ steps }: CommitPast, { from, tx }: Course): boolean =>
+  [...slice(steps, from)].some(
+    ({ occurrence: each }) =>
+      each.type === 'event' &&
+      each.event.kind === 'message' &&
+      each.event.message.type === 'VOTE' &&
+      each.event.message.tx === tx,
+  );
 
 /** Where the decision of a dead coordinator survives. It answers its client without waiting for the disk. */
 function witnessesOf({ head: { world }, setup }: CommitPast, { tx }: Course): Facts {

@@ -83,6 +83,13 @@ describe('the story of a transaction after rare crashes', () => {
   });
 
   it.each([
+    ['run until C sends', 'No vote had reached it yet.'],
+    ['run until C receives VOTE', 'Votes are only in its memory, so they are gone.'],
+  ])('says that votes are gone only if the coordinator had one: %s', (run, reason) => {
+    expect(saidAfter('protocol: two-phase-commit', run, 'crash C')).toContain(reason);
+  });
+
+  it.each([
     ['participants wait for an older transaction', 'presumed-abort', 10848],
     ['the one that knows an older outcome is down', 'presumed-nothing', 10587],
     ['a second No comes after the decision', 'presumed-nothing', 11084],

@@ -111,6 +111,12 @@ const failing = (trace: CommitTrace): readonly ProcessId[] =>
 const down = ({ setup, head }: CommitTrace): readonly ProcessId[] =>
   setup.config.participants.filter((id) => !isRunning(processOf(head.world, id)));
 
+const hadVotes = (trace: CommitTrace): boolean =>
+  statesOf(trace, trace.setup.config.coordinator).some(
+    ({ context }) =>
+      context.tx === transaction(trace) && context.type === 'coordinator' && Object.keys(context.votes).length > 0,
+  );
+
 const checks: Readonly<Record<string, Check>> = {
   'abort.no': (trace, values) =>
     names(trace, values, 'who', refusing(trace)) && talking(trace, /YES.* NO/).length === 0,
@@ -154,6 +160,8 @@ const checks: Readonly<Record<string, Check>> = {
     ),
   // Skeen's coordinator can know: without PreCommit on its disk, no participant has committed.
   'foundNothing.unsafe': ({ setup }) => setup.config.variant === 'book' || setup.rulesOff.length > 0,
+  'dies.undecided.because': hadVotes,
+  'dies.undecided.early': (trace) => !hadVotes(trace),
   'broken.partly': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit/)),
   'broken.returned': ({ head, setup }) => (processOf(head.world, setup.config.coordinator)?.incarnation ?? 0) > 1,
   'broken.failed': (trace, values) => names(trace, values, 'who', failing(trace)),
