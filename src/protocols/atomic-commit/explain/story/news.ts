@@ -183,10 +183,12 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
     next: reached.facts.decision === 'commit' ? ifCrashes(past, coordinator) : null,
   };
   if (kind === 'foundNothing') {
+    // Skeen's participants can commit without the coordinator, but only after PreCommit.
     const isSafe = isTwoPhase(config)
       ? !rulesOff.includes('decision-before-sent')
       : config.variant === 'skeen' && rulesOff.length === 0;
-    return claimOf(kind, values, { ...more, why: isSafe ? 'foundNothing.because' : 'foundNothing.unsafe' });
+    const why = isSafe ? (isTwoPhase(config) ? 'because' : 'skeen') : 'unsafe';
+    return claimOf(kind, values, { ...more, why: `foundNothing.${why}` });
   }
   if (isBack || kind === 'withoutSome') return claimOf(kind, values, more);
   if (reached.facts.decision === 'abort') {

@@ -76,7 +76,7 @@ describe('the story of a transaction after rare crashes', () => {
 
   it.each([
     ['book', 'It does not ask the participants, so it cannot know whether one has committed.'],
-    ['skeen', 'It would have written a commit to its disk before telling anybody.'],
+    ['skeen', 'Its disk has no PreCommit, so it never sent one, and nobody can have committed.'],
   ])('says what a coordinator knows without a decision on its disk: %s', (variant, reason) => {
     const crash = ['run until P3 receives CanCommit', 'run 1ms', 'crash C', 'run settled', 'start C', 'run 20ms'];
     expect(saidAfter(`protocol: three-phase-commit\nconfig: {variant: ${variant}}`, ...crash)).toContain(reason);

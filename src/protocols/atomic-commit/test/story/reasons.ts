@@ -158,6 +158,9 @@ const checks: Readonly<Record<string, Check>> = {
         actorOf(step) === setup.config.coordinator &&
         step.effects.some((effect) => effect.type === 'send' && effect.message.type === 'DECISION-REQUEST'),
     ),
+  // In three phases, the participants can commit without a commit record of the coordinator.
+  'foundNothing.because': ({ setup }) => !['book', 'skeen'].includes(setup.config.variant),
+  'foundNothing.skeen': (trace) => trace.setup.config.variant === 'skeen' && talking(trace, /PreCommit/).length === 0,
   // Skeen's coordinator can know: without PreCommit on its disk, no participant has committed.
   'foundNothing.unsafe': ({ setup }) => setup.config.variant === 'book' || setup.rulesOff.length > 0,
   'dies.undecided.because': hadVotes,
