@@ -21,6 +21,15 @@ const candidates = fc
     ),
   );
 
+it('a stream of writes has one arrow for each receiver, not for each message', () => {
+  const stream = Array.from({ length: 60 }, (_, i): Candidate => {
+    const tokens = [{ ...token, form: 'entry' }] as const;
+    return { id: i as MessageId, from: 0, to: 1 + (i % 3), sentAt: i / 10, at: 100, tokens, weight: i === 0 ? 1 : 0 };
+  });
+  const textOf = textsFor(stream, areaAt);
+  expect(stream.filter(({ id }) => textOf(id) !== 'none').map(({ to }) => to)).toEqual([1, 2, 3]);
+});
+
 describe('messages with text', () => {
   it('are at most five at the same time, and never start where another one is', () => {
     fc.assert(

@@ -73,8 +73,14 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
     if (rivals.some((rival) => doMeet(candidate, rival, areaWithCaption))) texts.set(candidate.id, 'marks');
   }
   // With arrows to only some receivers of a broadcast, the others would seem to get nothing. An election has too many votes for that.
-  for (const one of burst.filter(({ tokens }) => tokens[0]?.form !== 'ballot'))
-    if (!texts.has(one.id) && rivalsOf(one, chosen).some((other) => areAlike(one, other))) texts.set(one.id, 'way');
+  const drawn = [...chosen];
+  for (const one of burst.filter(({ id, tokens }) => !texts.has(id) && tokens[0]?.form !== 'ballot')) {
+    if (!rivalsOf(one, chosen).some((other) => areAlike(one, other))) continue;
+    // Under heavy traffic, dozens of messages share one way.
+    if (rivalsOf(one, drawn).some((other) => areAlike(one, other) && other.to === one.to)) continue;
+    texts.set(one.id, 'way');
+    drawn.push(one);
+  }
   return texts;
 }
 
