@@ -59,11 +59,16 @@ export function BenchBar(): JSX.Element {
 function BenchTime(): JSX.Element {
   const digits = useRef<HTMLSpanElement>(null);
   usePlayhead((when) => {
-    if (digits.current !== null) digits.current.textContent = timeText(instant(Math.round(when)));
+    // A new text node would make the browser test every `:has` rule again.
+    const text = digits.current?.firstChild;
+    if (text) text.nodeValue = timeText(instant(Math.round(when)));
   });
   return (
     <span className="bench-clock">
-      <span ref={digits} data-testid="time" /> ms
+      <span ref={digits} data-testid="time">
+        0
+      </span>{' '}
+      ms
     </span>
   );
 }
