@@ -54,7 +54,16 @@ describe('the run of a fault', () => {
     expect(named((process) => decisionOf(process) === 'commit')).toEqual(expected(text, 'committed'));
     expect(named((process) => decisionOf(process) === 'abort')).toEqual(expected(text, 'aborted'));
     if (expected(text, 'blocked').length > 0) expect(outcomeOf(run)).toBe('waits');
-    if (text.includes('expect invariant uniform-agreement broken')) expect(outcomeOf(run)).toBe('disagrees');
+    if (text.includes('expect invariant uniform-agreement broken'))
+      expect(outcomeOf(run)).toBe(expected(text, 'committed').length === 3 ? 'agrees' : 'disagrees');
+  });
+
+  it('counts as agreement if all participants commit, but says what a restarted coordinator does', () => {
+    const { says, because } = resultOf(deathAt('book', afterDeed('sends.PreCommit', 3)));
+    expect([says, because ?? says].map((each) => createTranslator('en')(each))).toEqual([
+      'All commit',
+      'Their timers commit, so none waits. Only a restarted C would wrongly abort.',
+    ]);
   });
 
   it('includes the repair', () => {
@@ -92,13 +101,10 @@ describe('the lanes', () => {
   });
 
   it('include the coordinator if it alone disagrees', () => {
-    const run = deathAt('book', afterDeed('sends.PreCommit', 3));
-    const { says, because } = resultOf(run);
-    const inChinese = [says, because ?? says].map(({ id, values }) => createTranslator('zh-CN')(id, values));
-    expect(inChinese).toEqual([
-      '参与者提交，C 却中止',
-      '教科书没规定重启后怎么办。这里 C 直接中止，其他人却已超时提交。',
-    ]);
+    const transfer = transferIn('book');
+    const moment = momentsFor(transfer, 'cutOff').find(afterDeed('hears.ACK', 1)) as Moment;
+    const run = faultRun(transfer, 'cutOff', moment.step);
+    expect(createTranslator('zh-CN')(resultOf(run).says)).toBe('参与者提交，C 却中止');
     expect(lanesOf(run).map(({ name }) => name)).toEqual(['C', 'P1', 'P2', 'P3']);
   });
 });

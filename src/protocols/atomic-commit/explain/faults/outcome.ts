@@ -21,8 +21,18 @@ export function outcomeOf(run: FaultRun): Outcome {
   return world.processes.some((process) => isParticipant(process) && isBlocked(world, process)) ? 'waits' : 'agrees';
 }
 
-const disagreementIn = ({ trace }: FaultRun) =>
+const violationIn = ({ trace }: FaultRun) =>
   [...slice(trace.violations)].find(({ invariant }) => invariant === 'uniform-agreement');
+
+const disagreementIn = (run: FaultRun) => (isOnlyRestart(run) ? undefined : violationIn(run));
+
+/**
+ * Whether all participants have committed, and only the coordinator aborts after its restart. The book variant has no rule for a
+ * restart, so that is our choice, and no fault of the protocol.
+ */
+const isOnlyRestart = (run: FaultRun): boolean =>
+  (violationIn(run)?.step ?? 0) >= run.unrepaired.steps.length &&
+  run.trace.setup.config.participants.every((id) => decisionAt(run.unrepaired, id) === 'commit');
 
 /** The decision on the disk of a process. These runs have one transaction. */
 export const decisionOf = (process: CommitProcess | undefined): Decision | null =>
@@ -82,7 +92,7 @@ function agreementIn(run: FaultRun): Result {
   };
   return {
     says: say(`agrees.${decision}`, values),
-    because: whyNobodyWaits(run) ?? tell(`claim.all.${decision}.because`),
+    because: isOnlyRestart(run) ? say('restart') : (whyNobodyWaits(run) ?? tell(`claim.all.${decision}.because`)),
   };
 }
 
