@@ -280,3 +280,16 @@ test('the verbs leave the stage when the speaker goes on', async ({ page }) => {
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('verbs')).toHaveCount(0);
 });
+
+test('a run opens with its name, and the corner closes again after a dialog', async ({ page }) => {
+  await present(page);
+  await expect(page.locator('.story-chapters')).toContainText('Why five servers, and not one?');
+  await page.mouse.move((page.viewportSize()?.width ?? 0) - 10, 10);
+  await page.getByTestId('presenter-share').click();
+  await expect(page.getByTestId('dialog-share')).toBeVisible();
+  await page.mouse.move(10, 400);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('dialog-share')).toHaveCount(0);
+  await expect(page.getByTestId('presenter-share')).toHaveCSS('opacity', '0');
+  await expect(page.getByTestId('presenter-share')).not.toBeFocused();
+});

@@ -21,6 +21,11 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   const hasChanged = usePlayer(canUndo);
   const isPointing = usePresenting((now) => now.isPointing);
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
+  const open = (dialog: 'beside' | 'share'): void => {
+    // Otherwise the dialog would return the focus to the bar, and the bar would stay open.
+    blur();
+    player.getState().openDialog(dialog);
+  };
   const button = (id: string, onClick: () => void, isDone = false): JSX.Element => (
     <Button
       className={id === 'leave' ? '' : 'quiet'}
@@ -42,8 +47,8 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
       {button('laser', () => presenting.setPointing(!isPointing))}
       {button('blank', () => perform('blank', walk, player))}
       {button('notes', openNotes)}
-      {button('beside', () => player.getState().openDialog('beside'))}
-      {button('share', () => player.getState().openDialog('share'))}
+      {button('beside', () => open('beside'))}
+      {button('share', () => open('share'))}
       {document.fullscreenEnabled ? button('fullscreen', toggleFullscreen) : null}
       {button('leave', presenting.leave)}
     </footer>

@@ -39,6 +39,11 @@ export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
   const question = t((best ?? asked).asked);
   const [claim = t('why.nothing'), reason = '', ...others] = sentences.map((sentence) => t(sentence));
   const because = [reason, ...others].join('\n');
+  const tally = countedIn(findings, tallies);
+  const [quorum] = tally?.quorums ?? [];
+  // The row of a tally says itself what a majority is.
+  const known = quorum && t('story.majority', { of: quorum.have.length + quorum.missing.length, need: quorum.need });
+  const rest = others.filter((text) => text !== known);
   useEffect(() => {
     covering.setState({ answer: { trace, question, now: { says: claim, because } } });
     return () => covering.setState({ answer: null });
@@ -61,9 +66,9 @@ export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
       <Says saying={sayingOf(claim, reason, measures)}>{measures.kind === 'phone' ? '' : null}</Says>
       <QuorumRow
         // A phone and a projector have no room for both.
-        tally={/^p/.test(measures.kind) && others.length > 0 ? null : countedIn(findings, tallies)}
+        tally={/^p/.test(measures.kind) && rest.length > 0 ? null : tally}
         next={<RowButton text={t('story.back')} name="back" onClick={stopAsking} />}
-        answer={others.join(' ')}
+        answer={rest.join(' ')}
         reason={reason}
       />
       <SpokenClaim text={claim} />

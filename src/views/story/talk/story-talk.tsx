@@ -52,6 +52,7 @@ function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boole
   const story = usePlayer(({ entry }) => entry.story);
   const { tally, more } = useMemo(() => shownTally(story.tallies(world)), [story, world]);
   const next = usePlayer(nextQuestion);
+  const title = usePlayer((state) => state.title);
   const claim = t(says);
   const reason = because === null ? '' : t(because);
   const saying = sayingOf(claim, reason, measures);
@@ -60,7 +61,12 @@ function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boole
   return (
     <>
       <ChapterLine>
-        <Chapters />
+        {/* A projector has no head, so a run would open without its name. */}
+        {measures.kind === 'projector' && scene === run.opening ? (
+          <span className="story-titles">{title}</span>
+        ) : (
+          <Chapters />
+        )}
       </ChapterLine>
       <Says saying={saying} isBroken={tone === 'broken'}>
         {isTermBeside ? <span className="story-term">{term}</span> : null}
