@@ -170,7 +170,7 @@ describeSearch([
   ['选举期间还能提供服务吗', 'main-leader-dies'],
   ['选举期间能写吗', 'main-leader-dies'],
   ['Can clients write during an election?', 'main-leader-dies'],
-  ['旧 Leader 恢复后会怎样？', 'main-leader-dies'],
+  ['旧 Leader 恢复后会怎样？', 'rec-2-trunc'],
   ['What happens to the old leader when it comes back?', 'main-leader-dies'],
   ['两台服务器能组成 ZooKeeper 集群吗？', 'ops-1'],
   ['Can a two-node cluster tolerate a failure?', 'ops-1'],

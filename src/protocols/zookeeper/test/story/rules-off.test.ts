@@ -39,7 +39,7 @@ describe('the story without a rule', () => {
     const said = toldIn(setup, 'S1 create /a', 'run until S7 receives ACK', 'crash leader', 'run settled');
     expect(said).toContain('Its connection broke. It must look before it tries again.');
     expect(said).toContain('S5 needs a snapshot.');
-    expect(said).not.toContain('S5 has no data yet, and gets a snapshot.');
+    expect(said).not.toContain('S5 has no write yet, and gets a snapshot.');
   });
 
   it('shows a committed write that a leader lacks if the largest id wins', () => {

@@ -107,14 +107,14 @@ describe('the story of a ZooKeeper run', () => {
 
   it('gives the empty disk as the reason for a snapshot', () => {
     const said = toldIn(...settled(3), 'S3 create /a', 'run settled', 'wipe S1', 'start S1', 'run settled');
-    expect(said).toContain('S1 has no data yet, and gets a snapshot.');
+    expect(said).toContain('S1 has no write yet, and gets a snapshot.');
     expect(said[said.indexOf('S1 gets an empty disk.') + 1]).toMatch(/^It has stopped\./);
   });
 
   it('does not say that a server has the whole log while it gets a snapshot', () => {
     const restart = ['crash S1', 'start S1', 'run settled', 'crash leader', 'run settled'];
     const said = toldIn('---', 'servers: 7', 'seed: 1', '---', 'run settled', ...restart);
-    expect(said).toContain('S6 has no data yet, and gets a snapshot.');
+    expect(said).toContain('S6 has no write yet, and gets a snapshot.');
     expect(said).not.toContain('All followers of S1 already have its log.');
   });
 
