@@ -19,8 +19,12 @@ it('says that a box is an answer and no server, until the quorum is full', () =>
       </MeasuresContext>,
     );
   };
-  expect(rowAfter(false, 'run until S1 sends ACK')).toMatch(/<span>A majority.*<span>Each box is one answer/);
+  expect(rowAfter(false, 'run until S1 sends ACK')).toMatch(
+    /<span>A majority.*<span data-key="true">Each box is one answer/,
+  );
   // On a projector there may be room for only one of them.
-  expect(rowAfter(true, 'run until S1 sends ACK')).toMatch(/<span>Each box is one answer.*<span>A majority/);
-  expect(rowAfter(false, 'run until committed')).not.toContain('<span>Each box');
+  expect(rowAfter(true, 'run until S1 sends ACK')).toMatch(
+    /<span data-key="true">Each box is one answer.*<span>A majority/,
+  );
+  expect(rowAfter(false, 'run until committed')).not.toContain('>Each box');
 });
