@@ -58,7 +58,7 @@ interface RunTitleProps extends Pick<HalfProps, 'side' | 'pair'> {
   readonly hasProtocol?: boolean;
 }
 
-/** Its number, the scenario, and the branch if there are several. What both runs share would push out what tells them apart. */
+/** Its number, the scenario, and the branch if there are several. What tells the runs apart comes first. */
 function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
@@ -77,6 +77,7 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
       </strong>
       {hasProtocol && `${variant === theirs ? '' : ` ${variant}`} ·`} {isShared && branch ? null : title}
       {branch === undefined ? null : <strong> {branchName(branch, player.getState(), t)}</strong>}
+      {hasProtocol && variant === theirs && variant !== '' && ` · ${variant}`}
     </p>
   );
 }
