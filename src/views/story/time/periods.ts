@@ -29,18 +29,27 @@ const space = 14;
 export const periodAt = (periods: Vector<Period>, now: number): number =>
   lowerBound(periods, (period) => period.at > now) - 1;
 
+/** Whether the label of a period has room right of the playhead until it fits between the beginning and the playhead. */
+function canWait(period: Period, { scale, layout: { type, right }, words }: PeriodPlaces): boolean {
+  const widest = textWidth(words.nameOf(period), type.period, true) + durationWidth(words.soFar(888_000), type.period);
+  return positionOf(scale, period.at) + 2 * (widest + space) < right;
+}
+
 /**
- * The label of the present period. It stands left of the playhead, and moves with it while the period is shorter than its
- * label. At the left edge it has room only on the other side. On a phone, a long one has room nowhere, so only its name appears.
+ * The label of the present period. While the period is shorter than its label, it waits right of the playhead: on the left it
+ * would seem to name the period before. Near an edge it has room on one side only. On a phone, a long one has room nowhere, so
+ * only its name appears.
  */
-export function presentLabel(period: Period, now: number, { scale, layout, words }: PeriodPlaces): PeriodLabel {
+export function presentLabel(period: Period, now: number, places: PeriodPlaces): PeriodLabel {
+  const { scale, layout, words } = places;
   const { type, firstLabel, right } = layout;
   const playhead = positionOf(scale, now);
   const name = words.nameOf(period);
+  const earliest = canWait(period, places) ? positionOf(scale, period.at) : firstLabel;
   const place = (lasted: string) => {
     const width = textWidth(name, type.period, true) + (lasted === '' ? 0 : durationWidth(lasted, type.duration));
     const before = Math.min(positionOf(scale, period.at), playhead - space - width);
-    return { x: before >= firstLabel ? before : playhead + space, width, name, lasted };
+    return { x: before >= earliest ? before : playhead + space, width, name, lasted };
   };
   const whole = place(words.soFar(now - period.at));
   return whole.x + whole.width <= right ? whole : place('');
@@ -53,9 +62,14 @@ export function pastLabels(periods: Vector<Period>, now: number, places: PeriodP
   const period = at(periods, periodAt(periods, now));
   if (period === undefined) return [];
   const present = presentLabel(period, now, places);
-  // A label right of the playhead jumps to the left edge as soon as it has room there.
-  const isAfter = present.x + present.width > positionOf(scale, now);
-  const labels = labelsUntil(period.at, periods, (isAfter ? firstLabel : present.x) - space, places);
+  // A label that cannot wait jumps from the right of the playhead to the left edge as soon as it has room there.
+  const isAfter = present.x > positionOf(scale, now) && !canWait(period, places);
+  const labels = labelsUntil(
+    period.at,
+    periods,
+    (isAfter ? firstLabel : Math.min(present.x, positionOf(scale, period.at))) - space,
+    places,
+  );
   return labels.filter((_, i) => labels.slice(0, i + 1).some(({ name }) => name !== present.name));
 }
 
