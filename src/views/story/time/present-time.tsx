@@ -1,6 +1,5 @@
 import { select } from 'd3-selection';
 import { type JSX, type ReactNode, useRef } from 'react';
-import { useWords } from '../../../i18n/use-words';
 import type { Instant } from '../../../kernel/ids';
 import { currentTrace } from '../../../player/selectors';
 import { instantOf } from '../../../player/timeline';
@@ -22,12 +21,14 @@ interface PresentProps extends LanesProps {
   readonly chapters: ToldRun['chapters'];
   /** Called when the user starts and stops dragging. */
   readonly hold: (isHeld: boolean) => void;
+  /** Shown in the empty future. */
+  readonly hint?: string | undefined;
   /** Shown above the lanes. */
   readonly children?: ReactNode;
 }
 
 /** What changes with each step, and the playhead, which moves with each frame. */
-export function PresentTime({ hold, chapters, children, ...lanes }: PresentProps): JSX.Element {
+export function PresentTime({ hold, chapters, hint, children, ...lanes }: PresentProps): JSX.Element {
   const now = usePlayer((state) => instantOf(currentTrace(state), state.step));
   const picture = useRef<SVGSVGElement>(null);
   const { scale, layout, marks } = lanes;
@@ -49,7 +50,7 @@ export function PresentTime({ hold, chapters, children, ...lanes }: PresentProps
             .map((_, i) => roundedBar(2, laneTop(layout, i) + bar * 0.1, right - left, bar * 0.8))
             .join('')}
         />
-        <Hint layout={layout} room={right - positionOf(scale, now)} />
+        {hint && <Hint text={hint} layout={layout} room={right - positionOf(scale, now)} />}
       </g>
       <rect
         className="time-ground"
@@ -74,14 +75,21 @@ export function PresentTime({ hold, chapters, children, ...lanes }: PresentProps
   );
 }
 
-/** In the first run, the empty future says what the lanes are. */
-function Hint({ layout, room }: Pick<LanesProps, 'layout'> & { readonly room: number }): JSX.Element | null {
-  const text = useWords()('story.time.hint');
-  const isFirst = usePlayer(({ scenario }) => scenario.parts.fields.entrance === '1');
+interface HintProps extends Pick<LanesProps, 'layout'> {
+  readonly text: string;
+  readonly room: number;
+}
+
+function Hint({ text, layout, room }: HintProps): JSX.Element | null {
   const size = layout.type.period;
-  return isFirst && room > textWidth(text, size) + 6 * size ? (
-    <text className="time-periods" x={size} y={laneTop(layout, 2) + layout.bar / 2 + size * 0.35} fontSize={size}>
-      {text}
+  const lines = text.split('\n');
+  return lines.every((line) => room > textWidth(line, size) + 2 * size) ? (
+    <text className="time-periods" fontSize={size}>
+      {lines.map((line, i) => (
+        <tspan key={line} x={size} y={laneTop(layout, i + 1) + layout.bar / 2 + size * 0.35}>
+          {line}
+        </tspan>
+      ))}
     </text>
   ) : null;
 }

@@ -1,5 +1,7 @@
 import { type JSX, useMemo, useState } from 'react';
+import { useWords } from '../../../i18n/use-words';
 import type { ToldRun } from '../../../player/told-run';
+import { usePlayer } from '../../../player/use-player';
 import { secondAt } from '../../../story/reading';
 import type { Scene } from '../../../story/telling';
 import { useScene, useStoryMeasures, useToldRun } from '../use-story';
@@ -28,10 +30,14 @@ export function StoryTime({ shared }: { readonly shared?: SharedTime | undefined
   const [from, to] = held ?? fresh;
   const scale = useMemo(() => timeScale(reading, [from, to], layout), [reading, from, to, layout]);
   const lanes = useLanes(scale, layout);
+  const t = useWords();
+  // The first run says what the lanes are, and the runs of the other first questions how to read them.
+  const entrance = usePlayer(({ scenario }) => scenario.parts.fields.entrance);
+  const hint = entrance === undefined ? undefined : t(entrance === '1' ? 'story.time.hint' : 'story.time.scale');
   return (
     <>
       <PastTime {...lanes} />
-      <PresentTime {...lanes} chapters={run.chapters} hold={(isHeld) => hold(isHeld ? [from, to] : null)}>
+      <PresentTime {...lanes} chapters={run.chapters} hint={hint} hold={(isHeld) => hold(isHeld ? [from, to] : null)}>
         <PeriodLabels periods={run.telling.periods} scale={scale} layout={layout} />
       </PresentTime>
     </>
