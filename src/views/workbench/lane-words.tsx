@@ -68,7 +68,8 @@ function partsOf(
   const parts: Part[] = [];
   for (const [i, { at: since, place }] of [...slice(spans)].entries()) {
     const until = at(spans, i + 1)?.at ?? Number.POSITIVE_INFINITY;
-    if (until < first || since > last || isDown(place)) continue;
+    // A locked lane has its word from the story.
+    if (until < first || since > last || isDown(place) || place.role === 'locked') continue;
     const [from, to] = [
       Math.max(left, positionOf(scale, since)),
       Math.min(right, positionOf(scale, Math.min(until, last))),
@@ -76,7 +77,7 @@ function partsOf(
     const text = sayingOf(place);
     const before = parts.at(-1);
     if (before !== undefined && before.text === text && before.to >= from) parts[parts.length - 1] = { ...before, to };
-    else parts.push({ from, to, text, isSolid: ['leads', 'proposes', 'locked'].includes(place.role) });
+    else parts.push({ from, to, text, isSolid: ['leads', 'proposes'].includes(place.role) });
   }
   return parts;
 }

@@ -19,6 +19,7 @@ import { SkyHand } from '../../../views/story/menu/sky-hand';
 import { flightsIn } from '../../../views/story/stage/flights';
 import { PrintedStage } from '../../../views/story/stage/printed-stage';
 import { rowOf } from '../../../views/story/stage/row';
+import { NearTime } from '../../../views/workbench/near-time';
 import { twoPhaseForm } from '../explain/dialect/form';
 import { commitRegistry } from '../panels/commit-fixture';
 
@@ -45,6 +46,13 @@ describe('the page with two-phase commit', () => {
     const html = (await handout(handoutInput(transfer()), easel, work)).join('');
     expect(html).toContain('>balance 110<');
     expect(html).toContain('<li>undo, redo: the balance before and after</li>');
+  });
+
+  it('writes only “locked” on a locked lane of the Workbench, also if the lock began earlier', () => {
+    installPlayer(transfer('run until P3 sends VOTE\ncrash C\nrun 500ms\ncrash P1'));
+    const markup = renderToStaticMarkup(<NearTime page={laptop} height={400} taken={0} />);
+    expect(markup).not.toContain('is-solid');
+    expect(markup).toMatch(/translate\(\d[^>]*><path class="time-padlock"/);
   });
 
   it('shows who is blocked in the handout about blocking, and why they must not abort', async () => {

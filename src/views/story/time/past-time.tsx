@@ -141,7 +141,10 @@ export function Locks({
   layout,
   marks,
 }: LanesProps & { readonly until: number }): JSX.Element | null {
-  const bars = useMemo(() => barsIn(telling, scale, layout), [telling, scale, layout]);
+  const bars = useMemo(
+    () => barsIn(telling, scale, layout).map((bar) => ({ ...bar, from: Math.max(bar.from, layout.left) })),
+    [telling, scale, layout],
+  );
   const t = useWords();
   const { bar } = layout;
   const size = bar * 0.7;
