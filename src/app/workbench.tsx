@@ -14,7 +14,9 @@ import './workbench.css';
 import '../views/story/compact.css';
 
 /** The widths of the inspector and of the events, and the height of the stage, in units of the page. Also in workbench.css. */
-const [columns, stageHeight] = [300 + 340, 468];
+const [columns, stageHeight] = [300 + 340, 558];
+/** The sky is higher than that of two runs side by side. */
+const cardTop = 256;
 /** Two lines of text between the command line and the time line. */
 const noticeHeight = 46;
 
@@ -22,6 +24,7 @@ const noticeHeight = 46;
 export function Workbench(): JSX.Element {
   const page = useMeasures(false);
   const isNoticed = useIsNoticed();
+  const stage = compactMeasures(page.width - columns, stageHeight);
   if (page.kind === 'phone')
     return (
       <>
@@ -40,7 +43,7 @@ export function Workbench(): JSX.Element {
     <div className="story bench" data-kind="laptop" data-testid="workbench-page">
       <StoryHead tools={<Tools />} />
       <main className="bench-stage">
-        <StoryPart measures={compactMeasures(page.width - columns, stageHeight)} answer={Answer}>
+        <StoryPart measures={{ ...stage, card: { ...stage.card, top: cardTop } }} answer={Answer}>
           <InvariantsLine />
         </StoryPart>
       </main>

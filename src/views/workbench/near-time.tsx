@@ -56,7 +56,7 @@ export function NearTime({ page: { width }, height, taken }: NearTimeProps): JSX
 
 const ignore = (): void => undefined;
 /** Above its lanes is the axis, and above that the bar of the Workbench. */
-const timeBelow = (taken: number) => ({ top: 38 + taken, head: 34, pitch: 58 - taken / 5, bar: 25 });
+const timeBelow = (taken: number) => ({ top: 38 + taken, head: 34, pitch: 44 - taken / 4, bar: 25 });
 
 /** The span follows the playhead in whole pages, so that the lanes are drawn again only now and then. */
 function useSpan(length: number): Span {
