@@ -20,13 +20,15 @@ interface EventRowProps {
   readonly step: Step<ProtocolTypes>;
   /** In characters, for the longest time of the run. */
   readonly timeWidth: number;
-  readonly isNow: boolean;
+  /** Negative before the playhead, and positive after it. */
+  readonly side: number;
   readonly isCursor: boolean;
 }
 
 /** When, where, what a message carried, and what it did. Bold if that changed a card or a tally. */
 export const EventRow = memo(function EventRow(props: EventRowProps): JSX.Element {
-  const { row, count, height, step, timeWidth, isNow, isCursor } = props;
+  const { row, count, height, step, timeWidth, side, isCursor } = props;
+  const isNow = side === 0;
   const t = useWords();
   const { portrait } = usePlayer((state) => state.entry);
   const { setup, milestones } = useCalmPlayer(currentTrace);
@@ -38,7 +40,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps): JSX.Elemen
     'event',
     token === undefined ? '' : eraClass(token.era),
     isNow ? 'is-now' : '',
-    deed.isNews || flight?.changed === true ? 'is-news' : '',
+    side > 0 ? 'is-ahead' : deed.isNews || flight?.changed === true ? 'is-news' : '',
   ];
   return (
     <div

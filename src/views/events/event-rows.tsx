@@ -85,7 +85,7 @@ export function EventRows({ rows }: { readonly rows: readonly StepIndex[] }): JS
               height={viewport.rowHeight}
               step={step}
               timeWidth={timeWidth}
-              isNow={index === now}
+              side={Math.sign(index - now)}
               isCursor={row === cursor}
             />
           );
