@@ -30,7 +30,7 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
       {list('print')}
       <p>{t('export.explanation', { count: steps })}</p>
       <SettingsFields settings={settings} change={(part) => setSettings({ ...settings, ...part })} />
-      {(['look', 'read', 'programs'] as const).map(list)}
+      <div className="export-kinds">{(['look', 'read', 'programs'] as const).map(list)}</div>
     </Modal>
   );
 }
