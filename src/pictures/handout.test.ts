@@ -5,6 +5,7 @@ import type { PlayerStore } from '../player/player';
 import { playerOf } from '../player/player-fixture';
 import { type HandoutInput, handout } from './handout';
 import { otherBranches, typedLink } from './handout-texts';
+import { keyMoments } from './key-moments';
 import { easel, handoutInput } from './picture-fixture';
 
 const idle = { report: () => {}, signal: new AbortController().signal };
@@ -64,6 +65,12 @@ describe('a handout', () => {
     expect(claims).toContain('S3 dies.');
     expect(claims).toContain('S3 starts.');
     expect(claims.at(-1)).toMatch(/S1|S2/);
+  });
+
+  test('of a run with a fault does not spend its pictures on the start-up', async () => {
+    const input = inputOf('run settled', 'crash leader', 'run settled', 'S1 create /a', 'run settled');
+    const moments = keyMoments(input.run, input.trace, input.range);
+    expect(moments.filter(({ scene }) => scene.at < (input.run.opening?.at ?? 0))).toEqual([]);
   });
 
   test('of a network split shows its point, and explains the white blocks once', async () => {

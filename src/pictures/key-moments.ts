@@ -33,10 +33,13 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
   const rankOf = rankIn(trace, scenes);
   const heads = new Set(headsOf(chapters, trace));
   const secondOf = (scene: Scene): number => secondAt(run.reading, scene.at);
+  // If the page skips the start-up of a run, the handout does so too.
+  const begun = run.opening === null ? 0 : (at(trace.interventions, 0)?.step ?? 0);
   const chosen: Scene[] = [];
   const weigh = (scene: Scene): number => {
     const distances = chosen.map((other) => Math.abs(secondOf(other) - secondOf(scene)));
     const rank = rankOf(scene);
+    if (rank > 0 && rank < 3 && scene.step < begun) return -1;
     const matters = rank > 1 || heads.has(scene) ? rank : Math.sign(rank) - 1;
     return 10_000 * matters + Math.min(9999, ...distances);
   };
