@@ -23,7 +23,12 @@ export const fontOf = (token: Pick<Token, 'form' | 'label'>, height: number): nu
 export const markWidth = (token: Pick<Token, 'form' | 'label'>, height: number): number =>
   isRound(token)
     ? height
-    : round(Math.max(textWidth(token.label, fontOf(token, height)) * 1.04 + height * 0.4, height));
+    : round(
+        Math.max(
+          textWidth(token.label, fontOf(token, height)) * 1.04 + height * (token.form === 'request' ? 0.8 : 0.4),
+          height,
+        ),
+      );
 
 /** What a message carries and what it leaves on a card look the same. The centre is at 0, 0. */
 export const Mark = memo(function Mark(props: MarkProps): JSX.Element {

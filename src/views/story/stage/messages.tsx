@@ -50,13 +50,16 @@ interface MarksProps extends Pick<Flight, 'tokens' | 'caption'> {
 /** A message can carry more than one mark: a promise also reports what its sender accepted. */
 const Marks = memo(function Marks({ tokens, height, caption }: MarksProps): JSX.Element {
   const half = widthOf(tokens, height) / 2;
+  // The sheets behind a snapshot reach up and to the right.
+  const behind = tokens[0]?.form === 'snapshot' ? 9 : 0;
   let x = -half;
   return (
     <>
       {caption !== null && (
         <Caption
           of={tokens[0]?.caption}
-          x={caption.side * (half + (tokens[0]?.form === 'snapshot' ? 14 : 5))}
+          x={caption.side * (half + 5 + behind)}
+          top={-height * 0.7 - behind}
           height={height}
         />
       )}
@@ -77,19 +80,21 @@ interface CaptionProps {
   readonly of: Token['caption'];
   /** Zero: above the marks. */
   readonly x: number;
+  /** The baseline above the marks. */
+  readonly top: number;
   /** The height of the marks. */
   readonly height: number;
 }
 
 /** "drop 1.3", and next to it TRUNC. */
-function Caption({ of, x, height }: CaptionProps): JSX.Element | null {
+function Caption({ of, x, top, height }: CaptionProps): JSX.Element | null {
   const words = useWords();
   if (of === undefined) return null;
   const size = height * 0.72;
   return (
     <text
       className="sky-caption"
-      {...{ x, y: x === 0 ? -height * 0.7 : -size * 0.3, fontSize: size }}
+      {...{ x, y: x === 0 ? top : -size * 0.3, fontSize: size }}
       textAnchor={x < 0 ? 'end' : x > 0 ? 'start' : 'middle'}
     >
       {words(of.says.id, of.says.values)} <tspan fontSize={size * 0.85}>{of.name}</tspan>
