@@ -163,7 +163,8 @@ function returns(past: CommitPast, course: Course | null, id: ProcessId, step: n
   const { log } = process.disk.stable;
   if (process.kind === 'coordinator') {
     const isUnknown = log.every(({ tx }) => tx !== course.tx);
-    const why = variant === 'presumed-commit' ? 'returns.forgot.commit' : 'returns.forgot.because';
+    const isWrong = [...decisionsIn(course)].some(([other, decision]) => other !== id && decision === 'commit');
+    const why = `returns.forgot.${variant === 'presumed-commit' ? 'commit' : isWrong ? 'wrong' : 'because'}`;
     return isUnknown ? claimOf('returns.forgot', values, { ...more, why }) : null;
   }
   if (rulesIn(at(past.steps, step)).has('recovers-in-doubt')) {

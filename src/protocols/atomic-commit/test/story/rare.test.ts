@@ -34,6 +34,14 @@ describe('the story of a transaction after rare crashes', () => {
     expect(said).toContain('Nobody can decide until another process is back.');
   });
 
+  it.each([
+    ['run settled', 'A participant has committed, but without a record C would wrongly answer abort.'],
+    ['run 1ms', 'Without a record on its disk, its answer is abort.'],
+  ])('says if the answer of a coordinator with an erased disk would be wrong: %s', (later, because) => {
+    const skeen = 'protocol: three-phase-commit\nconfig: {variant: skeen}';
+    expect(saidAfter(skeen, 'run until C receives ACK', 'wipe C', later, 'start C')).toContain(because);
+  });
+
   it('says that a participant will ask if it crashed before its abort was on disk', () => {
     const abort = ['run until P3 sends VOTE', 'drop all VOTE P3 -> C', 'crash P3', 'run aborted P1', 'crash P1'];
     const said = saidAfter('protocol: two-phase-commit\nconfig: {variant: presumed-abort}', ...abort, 'run 1s');

@@ -117,6 +117,10 @@ const hadVotes = (trace: CommitTrace): boolean =>
       context.tx === transaction(trace) && context.type === 'coordinator' && Object.keys(context.votes).length > 0,
   );
 
+const hasCommitRecord = (trace: CommitTrace): boolean =>
+  participantsWith(trace, (log) => log.some(({ tx, type }) => tx === transaction(trace) && type === 'commit')).length >
+  0;
+
 const checks: Readonly<Record<string, Check>> = {
   'abort.no': (trace, values) =>
     names(trace, values, 'who', refusing(trace)) && talking(trace, /YES.* NO/).length === 0,
@@ -163,6 +167,8 @@ const checks: Readonly<Record<string, Check>> = {
   'foundNothing.skeen': (trace) => trace.setup.config.variant === 'skeen' && talking(trace, /PreCommit/).length === 0,
   // Skeen's coordinator can know: without PreCommit on its disk, no participant has committed.
   'foundNothing.unsafe': ({ setup }) => setup.config.variant === 'book' || setup.rulesOff.length > 0,
+  'returns.forgot.because': (trace) => !hasCommitRecord(trace),
+  'returns.forgot.wrong': hasCommitRecord,
   'dies.undecided.because': hadVotes,
   'dies.undecided.early': (trace) => !hadVotes(trace),
   'broken.partly': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit/)),
