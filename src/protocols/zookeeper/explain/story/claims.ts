@@ -76,13 +76,12 @@ function situationIn(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Cl
 }
 
 /** Whether a situation has followed the latest news, or that news is the count for another candidate. The page must not fall back on it. */
-function isNewsOld(past: Past<ZooKeeper>, latestNews: NewsFinder, candidate: string): boolean {
+function isNewsOld(past: Past<ZooKeeper>, latestNews: NewsFinder, candidate?: string): boolean {
   const news = latestNews(past);
   if (news === null || news.step === past.steps.length - 1) return false;
   const { id, values } = news.claim.says;
-  return (
-    situationBefore(past, latestNews).length > 0 || (id === say('claim.counted').id && values.leader !== candidate)
-  );
+  const isOther = candidate !== undefined && id === say('claim.counted').id && values.leader !== candidate;
+  return isOther || situationBefore(past, latestNews).length > 0;
 }
 
 /** The latest world before an event. Many steps ask for the same one, and replaying it is slow. */

@@ -17,8 +17,8 @@ import { beats, countsLog, isFirst, type Lead, majoritySide, type Overview, over
 import { say } from './say';
 import { syncClaim } from './sync-claims';
 
-/** Whether the latest news is too old to end the election of this candidate. */
-type IsNewsOld = (candidate: string) => boolean;
+/** Whether the latest news is too old to end the election of this candidate, or to stay the headline while there is none. */
+type IsNewsOld = (candidate?: string) => boolean;
 
 /** What is true while no leader serves: whom the servers elect, and what the elected one still needs. */
 export function electionClaim(past: Past<ZooKeeper>, isNewsOld?: IsNewsOld): Claim | null {
@@ -133,15 +133,23 @@ function whatRemains({ processes }: World<ZooKeeper>): Sentence {
 
 function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview, isNewsOld?: IsNewsOld): Claim | null {
   const { world } = past.head;
-  if (candidate === null) return null;
-  const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
   const chapter = say('chapter.whoLeads');
+  const exchange = claim(say('claim.votes'), news, {
+    because: say('because.votes'),
+    chapter,
+    about: about(...electors),
+  });
+  // If a situation ends and no other one follows, the page says the latest news again.
+  const isLooking = votersUp(world).some((id) => placeOf(processOf(world, id))?.state === 'LOOKING');
+  const otherwise = () => (isLooking && isNewsOld?.() ? exchange : null);
+  if (candidate === null) return otherwise();
+  const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
   // Once a server has counted the votes, the news says so. But a count is no news if another server still waits after an earlier one.
   if (isQuorum(config, supporters) && supporters.some((id) => hasCounted(world, id)))
     return (
       unanswered(world, candidate) ??
       outdated(world, supporters, candidate) ??
-      (supporters.length > 1 && isNewsOld?.(nameIn(world, candidate)) ? best(world, electors, candidate) : null)
+      (supporters.length > 1 && isNewsOld?.(nameIn(world, candidate)) ? best(world, electors, candidate) : otherwise())
     );
   if (!isBrandNew(world) && isQuorum(config, supporters))
     return claim(say('claim.enough', { name: nameIn(world, candidate) }), news, {
@@ -150,8 +158,7 @@ function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview
     });
   if (supporters.length > 1) return outdated(world, supporters, candidate) ?? best(world, electors, candidate);
   // Until the first act, the opening already says so.
-  if (isBrandNew(world) && past.interventions.length === 0) return null;
-  return claim(say('claim.votes'), news, { because: say('because.votes'), chapter, about: about(...electors) });
+  return isBrandNew(world) && past.interventions.length === 0 ? null : exchange;
 }
 
 /**

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { randomRuns } from './random-runs';
+
+it.each([
+  ['a server with a majority of the weight counts its own vote', 29000, 924],
+  ['a server still gets a message from the dead winner', 31000, 565],
+  ['the winner moves on to a later round', 35000, 616],
+])('does not repeat an old act when %s', (_, seed, count) => {
+  for (const { problems } of randomRuns(seed, count)) expect(problems).toEqual([]);
+});
