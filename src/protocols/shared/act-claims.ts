@@ -5,7 +5,16 @@ import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import type { Claim, Past } from '../../kernel/story';
 import { last } from '../../kernel/vector';
-import { hasCutLink, nameIn, positionOf, processOf, type Range, sidesOf, type World } from '../../kernel/world';
+import {
+  hasCutLink,
+  isRunning,
+  nameIn,
+  positionOf,
+  processOf,
+  type Range,
+  sidesOf,
+  type World,
+} from '../../kernel/world';
 import { linksAtOnce, namesOf } from './links-at-once';
 import { about, claim, news } from './story';
 
@@ -87,6 +96,7 @@ function valuesOf<P extends ProtocolTypes>(
     ...(act.type === 'latency' && { time: timeOf(act.range) }),
     ...('share' in act && { percent: Math.round(act.share * 100) }),
     ...(act.type === 'request' && { request: request(act.request) }),
+    ...(act.type === 'die' && { kind: past.head.world.processes.some(isRunning) ? 'some' : 'last' }),
     ...(act.type === 'heal' && { kind: hasCutLink(past.head.world) ? 'partly' : 'whole' }),
   };
 }
