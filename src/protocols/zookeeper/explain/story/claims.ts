@@ -1,4 +1,3 @@
-import type { Sentence } from '../../../../kernel/describe';
 import { rewind, worldAt } from '../../../../kernel/run';
 import { type Claim, isEventful, type Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
@@ -40,7 +39,7 @@ function situation(past: Past<ZooKeeper>, latestNews: NewsFinder): readonly Clai
   const now = situationIn(past, latestNews);
   const told =
     latestNews(past)?.step === step.index
-      ? now.filter(({ says }) => situationBefore(past, latestNews).some((claim) => isSame(claim.says, says)))
+      ? now.filter((claim) => situationBefore(past, latestNews).some((old) => textOf(old) === textOf(claim)))
       : now;
   situations.set(step, told);
   return told;
@@ -94,4 +93,5 @@ function beforeNews(past: Past<ZooKeeper>, latestNews: NewsFinder): World<ZooKee
   return replayed.world;
 }
 
-const isSame = (a: Sentence, b: Sentence): boolean => JSON.stringify(a) === JSON.stringify(b);
+/** A new reason is a new result too, such as the next write that a leader cannot commit. */
+const textOf = ({ says, because }: Claim): string => JSON.stringify([says, because]);

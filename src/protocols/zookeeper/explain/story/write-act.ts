@@ -31,7 +31,12 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const leader = leaderKnownTo(processOf(world, id));
   if (leader === null) return null;
   const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
-  if (leader === id && overviewOf(world).leader?.id !== id) return say('because.oldLeader', values);
+  const { leads, candidate } = overviewOf(world);
+  // A majority can already elect another server before it has promised a new epoch.
+  const isOld = leads.some(
+    (lead) => lead.id === leader && lead.serves && (lead.isStale || (candidate ?? leader) !== leader),
+  );
+  if (isOld) return say('because.oldLeader', { name: values.leader });
   if (world.processes.length === 1) return null;
   const isAlone = world.processes.every((other) => other.id === id || !isOpen(world, id, other.id));
   if (leader === id) return say(isAlone ? 'because.held' : 'because.proposes', values);

@@ -9,10 +9,11 @@ import { isSame } from '../../model/invariants';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { counterOf, parseZxid, shortZxid, type Zxid } from '../../model/zxid';
-import { contextOf, leaderKnownTo, placeOf, type Server } from '../ensemble';
+import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { whyNotLasting } from './basis';
+import { votersUp } from './election-claims';
 import { whatMayFail, whyMajority } from './majority';
-import { findWrite, isCut, isFirst, isOpen, overviewOf } from './overview';
+import { findWrite, hasWrite, isCut, isFirst, isOpen, overviewOf } from './overview';
 import { say } from './say';
 import { sendersTo } from './tallies';
 
@@ -35,10 +36,14 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
     next: remedy(world),
   });
   if (config.groups !== null) return { ...told, because: whyMajority(config) };
-  // Earlier writes can have ACKs from before the cut.
+  // Earlier writes can have ACKs from before the cut. If the cut stops only one direction, their followers can still answer.
   const coming = sendersTo(world, leader.id);
-  const stuck = leader.role.outstanding.find(({ txn, acks }) =>
-    [...acks, ...(coming.get(txn.zxid) ?? [])].every((id) => within.includes(id)),
+  const mayAnswer = (zxid: Zxid): readonly ProcessId[] =>
+    votersUp(world).filter(
+      (id) => isOpen(world, id, leader.id) && hasWrite(logOf(processOf(world, id) as Server), zxid),
+    );
+  const stuck = leader.role.outstanding.findLast(({ txn: { zxid }, acks }) =>
+    [...acks, ...(coming.get(zxid) ?? []), ...mayAnswer(zxid)].every((id) => within.includes(id)),
   )?.txn.zxid;
   if (stuck === undefined)
     return { ...told, because: say('because.cutOff', { have: within.length, of: config.voters.length }) };

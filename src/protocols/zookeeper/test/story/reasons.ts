@@ -34,8 +34,12 @@ function connected(world: ZooKeeperWorld, name: unknown): readonly ProcessId[] {
 /** What must be true as long as the page gives a reason. The values are those of the claim and its reason. */
 export const lastingReasons: Readonly<Record<string, Truth>> = {
   'zookeeper.story.because.cutOff': (world, { name, have }) => answering(world, name).length === have,
-  'zookeeper.story.because.stuck': (world, { name, have, need }) =>
-    answering(world, name).length === have && Number(have) < Number(need),
+  'zookeeper.story.because.stuck': (world, { name, zxid, have, need }) =>
+    answering(world, name).length === have &&
+    Number(have) < Number(need) &&
+    leadership(world, name)?.outstanding.some(
+      ({ txn, acks }) => shortZxid(txn.zxid) === zxid && acks.length <= Number(have),
+    ) === true,
   // The winner counts its votes a moment later than the first server.
   'zookeeper.story.because.counted': (world, { name, leader }) =>
     isFinalizing(world, name) || isFinalizing(world, leader),
