@@ -215,7 +215,7 @@ export function hasCounted(world: World<ZooKeeper>, id: ProcessId): boolean {
 const longWait = 800;
 
 /** Says whose vote is the best, and why another one loses. Or why others do not know it: each wait is longer (`notTimeout` in ZooKeeper). */
-function best(world: World<ZooKeeper>, voters: readonly ProcessId[], candidate: ProcessId): Claim | null {
+export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], candidate: ProcessId): Claim | null {
   const votes = voters.flatMap((id) => {
     const election = contextOf(processOf(world, id))?.election;
     return election === undefined ? [] : [election.proposal, election.initial];

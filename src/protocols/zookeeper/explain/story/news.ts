@@ -7,11 +7,11 @@ import type { Step } from '../../../../kernel/trace';
 import { at, last, toArray } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
-import { isQuorum } from '../../model/quorum-verifier';
+import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { contextOf, leaderKnownTo, logOf, type Server, voteOf } from '../ensemble';
 import { seeking } from './chapter';
-import { hasCounted, votersUp } from './election-claims';
+import { best, hasCounted, votersUp } from './election-claims';
 import { fateOfWrites } from './fate';
 import { isFirst, overviewOf } from './overview';
 import { answerClaim } from './request-claims';
@@ -148,17 +148,17 @@ function counted({ world, actor }: Event): Claim | null {
     leaderKnownTo(processOf(world, leader)) !== null
   )
     return null;
-  return claim(
-    say('claim.counted', {
-      name: nameIn(world, actor),
-      leader: nameIn(world, leader),
-      who: leader === actor ? 'self' : 'other',
-    }),
-    news,
-    {
-      ...{ because: say('because.counted'), chapter: say('chapter.whoLeads'), about: about(actor, leader) },
-    },
-  );
+  const values = {
+    name: nameIn(world, actor),
+    leader: nameIn(world, leader),
+    who: leader === actor ? 'self' : 'other',
+  };
+  const told = { says: say('claim.counted', values), about: about(actor, leader) };
+  // If two votes are enough, the first server that changes its vote counts them. So no earlier claim has said why this one wins.
+  const compared = quorumSize(config) === 2 && leader !== actor ? best(world, electors, leader) : null;
+  return compared === null
+    ? claim(told.says, news, { ...told, because: say('because.counted'), chapter: say('chapter.whoLeads') })
+    : { ...compared, ...told };
 }
 
 function promised({ world, actor }: Event, epoch: number): Claim | null {

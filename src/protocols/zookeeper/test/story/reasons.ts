@@ -75,7 +75,7 @@ export const lastingReasons: Readonly<Record<string, Truth>> = {
     return isTrue && votesFor(world, candidate).length > 0;
   },
   // A candidate that has stopped cannot win, so the page must say that first.
-  'zookeeper.story.because.vote': (world, { name }) => named(world, name)?.status === 'up',
+  'zookeeper.story.because.vote': (world, { name: own, leader: name = own }) => named(world, name)?.status === 'up',
   'zookeeper.story.because.notCounted': (world, { name }) => named(world, name)?.status === 'up',
   'zookeeper.story.because.willSurvive': (world, { zxid }) => suffices(world, onDisks(world, zxid)),
   'zookeeper.story.because.unknownButSafe': (world, { zxid }) => suffices(world, onDisks(world, zxid)),
@@ -89,7 +89,7 @@ export const lastingReasons: Readonly<Record<string, Truth>> = {
 
 /** What must be true when the page begins to give a reason. */
 export const firstReasons: Readonly<Record<string, Truth>> = {
-  'zookeeper.story.because.tie': (world, { name }) => {
+  'zookeeper.story.because.tie': (world, { name: own, leader: name = own }) => {
     const votes = voters(world).flatMap((server) => {
       const isLooking = isRunning(server) && 'looking' in server.state.value;
       if (!isLooking || !connected(world, name).includes(server.id)) return [];
