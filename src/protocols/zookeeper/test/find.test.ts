@@ -285,6 +285,12 @@ describeRunQuestions(
   [
     ['en', 'Why does nobody lead?', 'crash leader', 'Why is there no leader?'],
     ['zh-CN', '为什么没人当选', 'crash leader', '为什么没有 Leader？'],
+    ...['why did S4 win?', 'why is S4 winning'].map(
+      (query) => ['en', query, 'crash S5\nrun 5ms', 'Why is S4 winning?'] as const,
+    ),
+    ...['S4 为什么赢了', '为什么 S4 会当选', 'S4 为什么能赢'].map(
+      (query) => ['zh-CN', query, 'crash S5\nrun 5ms', 'S4 为什么会当选？'] as const,
+    ),
     ['en', 'why can S5 not lead', 'crash S5', 'Why is S5 not running?'],
     ['en', 'why is S4 not the leader', '', 'Why does S4 follow S5?'],
     ['zh-CN', 'S4 为什么不是 Leader', '', 'S4 为什么跟随 S5？'],

@@ -17,6 +17,19 @@ function agreeing({ election: { received, proposal, round } }: ServerContext): n
   ).length;
 }
 
+describe('why a server is winning', () => {
+  it('compares its vote with the next best one', () => {
+    const run = goOn(runOf({ servers: 5 }, 3000), kill(5), 20);
+    const words = createTranslator('en');
+    const found = situationNow(run, server(4)).answerTo('wins');
+    expect(found?.map(({ sentence }) => words(sentence))).toEqual([
+      'S4 has the best vote so far, so others vote for it.',
+      'S4 beats S3: their logs are equal, and its id is larger.',
+      'Newest epoch first, then the newest zxid; the larger id only breaks a tie.',
+    ]);
+  });
+});
+
 describe('why a server is still LOOKING', () => {
   const run = runOf({ servers: 5 }, 3000);
 

@@ -2,15 +2,16 @@ import type { Finding } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import { worldAt } from '../../../../kernel/run';
 import type { Step } from '../../../../kernel/trace';
-import { isRunning, processOf } from '../../../../kernel/world';
+import { isRunning, processOf, type World } from '../../../../kernel/world';
 import { lastZxidOf } from '../../model/data/database';
 import type { ServerPlace, ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';
 import { contextOf } from '../ensemble';
 import { contestIn } from '../story/election-claims';
-import { overviewOf } from '../story/overview';
+import { countsLog, overviewOf } from '../story/overview';
+import { say } from '../story/say';
 import { downBy, lastActOn } from './acts';
-import { finding, type Inquiry, lastStepOf, reaches, reasonOf, serverOf } from './inquiry';
+import { finding, found, general, type Inquiry, lastStepOf, reaches, reasonOf, serverOf } from './inquiry';
 import { toldOf } from './message';
 
 /** Why a server is in its current state: describes the step that took it there. */
@@ -20,12 +21,18 @@ export function whyHere(inquiry: Inquiry, id: ProcessId): readonly Finding[] {
   const entered = lastStepOf(inquiry, id, entrance(server.state.value));
   if (entered === null) return [];
   const [first, ...others] = toldOf(inquiry, entered.index);
-  return first === undefined ? [] : [first, ...whyNoOther(inquiry, id, entered), ...others];
+  return first === undefined ? [] : [first, ...whyNoOther(worldAt(inquiry.trace, entered.index - 1), id), ...others];
 }
 
-/** Why an elected server won, and not another one: how the votes compared before it decided. */
-function whyNoOther({ trace }: Inquiry, id: ProcessId, { index }: Step<ZooKeeper>): readonly Finding[] {
-  const world = worldAt(trace, index - 1);
+/** Why a server has the best vote of a running election. */
+export const whyWins = ({ world }: Inquiry, id: ProcessId): readonly Finding[] => [
+  found(say('claim.best', { name: id })),
+  ...whyNoOther(world, id),
+  general(countsLog(world) ? 'story.because.vote' : 'question.vote.byId'),
+];
+
+/** Why a server wins, and not another one: how the votes compare before it decides. */
+function whyNoOther(world: World<ZooKeeper>, id: ProcessId): readonly Finding[] {
   const election = contextOf(processOf(world, id))?.election;
   if (election === undefined || election.proposal.leader !== id) return [];
   const votes = overviewOf(world).electors.flatMap((each) => contextOf(processOf(world, each))?.election.initial ?? []);

@@ -19,7 +19,7 @@ import { whyNotServing, whyNotUpToDate, whyStillLeads } from './establish';
 import { whyFailed } from './failure';
 import { asked, type Inquiry, inquiryInto, withNames } from './inquiry';
 import { messageQuestions, whyCut, whyNotArrived, whySent } from './message';
-import { whyDown, whyHere, whyPaused } from './place';
+import { whyDown, whyHere, whyPaused, whyWins } from './place';
 import { whyAnswered, whyNoAnswer, whyThisRead, whyUnknown } from './request';
 
 /** At most this many learners get a question if the user has selected nothing. */
@@ -81,6 +81,7 @@ const ofProcess: Readonly<Record<string, (inquiry: Inquiry, id: ProcessId) => re
   here: whyHere,
   looking: whyLooking,
   vote: whyVote,
+  wins: whyWins,
   notServing: whyNotServing,
   notUpToDate: whyNotUpToDate,
   stillLeads: whyStillLeads,
@@ -116,7 +117,8 @@ function roleQuestions(
   if (place.state === 'LOOKING') {
     const { leader } = context.election.proposal;
     const looking = ask('looking', { isCandidate: leader === server.id });
-    return leader < 0 ? [looking] : [looking, ask('vote', { leader })];
+    const wins = overviewOf(world).candidate === server.id ? [{ ...ask('wins'), isOnlyFound: true as const }] : [];
+    return leader < 0 ? [looking] : [looking, ask('vote', { leader }), ...wins];
   }
   if (place.state === 'LEADING') {
     if (place.phase !== 'broadcast') return [ask('notServing')];
