@@ -48,7 +48,7 @@ describe('the exact words of the ZooKeeper story', () => {
     const said = toldIn(...settled(5), 'S5 create /a', 'run settled');
     expect(said).toContain('Any new leader needs the vote of a server that has 1.1, so it must have it too.');
     expect(chinese(say('because.committed', { zxid: '1.1' }))).toBe(
-      '过半回了 ACK 就发 COMMIT。谁没有 1.1，就得不到这些服务器的票。',
+      '过半回了 ACK 就发 COMMIT。缺 1.1 的服务器以后无法当选。',
     );
   });
 
@@ -80,7 +80,7 @@ describe('the exact words of the ZooKeeper story', () => {
     const reasons = toArray(tell(trace, story).scenes).flatMap(({ claim: { because } }) => because ?? []);
     expect([...new Set(reasons.map(chinese))].filter((text) => text.includes('ACK'))).toEqual([
       'S5 收到 3 个 ACK 才提交，自己也算。',
-      '过半回了 ACK 就发 COMMIT。谁没有 1.1，就得不到这些服务器的票。',
+      '过半回了 ACK 就发 COMMIT。缺 1.1 的服务器以后无法当选。',
     ]);
   });
 
