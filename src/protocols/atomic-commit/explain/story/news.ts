@@ -184,10 +184,10 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
   };
   if (kind === 'foundNothing') {
     // Skeen's participants can commit without the coordinator, but only after PreCommit.
-    const isSafe = isTwoPhase(config)
-      ? !rulesOff.includes('decision-before-sent')
-      : config.variant === 'skeen' && rulesOff.length === 0;
-    const why = isSafe ? (isTwoPhase(config) ? 'because' : 'skeen') : 'unsafe';
+    const [rule, safe] = isTwoPhase(config)
+      ? ['decision-before-sent', 'because']
+      : ['precommit-before-commit', 'skeen'];
+    const why = config.variant === 'book' || rulesOff.includes(rule) ? 'unsafe' : safe;
     return claimOf(kind, values, { ...more, why: `foundNothing.${why}` });
   }
   if (isBack || kind === 'withoutSome') return claimOf(kind, values, more);

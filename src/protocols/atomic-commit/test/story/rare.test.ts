@@ -42,6 +42,12 @@ describe('the story of a transaction after rare crashes', () => {
     expect(saidAfter(skeen, 'run until C receives ACK', 'wipe C', later, 'start C')).toContain(because);
   });
 
+  it('knows that no participant has committed without PreCommit, even if another rule is off', () => {
+    const skeen = 'protocol: three-phase-commit\nconfig: {variant: skeen}\nrules: {recovered-asks: off}';
+    const said = saidAfter(skeen, votes, 'crash C', 'start C', 'run until C sends Abort');
+    expect(said).toContain('Its disk has no PreCommit, so it never sent one, and nobody can have committed.');
+  });
+
   it('says that a participant will ask if it crashed before its abort was on disk', () => {
     const abort = ['run until P3 sends VOTE', 'drop all VOTE P3 -> C', 'crash P3', 'run aborted P1', 'crash P1'];
     const said = saidAfter('protocol: two-phase-commit\nconfig: {variant: presumed-abort}', ...abort, 'run 1s');

@@ -166,7 +166,9 @@ const checks: Readonly<Record<string, Check>> = {
   'foundNothing.because': ({ setup }) => !['book', 'skeen'].includes(setup.config.variant),
   'foundNothing.skeen': (trace) => trace.setup.config.variant === 'skeen' && talking(trace, /PreCommit/).length === 0,
   // Skeen's coordinator can know: without PreCommit on its disk, no participant has committed.
-  'foundNothing.unsafe': ({ setup }) => setup.config.variant === 'book' || setup.rulesOff.length > 0,
+  'foundNothing.unsafe': ({ setup }) =>
+    setup.config.variant === 'book' ||
+    setup.rulesOff.includes(setup.config.variant === 'skeen' ? 'precommit-before-commit' : 'decision-before-sent'),
   'returns.forgot.because': (trace) => !hasCommitRecord(trace),
   'returns.forgot.wrong': hasCommitRecord,
   'dies.undecided.because': hadVotes,
