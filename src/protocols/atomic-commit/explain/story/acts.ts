@@ -15,7 +15,7 @@ import { decisionIn, hasRecord, openTransaction } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { claimOf } from './claim';
-import { type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
+import { arrivalIn, type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
 import { namesFor, say } from './parts';
 
 type Done = Intervention<AtomicCommit> & { readonly step: StepIndex };
@@ -137,13 +137,10 @@ function coordinatorDies(past: CommitPast, course: Course): Claim | null {
 
 /** Whether a vote has reached the coordinator. */
 const hasGotVote = ({ steps }: CommitPast, { from, tx }: Course): boolean =>
-  [...slice(steps, from)].some(
-    ({ occurrence: each }) =>
-      each.type === 'event' &&
-      each.event.kind === 'message' &&
-      each.event.message.type === 'VOTE' &&
-      each.event.message.tx === tx,
-  );
+  [...slice(steps, from)].some((step) => {
+    const message = arrivalIn(step)?.message;
+    return message?.type === 'VOTE' && message.tx === tx;
+  });
 
 /** Where the decision of a dead coordinator survives. It answers its client without waiting for the disk. */
 function witnessesOf({ head: { world }, setup }: CommitPast, { tx }: Course): Facts {

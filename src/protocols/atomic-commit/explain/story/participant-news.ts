@@ -2,9 +2,9 @@ import type { Claim } from '../../../../kernel/story';
 import { at } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
-import { isInDoubt } from '../../model/processes';
+import { type CommitProcess, isInDoubt } from '../../model/processes';
 import { chapter, claimOf, whatIf } from './claim';
-import { type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
+import { arrivalIn, type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
 import { namesFor, say } from './parts';
 
 /** A participant commits or aborts. Of several that do so for the same reason, only the first is news, and the last. */
@@ -68,12 +68,11 @@ function kindOf(past: CommitPast, reached: Milestone, before: readonly Milestone
   if (alone !== undefined)
     return alone.reason === 'notAsked' ? 'unasked' : alone.reason === 'ownLog' ? 'ownLog' : 'helps';
   for (const rule of rules.keys()) if (kindOfRule[rule] !== undefined) return kindOfRule[rule];
-  const event = choice?.occurrence.type === 'event' ? choice.occurrence.event : null;
-  const teller = event?.kind === 'message' ? event.from : null;
+  const arrival = arrivalIn(choice);
   const mine = before.filter(({ process }) => process === reached.process).map(({ milestone }) => milestone);
-  const isDecision = event?.kind === 'message' && decisions.includes(event.message.type);
+  const isDecision = decisions.includes(arrival?.message.type ?? '');
   if (!isDecision && mine.includes('backupElected')) return 'leads';
-  if (teller !== past.setup.config.coordinator && !before.some(({ milestone }) => milestone === 'backupElected'))
+  if (arrival?.from !== past.setup.config.coordinator && !before.some(({ milestone }) => milestone === 'backupElected'))
     return 'peer';
   if (mine.includes('inDoubt')) return 'answered';
   const isUnlocked = rulesIn(at(past.steps, reached.step)).has('lock-released');
@@ -83,7 +82,6 @@ const decisions: readonly string[] = ['COMMIT', 'doCommit', 'ROLLBACK', 'Abort']
 
 function factsOf(past: CommitPast, reached: Milestone) {
   const choice = choiceBefore(past, reached);
-  const event = choice?.occurrence.type === 'event' ? choice.occurrence.event : null;
   const balance = Number(rulesIn(at(past.steps, reached.step)).get('lock-released')?.balance ?? 0);
   const rules = rulesIn(choice);
   const isHasty = rules.has('some-precommitted') && reached.milestone === 'aborted';
@@ -91,7 +89,7 @@ function factsOf(past: CommitPast, reached: Milestone) {
     return { from: null, balance, reason: 'last.precommitted' };
   const rule = isHasty ? 'hasty' : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
   return {
-    from: event?.kind === 'message' ? event.from : null,
+    from: arrivalIn(choice)?.from ?? null,
     balance,
     reason: rule === undefined ? null : `leads.${rule}`,
   };
@@ -108,10 +106,7 @@ function finish(past: CommitPast, course: Course): Claim | null {
   const [decision, ...others] = new Set(decided.map((id) => decisions.get(id)));
   if (decision === undefined || others.length > 0 || open.some((id) => isRunning(processOf(world, id)))) return null;
   // A participant that has aborted can crash before that is on its disk.
-  const inDoubt = participants.filter((id) => {
-    const process = processOf(world, id);
-    return process !== undefined && isInDoubt(process);
-  });
+  const inDoubt = participants.filter((id) => isInDoubt(processOf(world, id) as CommitProcess));
   const values = {
     ...namesFor(past, 'who', decided),
     all: open.length === 0 ? 'yes' : 'no',

@@ -227,7 +227,7 @@ export function readerClaims(past: CommitPast, from: number): readonly Claim[] {
   const read = [...slice(world.requests)].findLast(({ request, step }) => request.type === 'read' && step >= from);
   if (read === undefined) return [];
   const { outcome, target, at } = read;
-  const values = { name: nameIn(past, target), balance: '' };
+  const values = { name: nameIn(past, target) };
   const more = { about: about(target) };
   if (outcome === null) {
     const isWaiting = isRunning(processOf(world, target));
