@@ -56,7 +56,7 @@ const leftFinalWait = ({ effects }: Step<ZooKeeper>): boolean =>
 
 /** Why a server is down, and what is on its disk. */
 export function whyDown({ trace, world, upTo }: Inquiry, id: ProcessId): readonly Finding[] {
-  const server = world.processes.find((each) => each.id === id);
+  const server = processOf(world, id);
   if (server === undefined || isRunning(server)) return [];
   const by = downBy(trace, upTo, id);
   const { stable } = server.disk;
@@ -74,7 +74,7 @@ export function whyDown({ trace, world, upTo }: Inquiry, id: ProcessId): readonl
 
 /** Why a server does nothing: it is paused, and its messages wait. */
 export function whyPaused({ trace, world, upTo }: Inquiry, id: ProcessId): readonly Finding[] {
-  const server = world.processes.find((each) => each.id === id);
+  const server = processOf(world, id);
   if (server?.status !== 'paused') return [];
   return [
     finding('isPaused', { who: [id] }, { step: lastActOn(trace, upTo, id, 'pause') }),

@@ -2,7 +2,7 @@ import { unreachable } from '../../../../kernel/assert';
 import type { Explainer, Finding, Question, Subject } from '../../../../kernel/describe';
 import type { ProcessId, RequestId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
-import { at } from '../../../../kernel/vector';
+import { at, last, slice } from '../../../../kernel/vector';
 import { type ClientRequest, isRunning, processOf, type Running, type World } from '../../../../kernel/world';
 import { brief } from '../../../shared/answer';
 import { isRead } from '../../model/broadcast/requests';
@@ -132,10 +132,8 @@ function roleQuestions(
 
 /** A question about the newest log entry, if this server does not know it to be committed. */
 function newestOpenEntry(world: World<ZooKeeper>, server: Server): readonly Question[] {
-  const context = contextOf(server);
-  const history = logOf(server);
-  const newest = at(history, history.length - 1);
-  return context === null || newest === undefined ? [] : entryQuestions(world, server.id, newest.zxid);
+  const newest = last(logOf(server));
+  return contextOf(server) === null || newest === undefined ? [] : entryQuestions(world, server.id, newest.zxid);
 }
 
 function entryQuestions(world: World<ZooKeeper>, process: ProcessId, zxid: Zxid): readonly Question[] {
@@ -159,8 +157,7 @@ const openEntry = (process: ProcessId, zxid: Zxid): Question => ({
 
 function linkQuestions(world: World<ZooKeeper>, a: ProcessId, b: ProcessId): readonly Question[] {
   if (!isCut(world, a, b)) return [];
-  const values = { a, b };
-  return [{ kind: 'cut', about: { type: 'link', a, b }, asked: asked('ask.cut', values) }];
+  return [{ kind: 'cut', about: { type: 'link', a, b }, asked: asked('ask.cut', { a, b }) }];
 }
 
 type Asked = ClientRequest<ZooKeeper>;
@@ -200,7 +197,7 @@ function wholeQuestions(world: World<ZooKeeper>): readonly Question[] {
   const leaders = processes.filter((server) => placeOf(server)?.state === 'LEADING');
   const noLeader: Question = { kind: 'noLeader', about: { type: 'whole' }, asked: asked('ask.noLeader', {}) };
   const newest = openProposals(world).at(-1);
-  const learners = processes.filter((server) => isLearning(server)).slice(0, mostLearners);
+  const learners = processes.filter(isLearning).slice(0, mostLearners);
   return [
     ...(leaders.length === 0 ? [noLeader] : []),
     ...leaders.flatMap((server) => roleOf(world, server)),
@@ -214,14 +211,10 @@ const roleOf = (world: World<ZooKeeper>, { id }: Server): readonly Question[] =>
   processQuestions(world, id).filter(({ kind }) => kind !== 'here' && kind !== 'notCommitted' && kind !== 'down');
 
 function isLearning(server: Server): boolean {
-  const place = placeOf(server);
-  return place !== null && (place.state === 'FOLLOWING' || place.state === 'OBSERVING') && place.phase !== 'broadcast';
+  return contextOf(server)?.role?.type === 'learner' && placeOf(server)?.phase !== 'broadcast';
 }
 
 function newestPending(world: World<ZooKeeper>): readonly Question[] {
-  for (let id = world.requests.length - 1; id >= 0; id--) {
-    const request = at(world.requests, id);
-    if (request?.outcome === null) return requestQuestions(world, request.id);
-  }
-  return [];
+  const request = [...slice(world.requests)].findLast(({ outcome }) => outcome === null);
+  return request === undefined ? [] : requestQuestions(world, request.id);
 }
