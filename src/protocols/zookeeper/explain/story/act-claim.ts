@@ -15,9 +15,10 @@ import { parseZxid, shortZxid } from '../../model/zxid';
 import { writeRequest } from '../dialect/request-words';
 import { leaderKnownTo, logOf, placeOf } from '../ensemble';
 import { seeking } from './chapter';
+import { votersUp } from './election-claims';
 import { whyItSurvives } from './fate';
 import { whyMajority } from './majority';
-import { hasWrite, isCut, overviewOf } from './overview';
+import { followersOf, hasWrite, overviewOf, reachesQuorum } from './overview';
 import { answerClaim } from './request-claims';
 import { say } from './say';
 import { sequel } from './sequel';
@@ -104,7 +105,7 @@ function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
     ({ target, outcome }) => target === id && outcome?.type === 'lost' && outcome.at === world.now,
   );
   if (hasLostClient) return say('because.lostClient', { name: nameIn(world, id) });
-  const up = config.voters.filter((sid) => processOf(world, sid)?.status === 'up');
+  const up = votersUp(world);
   // Only the end of a serving leader begins an election, and only then the page explains the majority.
   const hasServed = world.processes.some(
     (server) => server.id !== id && leaderKnownTo(server) === id && placeOf(server)?.phase === 'broadcast',
@@ -114,14 +115,7 @@ function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const left = { up: up.length, need: quorumSize(config) };
   if (!isQuorum(config, up)) return say('because.tooFewLeft', left);
   // During a cut, the number of servers says nothing.
-  return up.every((sid) =>
-    isQuorum(
-      config,
-      up.filter((other) => !isCut(world, sid, other)),
-    ),
-  )
-    ? say('because.enoughLeft', left)
-    : stillLeads(world);
+  return up.every((sid) => reachesQuorum(world, sid, up)) ? say('because.enoughLeft', left) : stillLeads(world);
 }
 
 const afterCut = (world: World<ZooKeeper>): Sentence => stillLeads(world) ?? say('because.cut');
@@ -141,10 +135,7 @@ function givenUp({ milestones }: Past<ZooKeeper>, index: StepIndex, world: World
     const since = reached.findLastIndex((each) => each.milestone === 'serving' && each.process === leader);
     return reached.slice(since + 1).some(({ facts }) => facts.leader === leader && facts.reason === 'leaderSilent');
   };
-  const old = leads.find(({ id, serves }) => {
-    const followers = config.voters.filter((voter) => leaderKnownTo(processOf(world, voter)) === id);
-    return serves && !isQuorum(config, followers) && isLeft(id);
-  });
+  const old = leads.find(({ id, serves }) => serves && !isQuorum(config, followersOf(world, id)) && isLeft(id));
   return old === undefined ? null : say('because.heal.left', { leader: nameIn(world, old.id) });
 }
 

@@ -14,7 +14,7 @@ import { shortZxid } from '../../model/zxid';
 import { contextOf, deadLeaderOf, leaderKnownTo, logOf, placeOf, type Server, voteOf } from '../ensemble';
 import { whyMajority } from './majority';
 import { beats, countsLog, isFirst, type Lead, majoritySide, type Overview, overviewOf } from './overview';
-import { say } from './say';
+import { claimOf, say } from './say';
 import { syncClaim } from './sync-claims';
 
 /** Whether the latest news is too old to end the election of this candidate, or to stay the headline while there is none. */
@@ -43,9 +43,7 @@ function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): C
   if (winner?.status !== 'up' || leaderKnownTo(winner) !== null || hasCounted(world, winner.id)) return null;
   const followers = votersUp(world).filter((id) => isChosenBy(world, id, winner.id));
   if (followers.length === 0 || !isQuorum(config, votersUp(world))) return null;
-  return claim(say('claim.unled', { leader: nameIn(world, winner.id) }), news, {
-    ...{ because: say('because.unled'), about: about(winner.id, ...followers) },
-  });
+  return claimOf('unled', { leader: nameIn(world, winner.id) }, { about: about(winner.id, ...followers) });
 }
 
 /** Whether a server has chosen its leader in the present round of that leader. One that has stepped down is in a later round. */
@@ -75,9 +73,7 @@ export function misledClaim(world: World<ZooKeeper>): Claim | null {
     const dead = deadLeaderOf(world, server);
     if (dead === null) continue;
     const values = { name: nameIn(world, server.id), leader: nameIn(world, dead) };
-    return claim(say('claim.misled', values), news, {
-      ...{ because: say('because.misled', values), about: about(server.id, dead) },
-    });
+    return claimOf('misled', values, { about: about(server.id, dead) });
   }
   return null;
 }
@@ -86,8 +82,9 @@ function establishing(past: Past<ZooKeeper>, lead: Lead): Claim | null {
   const unanswered = whyUnanswered(past.head.world, lead.id);
   const synced = unanswered === null ? syncClaim(past, lead) : null;
   if (synced !== null) return synced;
-  return claim(say('claim.elected', { name: nameIn(past, lead.id) }), news, {
-    because: unanswered ?? say('because.elected', { needs: servesAtOnce(past) ? 'promise' : 'both' }),
+  const values = { name: nameIn(past, lead.id), needs: servesAtOnce(past) ? 'promise' : 'both' };
+  return claimOf('elected', values, {
+    ...(unanswered && { because: unanswered }),
     chapter: isFirst(lead) ? null : say('chapter.newEpoch'),
     about: about(lead.id),
     next: ifDies(past.head.world, lead.id),
@@ -110,10 +107,10 @@ function whyNobodyCanLead(world: World<ZooKeeper>, { config }: Overview): Claim 
     // At the start of a run, the other servers boot a moment later.
     if (unordered(world.agenda).some(({ type }) => type === 'boot')) return null;
     return world.processes.every(({ status }) => status !== 'up')
-      ? claim(say('claim.allDown'), news, { because: whatRemains(world) })
-      : claim(say('claim.tooFew', { up: up.length }), news, { ...more, about: about(...up) });
+      ? claimOf('allDown', {}, { because: whatRemains(world) })
+      : claimOf('tooFew', { up: up.length }, { ...more, about: about(...up) });
   }
-  return majoritySide(world, up) ? null : claim(say('claim.noSide'), news, more);
+  return majoritySide(world, up) ? null : claimOf('noSide', {}, more);
 }
 
 /** What the disks still have, now that all memory is gone. */
@@ -134,25 +131,22 @@ function whatRemains({ processes }: World<ZooKeeper>): Sentence {
 function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview, isNewsOld?: IsNewsOld): Claim | null {
   const { world } = past.head;
   const chapter = say('chapter.whoLeads');
-  const exchange = claim(say('claim.votes'), news, {
-    because: say('because.votes'),
-    chapter,
-    about: about(...electors),
-  });
+  const exchange = claimOf('votes', {}, { chapter, about: about(...electors) });
   // If a situation ends and no other one follows, the page says the latest news again.
   const isLooking = votersUp(world).some((id) => placeOf(processOf(world, id))?.state === 'LOOKING');
   const otherwise = () => (isLooking && isNewsOld?.() ? exchange : null);
   if (candidate === null) return otherwise();
   const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
+  const values = { name: nameIn(world, candidate) };
   // Once a server has counted the votes, the news says so. But a count is no news if another server still waits after an earlier one.
   if (isQuorum(config, supporters) && supporters.some((id) => hasCounted(world, id)))
     return (
       unanswered(world, candidate) ??
       outdated(world, supporters, candidate) ??
-      (supporters.length > 1 && isNewsOld?.(nameIn(world, candidate)) ? best(world, electors, candidate) : otherwise())
+      (supporters.length > 1 && isNewsOld?.(values.name) ? best(world, electors, candidate) : otherwise())
     );
   if (!isBrandNew(world) && isQuorum(config, supporters))
-    return claim(say('claim.enough', { name: nameIn(world, candidate) }), news, {
+    return claimOf('enough', values, {
       because: whyUnanswered(world, candidate) ?? say('because.notCounted'),
       ...{ chapter, about: about(...supporters) },
     });
@@ -168,9 +162,7 @@ function outdated(world: World<ZooKeeper>, supporters: readonly ProcessId[], can
   const leader = leaderKnownTo(processOf(world, candidate));
   if (leader === null || leader === candidate) return null;
   const values = { name: nameIn(world, candidate), leader: nameIn(world, leader) };
-  return claim(say('claim.outdated', values), news, {
-    ...{ because: say('because.outdated', values), chapter: say('chapter.whoLeads'), about: about(...supporters) },
-  });
+  return claimOf('outdated', values, { chapter: say('chapter.whoLeads'), about: about(...supporters) });
 }
 
 /** Says that a candidate has stopped. Its votes still count, because the servers learn that only when they try to follow it. */
@@ -189,7 +181,8 @@ export function openingClaim(world: World<ZooKeeper>): Claim {
       .map(({ disk: { stable } }) => `${stable.currentEpoch} ${lastZxidOf(stable)}`),
   );
   const kind = isBrandNew(world) ? 'new' : ends.size === 1 ? 'equal' : 'differ';
-  return claim(say(`claim.start.${kind}`, { of: voters.length }), news, {
+  const values = { of: voters.length };
+  return claimOf(`start.${kind}`, values, {
     because: kind === 'equal' && weightOf(world.setup.config, last) === 0 ? never(world, last) : say(openings[kind]),
     chapter: say('chapter.whoLeads'),
     about: about(...voters),
@@ -229,8 +222,8 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     const election = contextOf(processOf(world, id))?.election;
     return election?.proposal.leader !== candidate || election.wait > longWait;
   });
-  const name = nameIn(world, candidate);
-  return claim(say('claim.best', { name }), news, {
+  const values = { name: nameIn(world, candidate) };
+  return claimOf('best', values, {
     because:
       whyUnanswered(world, candidate) ??
       noWeight(world, votes, winner) ??

@@ -27,12 +27,12 @@ export function whyItSurvives(
  */
 export function fateOfWrites(
   before: World<ZooKeeper>,
-  { id, role: { epoch, summary }, context: { stable } }: Lead,
+  { id, role: { summary }, context: { stable } }: Lead,
 ): { readonly says: Sentence; readonly because: Sentence } | null {
   if (before.setup.rulesOff.length > 0) return null;
   const told = (kind: string, writes: readonly Transaction[]) => {
     const values = { name: nameIn(before, id), count: writes.length, zxid: shortZxid((writes[0] as Transaction).zxid) };
-    return { says: say(`claim.${kind}`, { ...values, epoch }), because: say(`because.${kind}`, values) };
+    return { says: say(`claim.${kind}`, values), because: say(`because.${kind}`, values) };
   };
   const { length } = overviewOf(before).committed;
   const kept = [...slice(stable.history, length)];

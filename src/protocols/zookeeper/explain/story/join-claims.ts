@@ -6,14 +6,13 @@ import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { hasCutLink, nameIn, positionOf, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
-import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { contextOf, placeOf } from '../ensemble';
 import { actClaim } from './act-claim';
 import { claims } from './claims';
 import { votersUp } from './election-claims';
 import { newsFinder, newsWith } from './news';
-import { isCut, overviewOf } from './overview';
+import { isCut, overviewOf, reachesQuorum } from './overview';
 import { say } from './say';
 import { canCommit, reachedBy } from './write-claims';
 
@@ -95,12 +94,6 @@ function whyStartsOutside(world: World<ZooKeeper>, id: ProcessId): Sentence | nu
     ? null
     : join('unconfirmed', { name: nameIn(world, id), leader: nameIn(world, leader.id) });
 }
-
-const reachesQuorum = (world: World<ZooKeeper>, id: ProcessId, among: readonly ProcessId[]): boolean =>
-  isQuorum(
-    world.setup.config,
-    among.filter((other) => !isCut(world, id, other)),
-  );
 
 /** A server reaches the leader and enough others, but too few of them have confirmed that leader. */
 function unanswered(world: World<ZooKeeper>, id: ProcessId): Claim | null {

@@ -15,7 +15,7 @@ import { best, hasCounted, votersUp } from './election-claims';
 import { fateOfWrites } from './fate';
 import { isFirst, overviewOf } from './overview';
 import { answerClaim } from './request-claims';
-import { say } from './say';
+import { claimOf, say } from './say';
 import { isLate } from './sync-claims';
 import { requestLabel } from './tokens';
 import { canCommit, commitClaim, commitsAlone, reachedBy } from './write-claims';
@@ -64,7 +64,7 @@ function eventClaim(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<Z
   const { occurrence, effects } = step;
   if (occurrence.type === 'act') return null;
   for (const effect of effects) {
-    const found = claimOf({ past, step, world, actor: occurrence.process }, effect);
+    const found = effectClaim({ past, step, world, actor: occurrence.process }, effect);
     if (found !== null) return found;
   }
   return null;
@@ -78,9 +78,9 @@ interface Event {
   readonly actor: ProcessId;
 }
 
-function claimOf(event: Event, effect: Effect<ZooKeeper>): Claim | null {
+function effectClaim(event: Event, effect: Effect<ZooKeeper>): Claim | null {
   const { world, actor } = event;
-  const name = nameIn(world, actor);
+  const values = { name: nameIn(world, actor) };
   switch (effect.type) {
     case 'because':
       if (effect.rule === 'learner-silent') return disconnects(event, Number(effect.facts.learner) as ProcessId);
@@ -89,7 +89,7 @@ function claimOf(event: Event, effect: Effect<ZooKeeper>): Claim | null {
     case 'abandon':
       return answerClaim(world, actor, event.step.effects);
     case 'exit':
-      return claim(say('claim.exits', { name }), news, { because: say('because.exits'), about: about(actor) });
+      return claimOf('exits', values, { about: about(actor) });
     case 'reach':
       break;
     default:
@@ -104,12 +104,10 @@ function claimOf(event: Event, effect: Effect<ZooKeeper>): Claim | null {
     case 'committed':
       return commitClaim(world, actor, String(facts.zxid));
     case 'quorumLost':
-      return claim(say('claim.stepsDown', { name }), news, {
-        ...{
-          because: whyLeft(event, String(facts.reason)),
-          about: about(actor),
-          chapter: say('chapter.stepsDown', { name }),
-        },
+      return claimOf('stepsDown', values, {
+        because: whyLeft(event, String(facts.reason)),
+        about: about(actor),
+        chapter: say('chapter.stepsDown', values),
       });
     case 'leaderLost':
       if (facts.reason === 'leaderGone') return noticed(event, Number(facts.leader) as ProcessId);
@@ -153,12 +151,10 @@ function counted({ world, actor }: Event): Claim | null {
     leader: nameIn(world, leader),
     who: leader === actor ? 'self' : 'other',
   };
-  const told = { says: say('claim.counted', values), about: about(actor, leader) };
+  const told = claimOf('counted', values, { chapter: say('chapter.whoLeads'), about: about(actor, leader) });
   // If two votes are enough, the first server that changes its vote counts them. So no earlier claim has said why this one wins.
   const compared = quorumSize(config) === 2 && leader !== actor ? best(world, electors, leader) : null;
-  return compared === null
-    ? claim(told.says, news, { ...told, because: say('because.counted'), chapter: say('chapter.whoLeads') })
-    : { ...compared, ...told };
+  return compared === null ? told : { ...compared, says: told.says, about: told.about };
 }
 
 function promised({ world, actor }: Event, epoch: number): Claim | null {
@@ -167,11 +163,9 @@ function promised({ world, actor }: Event, epoch: number): Claim | null {
   // Without one of its rules, a leader serves at once. Then that is the news.
   if (lead === undefined || lead.serves || isFirst(lead)) return null;
   const old = leads.find(({ isStale }) => isStale);
-  return claim(say('claim.promised', { epoch }), news, {
-    because:
-      old === undefined || commitsAlone(world)
-        ? say('because.promised')
-        : say('because.oldLeader', { name: nameIn(world, old.id) }),
+  const values = { epoch };
+  return claimOf('promised', values, {
+    ...(old && !commitsAlone(world) && { because: say('because.oldLeader', { name: nameIn(world, old.id) }) }),
     chapter: say('chapter.newEpoch'),
     about: about(...lead.role.epochAcks),
     terms: [say('term.epoch')],
@@ -206,9 +200,7 @@ function disconnects({ world, actor }: Event, learner: ProcessId): Claim | null 
   const others = reachedBy(world, actor).filter((id) => id === actor || leader.role.learners[id] !== undefined);
   if (!isQuorum(config, others)) return null;
   const values = { name: nameIn(world, actor), learner: nameIn(world, learner) };
-  return claim(say('claim.disconnects', values), news, {
-    ...{ because: say('because.disconnects', values), about: about(actor, learner) },
-  });
+  return claimOf('disconnects', values, { about: about(actor, learner) });
 }
 
 /** The first server that finds out that its leader is down. If a client waits there, its request is more important. */
@@ -218,12 +210,9 @@ function noticed({ step, world, actor }: Event, leader: ProcessId): Claim | null
   // The page says that too few servers are up. That must remain the last sentence.
   if (!isQuorum(config, votersUp(world))) return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
-  return claim(say('claim.noticed', values), news, {
-    ...{
-      because: say('because.noticed', values),
-      about: about(actor, leader),
-      chapter: seeking(world, actor, leader),
-    },
+  return claimOf('noticed', values, {
+    about: about(actor, leader),
+    chapter: seeking(world, actor, leader),
   });
 }
 
@@ -239,9 +228,11 @@ function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim |
   // Name the write, because the reader may have just sent another one elsewhere.
   const lost = step.effects.find((effect) => effect.type === 'abandon');
   const request = lost && at(world.requests, lost.request)?.request;
-  return claim(say('claim.silent', { name: nameIn(world, actor), leader: nameIn(world, leader) }), news, {
-    because: request ? say('because.lostWrite', { request: requestLabel(request, 16) }) : say('because.silent'),
-    ...{ chapter: seeking(world, actor, leader), about: about(actor, leader) },
+  const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
+  return claimOf('silent', values, {
+    ...(request && { because: say('because.lostWrite', { request: requestLabel(request, 16) }) }),
+    chapter: seeking(world, actor, leader),
+    about: about(actor, leader),
   });
 }
 
@@ -249,9 +240,7 @@ function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim |
 function regained({ past, step, world, actor }: Event): Claim | null {
   const { leader } = overviewOf(world);
   if (leader === null || !canCommit(world) || canCommit(worldAt(past, step.index - 1))) return null;
-  return claim(say('claim.regained', { name: nameIn(world, leader.id) }), news, {
-    ...{ because: say('because.regained'), about: about(leader.id, actor) },
-  });
+  return claimOf('regained', { name: nameIn(world, leader.id) }, { about: about(leader.id, actor) });
 }
 
 /** A server has joined a leader that already served. */
@@ -268,7 +257,7 @@ function joined({ past, step, world, actor }: Event): Claim | null {
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader), log };
   const kind = context.isObserver ? 'observes' : 'follows';
   const because = context.isObserver ? 'observes' : actor > leader ? 'notVotedOut' : 'follows';
-  return claim(say(`claim.${kind}`, values), news, {
+  return claimOf(kind, values, {
     because: say(`because.${because}`, values),
     about: about(actor, leader),
   });

@@ -71,13 +71,23 @@ export function majoritySide(world: World<ZooKeeper>, ids: readonly ProcessId[])
 /** The elected server that does not serve yet. A paused one can miss that the others have elected another since. */
 function electedIn(world: World<ZooKeeper>, leads: readonly Lead[]): ProcessId | undefined {
   const { config } = world.setup;
-  const followersOf = ({ id }: Lead) => config.voters.filter((voter) => leaderKnownTo(processOf(world, voter)) === id);
-  if (leads.some((lead) => lead.serves && isQuorum(config, followersOf(lead)))) return undefined;
+  if (leads.some((lead) => lead.serves && isQuorum(config, followersOf(world, lead.id)))) return undefined;
   return leads
     .filter(({ serves }) => !serves)
-    .toSorted((a, b) => followersOf(a).length - followersOf(b).length)
+    .toSorted((a, b) => followersOf(world, a.id).length - followersOf(world, b.id).length)
     .at(-1)?.id;
 }
+
+/** The voters that take a server for their leader, itself included. */
+export const followersOf = (world: World<ZooKeeper>, leader: ProcessId): readonly ProcessId[] =>
+  world.setup.config.voters.filter((id) => leaderKnownTo(processOf(world, id)) === leader);
+
+/** Whether a server can exchange messages with a quorum of these servers. */
+export const reachesQuorum = (world: World<ZooKeeper>, id: ProcessId, among: readonly ProcessId[]): boolean =>
+  isQuorum(
+    world.setup.config,
+    among.filter((other) => !isCut(world, id, other)),
+  );
 
 type Leading = Pick<Lead, 'id' | 'role'>;
 
@@ -91,11 +101,10 @@ function leadsIn({ processes, setup: { config } }: World<ZooKeeper>): readonly L
       config,
       processes.filter(({ disk }) => disk.stable.acceptedEpoch > epoch).map(({ id }) => id),
     );
-  const followersOf = (leader: ProcessId): number =>
-    processes.filter((server) => leaderKnownTo(server) === leader).length;
+  const sizeOf = (leader: ProcessId): number => processes.filter((server) => leaderKnownTo(server) === leader).length;
   // If disks were lost, an epoch can have two leaders. Then most servers follow the newer one.
   const compare = (a: Leading, b: Leading): number =>
-    a.role.epoch - b.role.epoch || (a === b ? 0 : followersOf(a.id) - followersOf(b.id));
+    a.role.epoch - b.role.epoch || (a === b ? 0 : sizeOf(a.id) - sizeOf(b.id));
   return leading
     .map((lead) => ({
       ...lead,

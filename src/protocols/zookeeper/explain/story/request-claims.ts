@@ -3,7 +3,7 @@ import type { Effect, Facts } from '../../../../kernel/protocol';
 import type { Claim } from '../../../../kernel/story';
 import { at, slice } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
-import { about, claim, news } from '../../../shared/story';
+import { about } from '../../../shared/story';
 import { isRead, readIn } from '../../model/broadcast/requests';
 import type { ReadRequest } from '../../model/data/data-tree';
 import type { Transaction } from '../../model/messages';
@@ -12,7 +12,7 @@ import { shortZxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo } from '../ensemble';
 import { whyItSurvives } from './fate';
 import { hasWrite, isCommitted, overviewOf } from './overview';
-import { say } from './say';
+import { claimOf, say } from './say';
 import { shortTo } from './tokens';
 
 /** The longest path, and the longest value, in a claim. */
@@ -31,9 +31,7 @@ export function answerClaim(
   const more = { about: about(server) };
   const hasLeader = leaderKnownTo(processOf(world, server)) !== null;
   if (effects.some((effect) => effect.type === 'because' && effect.rule === 'not-serving'))
-    return claim(say(hasLeader ? 'claim.notReady' : 'claim.notServing', { name }), news, {
-      ...{ ...more, because: say('because.notServing') },
-    });
+    return claimOf(hasLeader ? 'notReady' : 'notServing', { name }, { ...more, because: say('because.notServing') });
   const lost = effects.flatMap((effect) => (effect.type === 'abandon' ? [effect.request] : []));
   if (lost.length > 0) {
     const safe = whyItSurvives(
@@ -42,7 +40,7 @@ export function answerClaim(
       ({ origin }) => origin?.server === server && lost.includes(origin.request),
     );
     const subjects = [...lost.map((id) => ({ type: 'request', id }) as const), ...more.about];
-    return claim(say('claim.unknown'), news, { about: subjects, because: safe ?? say('because.unknown') });
+    return claimOf('unknown', {}, { about: subjects, because: safe ?? say('because.unknown') });
   }
   const reply = effects.find((effect) => effect.type === 'reply');
   const request = reply && at(world.requests, reply.request)?.request;
@@ -54,11 +52,7 @@ export function answerClaim(
   if (!isRead(request))
     return !isOff || !zxid || isCommitted(world, zxid) || !hasWrite(own.stable.history, zxid)
       ? null
-      : {
-          ...claim(say('claim.answeredEarly', { name, zxid: shortZxid(zxid) }), news, more),
-          because: early,
-          isKey: true,
-        };
+      : claimOf('answeredEarly', { name, zxid: shortZxid(zxid) }, { ...more, because: early, isKey: true });
   const { committed, leader: lead } = overviewOf(world);
   const leader = lead?.context ?? own;
   const { error, value } = reply.result;
@@ -78,7 +72,7 @@ export function answerClaim(
     id === 'oldData' && request.type === 'getData' && old !== undefined && now !== undefined && newest.error === null
       ? [say('term.values', { ...values, old: shortZxid(old.zxid), now: shortZxid(now.zxid) })]
       : [];
-  return claim(say(`claim.${id}`, values), news, { ...more, because, isKey, terms });
+  return claimOf(id, values, { ...more, because, isKey, terms });
 }
 
 type Result = ReturnType<typeof readIn>;

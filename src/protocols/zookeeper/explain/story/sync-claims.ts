@@ -3,17 +3,17 @@ import type { Facts } from '../../../../kernel/protocol';
 import { actorOf, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
-import { at, emptyVector, last, lowerBound, toArray, type Vector } from '../../../../kernel/vector';
+import { at, last, lowerBound, toArray, type Vector } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
-import { about, claim, news } from '../../../shared/story';
+import { about } from '../../../shared/story';
 import { isSame } from '../../model/invariants';
 import type { Transaction } from '../../model/messages';
 import type { LearnerHandler, ZooKeeper } from '../../model/state';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
-import { contextOf, leaderKnownTo, logOf, placeOf } from '../ensemble';
+import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { sharedLength } from './committed';
 import { findWrite, hasWrite, isFirst, type Lead, overviewOf } from './overview';
-import { say } from './say';
+import { claimOf, say } from './say';
 
 /** How the elected server gives the others its log: the most remarkable case. Null if it has not begun. */
 export const syncClaim = (past: Past<ZooKeeper>, lead: Lead): Claim | null =>
@@ -107,10 +107,7 @@ function logWith(past: Past<ZooKeeper>, sid: ProcessId, zxid: Zxid): Vector<Tran
   return now;
 }
 
-function logAt(world: World<ZooKeeper>, id: ProcessId): Vector<Transaction> {
-  const server = processOf(world, id);
-  return server === undefined ? emptyVector() : logOf(server);
-}
+const logAt = (world: World<ZooKeeper>, id: ProcessId): Vector<Transaction> => logOf(processOf(world, id) as Server);
 const cuts: ReadonlySet<string> = new Set(['truncate-divergent', 'sync-snapshot']);
 
 /** Whether all followers have the log of the leader. A write can still be on its way to one, or a snapshot to one that has died. */
@@ -152,12 +149,12 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
       ? 'snapshot'
       : way;
   const why = way === 'snapshot' && isOnlyInSnapshot(context, lastZxid) ? 'inSnapshot' : told;
-  return claim(say(`claim.sync.${told}`, way === 'equal' ? { name } : values), news, {
+  return claimOf(`sync.${told}`, way === 'equal' ? { name } : values, {
     because: wasCommitted(past, range.first)
       ? say('broken.leader-completeness', { committed: range.first ?? '', leader: name })
       : say(
           `because.sync.${drops && !hasDropped ? (isAcross ? 'newEpoch' : 'drop') : why}`,
-          way === 'equal' ? { epoch: role.epoch } : { name, zxid, epoch: epochOf(first), ...range },
+          way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range },
         ),
     chapter: role.serves ? null : say('chapter.sameLog'),
     isKey: hasDropped,
@@ -171,8 +168,4 @@ const isOnlyInSnapshot = ({ stable: { history, files, snapshot } }: Lead['contex
 
 /** A learner that returns has everything, but it must write that to its disk. If the disk is slow, this takes long. */
 const hasAll = ({ id, context }: Lead, values: Facts, sid: ProcessId): Claim | null =>
-  context.stable.history.length === 0
-    ? null
-    : claim(say('claim.sync.hasAll', values), news, {
-        ...{ because: say('because.sync.hasAll', values), about: about(id, sid) },
-      });
+  context.stable.history.length === 0 ? null : claimOf('sync.hasAll', values, { about: about(id, sid) });

@@ -161,7 +161,7 @@ const why = (id: string, values: Facts): Finding => ({
 /** Why a voter does not count for a leader, or not yet. */
 function obstacle(world: World<ZooKeeper>, id: ProcessId, leader: ProcessId): Finding {
   const server = processOf(world, id);
-  const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
+  const values = { name: nameIn(world, id) };
   if (!isRunning(server)) return why(server?.incarnation === 0 ? 'off' : 'down', values);
   if (server.status === 'paused') return why('paused', values);
   const role = contextOf(processOf(world, leader))?.role;

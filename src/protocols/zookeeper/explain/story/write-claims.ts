@@ -2,9 +2,9 @@ import type { Question, Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { RuleId } from '../../../../kernel/protocol';
 import type { Claim, WhatIf } from '../../../../kernel/story';
-import { at, last, lowerBound } from '../../../../kernel/vector';
+import { last } from '../../../../kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
-import { about, claim, news } from '../../../shared/story';
+import { about } from '../../../shared/story';
 import { isSame } from '../../model/invariants';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
@@ -13,8 +13,8 @@ import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemb
 import { whyNotLasting } from './basis';
 import { votersUp } from './election-claims';
 import { whatMayFail, whyMajority } from './majority';
-import { findWrite, hasWrite, isCut, isFirst, isOpen, overviewOf } from './overview';
-import { say } from './say';
+import { findWrite, followersOf, hasWrite, isCut, isFirst, isOpen, overviewOf, reachesQuorum } from './overview';
+import { claimOf, say } from './say';
 import { sendersTo } from './tallies';
 
 /** Whether a leader runs that can commit something now. */
@@ -30,11 +30,7 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
   if (leader === null || processOf(world, leader.id)?.status !== 'up' || canCommit(world)) return null;
   const within = reachedBy(world, leader.id);
   const name = nameIn(world, leader.id);
-  const told = claim(say('claim.cutOff', { name }), news, {
-    isKey: true,
-    about: about(leader.id),
-    next: remedy(world),
-  });
+  const told = claimOf('cutOff', { name }, { isKey: true, about: about(leader.id), next: remedy(world) });
   if (config.groups !== null) return { ...told, because: whyMajority(config) };
   // Earlier writes can have ACKs from before the cut. If the cut stops only one direction, their followers can still answer.
   const coming = sendersTo(world, leader.id);
@@ -71,7 +67,7 @@ const needsDisks = (world: World<ZooKeeper>): boolean =>
 export function strandedClaim(world: World<ZooKeeper>, beforeEvent: () => World<ZooKeeper>): Claim | null {
   const { leader, electors, config } = overviewOf(world);
   if (leader === null) return null;
-  const stranded = config.voters.filter((id) => processOf(world, id)?.status === 'up' && isCut(world, id, leader.id));
+  const stranded = votersUp(world).filter((id) => isCut(world, id, leader.id));
   const [first] = stranded;
   const areLooking = stranded.every((id) => electors.includes(id));
   if (first === undefined || !areLooking || isQuorum(config, stranded)) return null;
@@ -81,18 +77,10 @@ export function strandedClaim(world: World<ZooKeeper>, beforeEvent: () => World<
   if (stranded.every(isOld)) return null;
   const count = stranded.length;
   // A server joins a leader only if that leader itself says so (FastLeaderElection.checkLeader).
-  const followers = config.voters.filter((id) => leaderKnownTo(processOf(world, id)) === leader.id);
-  const hearsOfIt = (id: ProcessId): boolean =>
-    isQuorum(
-      config,
-      followers.filter((other) => !isCut(world, id, other)),
-    );
+  const hearsOfIt = (id: ProcessId): boolean => reachesQuorum(world, id, followersOf(world, leader.id));
   const kind = stranded.every((id) => isOpen(world, id, leader.id) || hearsOfIt(id)) ? 'unheard' : 'cut';
-  return claim(say('claim.stranded', { count, name: nameIn(world, first) }), news, {
-    because: say('because.stranded', { kind, count, leader: nameIn(world, leader.id) }),
-    about: about(...stranded),
-    next: remedy(world),
-  });
+  const values = { kind, count, name: nameIn(world, first), leader: nameIn(world, leader.id) };
+  return claimOf('stranded', values, { about: about(...stranded), next: remedy(world) });
 }
 
 /**
@@ -100,25 +88,21 @@ export function strandedClaim(world: World<ZooKeeper>, beforeEvent: () => World<
  * has lost its disks can elect such a leader.
  */
 export function bannedClaim(world: World<ZooKeeper>): Claim | null {
-  const { leader, config } = overviewOf(world);
+  const { leader } = overviewOf(world);
   if (leader === null) return null;
   const { epoch } = leader.role;
-  const banned = config.voters.filter((id) => {
-    const server = processOf(world, id);
-    return server?.status === 'up' && id !== leader.id && server.disk.stable.acceptedEpoch > epoch;
-  });
+  const promisedBy = (id: ProcessId): number => processOf(world, id)?.disk.stable.acceptedEpoch ?? 0;
+  const banned = votersUp(world).filter((id) => id !== leader.id && promisedBy(id) > epoch);
   const [first] = banned;
-  const promised = first && processOf(world, first)?.disk.stable.acceptedEpoch;
-  if (first === undefined || promised === undefined) return null;
+  if (first === undefined) return null;
   const values = {
     count: banned.length,
     name: nameIn(world, first),
     leader: nameIn(world, leader.id),
-    promised,
+    promised: promisedBy(first),
     epoch,
   };
-  return claim(say('claim.banned', values), news, {
-    because: say('because.banned', values),
+  return claimOf('banned', values, {
     about: about(...banned, leader.id),
   });
 }
@@ -144,26 +128,25 @@ export function pendingClaim(world: World<ZooKeeper>): Claim | null {
   const [proposal, ...others] = leader?.role.outstanding ?? [];
   if (leader === null || proposal === undefined || !needsDisks(world)) return null;
   if (!isQuorum(config, reachedBy(world, leader.id))) return null;
-  if (others.length > 0)
-    return claim(say('claim.several'), news, {
-      ...{ because: say('because.several', { name: nameIn(world, leader.id) }), about: about(leader.id) },
-      chapter: writeChapter(world, proposal.txn.zxid),
-    });
-  if (config.groups !== null) return null;
   const { zxid } = proposal.txn;
+  const name = nameIn(world, leader.id);
+  if (others.length > 0)
+    return claimOf('several', { name }, { about: about(leader.id), chapter: writeChapter(world, zxid) });
+  if (config.groups !== null) return null;
   const need = quorumSize(config);
   const have = disksWith(world, zxid);
-  const values = { zxid: shortZxid(zxid), name: nameIn(world, leader.id), need };
+  const values = { zxid: shortZxid(zxid), name, need };
   if (have.length < need - 1) {
     // If the client asked the leader itself, the page has just said this.
     if (proposal.txn.origin === null || proposal.txn.origin.server === leader.id) return null;
-    return claim(say('claim.proposed', values), news, {
-      ...{ because: say('because.proposed'), chapter: writeChapter(world, zxid), about: about(leader.id) },
+    return claimOf('proposed', values, {
+      chapter: writeChapter(world, zxid),
+      about: about(leader.id),
       terms: [say('term.zxid')],
     });
   }
   const isEnough = have.length >= need;
-  return claim(isEnough ? say('claim.unheard', values) : say('claim.pending', { ...values, have: have.length }), news, {
+  return claimOf(isEnough ? 'unheard' : 'pending', isEnough ? values : { ...values, have: have.length }, {
     because: say('because.unheard', values),
     chapter: writeChapter(world, zxid),
     about: about(...have),
@@ -187,17 +170,11 @@ export function commitClaim(world: World<ZooKeeper>, leader: ProcessId, text: st
   const zxid = parseZxid(text);
   const context = contextOf(processOf(world, leader));
   if (context?.role?.type !== 'leader' || context.role.outstanding.length > 0 || zxid === null) return null;
-  const { history } = context.stable;
-  const txn = at(
-    history,
-    lowerBound(history, (each) => each.zxid >= zxid),
-  );
+  const txn = findWrite(context.stable.history, zxid);
   // An old leader can still find ACKs in its queue. That is no write of the new one.
   const chapter = overviewOf(world).leader?.id === leader ? writeChapter(world, zxid) : null;
   if (txn?.body.type === 'error')
-    return claim(say('claim.refused', { zxid: text }), news, {
-      ...{ because: say('because.refused', { error: txn.body.error }), chapter, about: about(leader) },
-    });
+    return claimOf('refused', { zxid: text, error: txn.body.error }, { chapter, about: about(leader) });
   const told = { ...safetyClaim(world, zxid), chapter };
   const isLate =
     told.says.id === say('claim.committed').id &&
@@ -213,17 +190,12 @@ function safetyClaim(world: World<ZooKeeper>, zxid: Zxid): Claim {
   const values = { zxid: shortZxid(zxid) };
   const isSafe = isQuorum(config, have);
   const risk = isSafe ? whyNotLasting(rulesOff) : null;
-  if (risk !== null)
-    return claim(say('claim.onlyCommitted', values), news, { because: risk, about: about(...config.voters) });
-  return claim(
-    say(isSafe ? 'claim.committed' : 'claim.unsafe', isSafe ? values : { ...values, have: have.length }),
-    news,
-    {
-      because: isSafe ? whyCommitted(world, zxid) : (ruleOff(rulesOff) ?? say('because.unsafe')),
-      about: about(...config.voters),
-      terms: [say('term.zxid'), ...(isSafe ? whatMayFail(world) : [])],
-    },
-  );
+  if (risk !== null) return claimOf('onlyCommitted', values, { because: risk, about: about(...config.voters) });
+  return claimOf(isSafe ? 'committed' : 'unsafe', isSafe ? values : { ...values, have: have.length }, {
+    because: isSafe ? whyCommitted(world, zxid) : (ruleOff(rulesOff) ?? say('because.unsafe')),
+    about: about(...config.voters),
+    terms: [say('term.zxid'), ...(isSafe ? whatMayFail(world) : [])],
+  });
 }
 
 /** News stays as it was, except that a write becomes safe once enough disks have it. */
