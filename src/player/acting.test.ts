@@ -13,3 +13,13 @@ it.each([
   getState().act({ type: 'crash', process: processId(2) });
   expect(getState().notice?.id).toBe(id);
 });
+
+it('says that an act in the past leaves out a later request of the user', () => {
+  const { getState } = playerOf('---\nservers: 3\n---\nrun settled');
+  getState().toEnd();
+  getState().command('S1 create /a');
+  getState().toEnd();
+  getState().seekStep(stepIndex(9));
+  getState().act({ type: 'crash', process: processId(2) });
+  expect(getState().notice?.id).toBe('commands.left');
+});

@@ -80,6 +80,12 @@ describe('why a proposal is not committed', () => {
     expect(the(along[0]?.findings ?? [], 'commit.acks').sentence.values).toMatchObject({ can: 2, need: 3 });
   });
 
+  it('still counts the ACK of a server that has died since', () => {
+    const trace = goOn(settled, kill(2), kill(3), kill(4), create(5, '/b'), 100, kill(1));
+    const found = situationNow(trace, whole).answerTo('notCommitted');
+    expect(the(found, 'commit.acks').sentence.values).toMatchObject({ can: 2, need: 3 });
+  });
+
   it('names the current cut, but no healed one', () => {
     const heal = { type: 'heal', who: [processId(2)] } as const;
     const again = goOn(
