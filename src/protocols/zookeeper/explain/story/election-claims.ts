@@ -29,7 +29,7 @@ export function electionClaim(past: Past<ZooKeeper>, isNewsOld?: IsNewsOld): Cla
   return (
     unledClaim(world, overview) ??
     whyNobodyCanLead(world, overview) ??
-    unawareClaim(world, overview) ??
+    unawareClaim(world, overview, isNewsOld) ??
     voting(past, overview, isNewsOld)
   );
 }
@@ -52,13 +52,15 @@ export function isChosenBy(world: World<ZooKeeper>, id: ProcessId, leader: Proce
   return leaderKnownTo(processOf(world, id)) === leader && own >= theirs;
 }
 
-/** The servers have elected one that died before it could lead, and try to connect to it. */
-function unawareClaim(world: World<ZooKeeper>, { config, candidate }: Overview): Claim | null {
+/** The servers have elected one that stopped before it could lead, and try to connect to it. */
+function unawareClaim(world: World<ZooKeeper>, { config, candidate }: Overview, isNewsOld?: IsNewsOld): Claim | null {
   const followers = config.voters.map((id) => processOf(world, id)).filter((server) => leaderKnownTo(server) !== null);
   const gone = leaderKnownTo(followers[0]);
-  const areConnecting = followers.every((server) => placeOf(server)?.phase === 'discovery');
-  if (gone === null || !areConnecting || isRunning(processOf(world, candidate ?? gone))) return null;
-  return unanswered(world, gone);
+  if (gone === null || processOf(world, candidate ?? gone)?.status === 'up') return null;
+  // A last message of the winner can still move a follower on. The page must not fall back on older news then.
+  return followers.every((server) => placeOf(server)?.phase === 'discovery') || isNewsOld?.()
+    ? unanswered(world, gone)
+    : null;
 }
 
 /** Says that the winner has stopped. Null if it has not. */
