@@ -17,7 +17,7 @@ export interface Story<P extends ProtocolTypes> {
   tokens(message: P['message'], world: World<P>): readonly Token[];
   /** What the processes are counting, the oldest first. */
   tallies(world: World<P>): readonly Tally[];
-  /** The present period, for the time line: "epoch 1", "cannot commit". */
+  /** The present period, for the time line: "epoch 1", "cannot write". */
   period(world: World<P>): Sentence;
   /** Commands that finish the story once the run is quiet: a client writes to a new leader. */
   sequel(past: Past<P>): readonly string[];

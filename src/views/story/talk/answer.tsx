@@ -66,7 +66,7 @@ export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
       <Says saying={sayingOf(claim, reason, measures)}>{measures.kind === 'phone' ? '' : null}</Says>
       <QuorumRow
         // A phone and a projector have no room for both.
-        tally={/^p/.test(measures.kind) && rest.length > 0 ? null : tally}
+        tally={['projector', 'phone'].includes(measures.kind) && rest.length > 0 ? null : tally}
         next={<RowButton text={t('story.back')} name="back" onClick={stopAsking} />}
         answer={rest.join(' ')}
         reason={reason}

@@ -52,7 +52,7 @@ describe('the labels above the lanes', () => {
   it('do not name a period over the one before, if there is room on the right', () => {
     const layout = timeLayout(measure({ width: 1440, height: 900 }, false), ['S1']);
     const scale = timeScale({ seconds: [0, 30], instants: [instant(0), instant(end)], squeezed: [] }, [0, 30], layout);
-    const period = { at: instant(400_000), name: { id: 'cannot commit', values: {} } };
+    const period = { at: instant(400_000), name: { id: 'cannot write', values: {} } };
     for (const now of [400_000, 450_000, end])
       expect(presentLabel(period, now, { scale, layout, words }).x).toBeGreaterThanOrEqual(
         positionOf(scale, period.at),

@@ -17,7 +17,7 @@ it.each(['partition S4 S5 / S1 S2 S3', 'crash S5'])(
     const lost = at(trace.steps, last(trace.interventions)?.step ?? 0);
     const periods = toArray(tell(trace, story).periods);
     expect(periods.map(({ name }) => t(name.id, name.values))).toEqual([
-      ...['no new writes', 'epoch 1 (S5)', 'no new writes', expect.stringMatching(/^epoch 2 \(S[34]\)$/)],
+      ...['cannot write', 'epoch 1 (S5)', 'cannot write', expect.stringMatching(/^epoch 2 \(S[34]\)$/)],
     ]);
     expect(periods[2]?.at).toBe(lost?.at);
   },
@@ -27,5 +27,5 @@ it('rules out only new writes while ACKs of dead servers still commit an earlier
   const acked = `S5 create /a\n${'run until any sends ACK\n'.repeat(2)}`;
   const text = `---\nservers: 5\n---\nrun settled\n${acked}crash S1 S2 S3\nrun committed`;
   const { world } = perform(scriptOf(text, [zookeeperEntry])).trace.head;
-  expect(t(story.period(world))).toBe('no new writes');
+  expect(t(story.period(world))).toBe('cannot write');
 });
