@@ -68,3 +68,8 @@ describe('the facts of Raft', () => {
     { ...facts, more: 1 },
   ])('do not match it if they are wrong', (data) => expect(validate(data)).toBe(false));
 });
+
+it('a disk can say null for no vote, as the facts do', () => {
+  const { setup } = scriptOf('---\nprotocol: raft\ndisks: {S1: {term: 1, votedFor: null}}\n---\n', [raftEntry]);
+  expect(setup.processes[0]?.stable).toMatchObject({ term: 1, votedFor: null });
+});

@@ -111,7 +111,7 @@ function readDisk(field: Field, { members }: RaftConfig, ids: readonly ProcessId
   const term = wholeNumber(fieldOf(field, 'term'), { from: last, to: maxTerm, otherwise: last });
   const names = ids.map((id) => `S${id}`);
   const voted = fieldOf(field, 'votedFor');
-  const name = voted.value === undefined ? 'nobody' : oneOf(voted, ['nobody', ...names], 'nobody');
+  const name = (voted.value ?? 'null') === 'null' ? 'nobody' : oneOf(voted, ['nobody', ...names], 'nobody');
   return { term, votedFor: ids[names.indexOf(name)] ?? null, log, snapshot: emptyMachine };
 }
 
