@@ -16,7 +16,7 @@ export const hasRole = ({ kind }: Pick<Member, 'kind'>, role: Role): boolean => 
 
 export interface Choice extends Proposal {
   readonly by: readonly ProcessId[];
-  /** The step in which the last vote came that was needed. */
+  /** The step in which the last vote came that was needed. 0 if the disks had all of them at the start. */
   readonly step: number;
 }
 const choices = new WeakMap<object, Choice | null>();
@@ -33,18 +33,20 @@ export function chosenIn({ milestones, setup }: Past<Paxos>): Choice | null {
 function firstChoice({ milestones, setup }: Pick<Past<Paxos>, 'milestones' | 'setup'>): Choice | null {
   const { quorums, acceptors } = setup.config;
   const votes = new Map<string, ProcessId[]>();
-  for (const { id, stable } of setup.processes) {
-    if (stable.accepted === null) continue;
-    const key = `${stable.accepted.ballot} ${stable.accepted.value}`;
-    votes.set(key, [...(votes.get(key) ?? []), id]);
-  }
-  for (const { milestone, process, facts, step } of slice(milestones)) {
-    if (milestone !== 'accepted') continue;
-    const [ballot, value] = [Number(facts.ballot), String(facts.value)];
+  for (const { process, ballot, value, step } of votesIn({ milestones, setup })) {
     const by = votes.get(`${ballot} ${value}`) ?? [];
     if (!by.includes(process)) by.push(process);
     votes.set(`${ballot} ${value}`, by);
     if (isQuorum(quorumsIn(quorums, ballot), acceptors, 'accept', by)) return { ballot, value, by: [...by], step };
   }
   return null;
+}
+
+/** The votes on the disks at the start, then those of the run. */
+function* votesIn({ milestones, setup }: Pick<Past<Paxos>, 'milestones' | 'setup'>) {
+  for (const { id, stable } of setup.processes)
+    if (stable.accepted !== null && setup.config.acceptors.includes(id))
+      yield { ...stable.accepted, process: id, step: 0 };
+  for (const { milestone, process, facts, step } of slice(milestones))
+    if (milestone === 'accepted') yield { process, ballot: Number(facts.ballot), value: String(facts.value), step };
 }

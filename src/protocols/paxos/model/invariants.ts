@@ -30,12 +30,13 @@ const keyOf = ({ ballot, value }: Proposal): string => `${ballot} ${value}`;
 export const auditor: Auditor<Paxos> = {
   invariants,
   /** Somebody has proposed what is on the disks already. */
-  begin({ processes }): Ghost {
-    let votes: Voters = emptyMap();
-    for (const { id, disk } of processes)
-      if (disk.stable.accepted !== null) votes = withVoter(votes, keyOf(disk.stable.accepted), id);
+  begin({ processes, setup: { config } }): Ghost {
     const wanted = processes.flatMap(({ disk }) => disk.stable.accepted?.value ?? []);
-    return { wanted, votes, chosen: null, choices: [], broken: [] };
+    let ghost: Ghost = { wanted, votes: emptyMap(), chosen: null, choices: [], broken: [] };
+    for (const { id, disk } of processes)
+      if (disk.stable.accepted !== null && config.acceptors.includes(id))
+        ghost = withVote(ghost, id, disk.stable.accepted, config, () => {});
+    return ghost;
   },
   observe(known, _before, after, step) {
     const id = actorOf(step);

@@ -24,6 +24,16 @@ export interface FastQuorums {
 }
 export type Phase = 'promise' | 'accept';
 
+const half = (count: number): number => Math.max(1, Math.floor(count / 2));
+
+/** Quorums for any number of acceptors. `small` has one promise too few, so its quorums do not meet. */
+export const namedQuorums = {
+  majority: (): Quorums => ({ type: 'majority' }),
+  flexible: (count: number): Quorums => ({ type: 'sizes', promise: count - half(count) + 1, accept: half(count) }),
+  grid: (count: number): Quorums => ({ type: 'grid', columns: [2, 3].find((each) => count % each === 0) ?? 1 }),
+  small: (count: number): Quorums => ({ type: 'sizes', promise: half(count + 1), accept: half(count) }),
+};
+
 /** The acceptors that a quorum needs at least. */
 export function needed(quorums: Quorums, acceptors: Ids, phase: Phase): number {
   if (quorums.type === 'sizes') return quorums[phase];

@@ -78,7 +78,10 @@ it('a learner does not add up acceptors of two ballots', () => {
 
 describe('a server of multi-paxos', () => {
   const servers = [1, 2, 3].map(processId);
-  const config: MultiConfig = { servers, quorums: { type: 'majority' }, heartbeat: 50, patience: [150, 300] };
+  const config: MultiConfig = {
+    ...{ servers, proposers: servers, acceptors: servers },
+    ...{ quorums: { type: 'majority' }, heartbeat: 50, patience: [150, 300] },
+  };
   const started = () => alone(multiPaxos, { self: processId(1), kind: 'server', config });
 
   it('answers only once the answer is on disk', () => {

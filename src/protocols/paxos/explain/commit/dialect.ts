@@ -104,20 +104,23 @@ function isSettled({ head: { world } }: CommitTrace): boolean {
 function facts(trace: CommitTrace): Readonly<Record<string, unknown>> {
   const { world } = trace.head;
   const { chosen, decision } = outcomeIn(trace);
-  const { participants } = trace.setup.config;
+  const byName = (values: readonly unknown[]) =>
+    Object.fromEntries(trace.setup.config.participants.map((id, i) => [nameIn(trace, id), values[i] ?? null]));
   return {
     ...{ format: 'ensemble-paxos-commit-facts', version: 1, protocol: 'paxos-commit', seed: trace.setup.seed },
     ...{ timeUs: world.now, steps: trace.steps.length, messages: messagesIn(trace), outcome: decision },
-    chosen: Object.fromEntries(participants.map((id, i) => [nameIn(trace, id), chosen[i] ?? null])),
+    chosen: byName(chosen),
     processes: world.processes.map((member) => {
       const { balance, vote, outcome, promised, votes } = stableOf(member);
       const own = { name: nameIn(trace, member.id), status: member.status === 'dead' ? 'down' : member.status };
       const state = mainPlace(member);
       return member.kind === 'participant'
-        ? { ...own, kind: member.kind, state, balance, vote, outcome }
+        ? { ...own, kind: member.kind, state, balance, vote, outcome, learned: outcome }
         : {
-            ...{ ...own, kind: member.kind, state, ballot: contextOf(member)?.ballot ?? null },
-            ...(trace.setup.config.acceptors.includes(member.id) ? { promised, votes: votes.map(textOf) } : {}),
+            ...{ ...own, kind: member.kind, state, phase: state, ballot: contextOf(member)?.ballot ?? null },
+            ...(trace.setup.config.acceptors.includes(member.id)
+              ? { promised, votes: votes.map(textOf), accepted: byName(votes) }
+              : {}),
           };
     }),
     requests: Array.from(slice(world.requests), (each) => requestFacts(each, writeRequest(each.request))),

@@ -14,8 +14,8 @@ import {
 } from '../../../shared/fields';
 import { paxosCommit } from '../../model/commit/protocol';
 import { rules } from '../../model/commit/rules';
-import type { CommitConfig, PaxosCommit } from '../../model/commit/state';
-import { readFrom } from '../dialect/setup-reader';
+import type { CommitConfig, CommitStable, PaxosCommit } from '../../model/commit/state';
+import { readBallot, readFrom } from '../dialect/setup-reader';
 
 export const most = { participants: 7, failures: 4 } as const;
 /** Long enough that no timer fires without a fault. */
@@ -27,10 +27,13 @@ export const defaults = {
 
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<PaxosCommit>> {
   const root: Field = { value: fields, path: [], problems: [] };
-  checkKeys(root, ['participants', 'failures', 'start', 'seed', 'timing', 'config', 'rules']);
+  checkKeys(root, ['participants', 'failures', 'acceptors', 'disks', 'start', 'seed', 'timing', 'config', 'rules']);
   const count = (key: keyof typeof most): number =>
     wholeNumber(fieldOf(root, key), { from: key === 'failures' ? 0 : 1, to: most[key], otherwise: defaults[key] });
-  const [wanted, failures] = [count('participants'), count('failures')];
+  const wanted = count('participants');
+  // 2F + 1 acceptors survive F failures.
+  const odd = ['1', '3', '5', '7', '9'];
+  const failures = odd.indexOf(oneOf(fieldOf(root, 'acceptors'), odd, String(2 * count('failures') + 1)));
   const field = fieldOf(root, 'config');
   checkKeys(field, ['voteTo', 'direct', 'timeout']);
   const named = (kind: PaxosCommit['kind'], letter: string, length: number, after: number) =>
@@ -48,15 +51,32 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
     timeout: wholeNumber(fieldOf(field, 'timeout'), { from: 1, to: 600_000, otherwise: defaults.timeout }),
   };
   const processes = [coordinator, ...participants, ...acceptors];
+  const disks = fieldOf(root, 'disks');
+  checkKeys(
+    disks,
+    (failures === 0 ? [coordinator] : acceptors).map(({ name }) => name),
+  );
   return readFrom(root, {
     ...{ protocol: 'paxos-commit', config, ...readCommon(root, defaults, rules) },
-    processes: processes.map((each) => ({ ...each, stable: paxosCommit.emptyStable(config) })),
+    processes: processes.map((each) => ({ ...each, stable: readDisk(fieldOf(disks, each.name), config) })),
   });
 }
 
-export const writeSetup = ({ config, start, seed, timing, rulesOff }: Setup<PaxosCommit>) => ({
+/** A disk such as `{promised: 1}`. It has no votes yet, because the transaction begins in the run. */
+function readDisk(field: Field, config: CommitConfig): CommitStable {
+  checkKeys(field, ['promised']);
+  return { ...paxosCommit.emptyStable(config), promised: readBallot(field, 'promised', 0) };
+}
+
+export const writeSetup = ({ config, processes, start, seed, timing, rulesOff }: Setup<PaxosCommit>) => ({
   ...{ participants: config.participants.length, failures: config.failures, start, seed },
+  ...writeDisks(processes),
   timing: writeTiming(timing),
   config: { voteTo: config.voteTo, direct: config.direct ? 'on' : 'off', timeout: config.timeout },
   ...writeRules(rulesOff),
 });
+
+function writeDisks(processes: Setup<PaxosCommit>['processes']) {
+  const disks = processes.flatMap(({ name, stable: { promised } }) => (promised === 0 ? [] : [[name, { promised }]]));
+  return disks.length === 0 ? {} : { disks: Object.fromEntries(disks) };
+}

@@ -1,7 +1,7 @@
 import type { FieldGroup, SetupForm } from '../../../../kernel/setup-form';
 import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/rules';
-import { defaults, most } from './setup-reader';
+import { defaults, most, quorumNames } from './setup-reader';
 
 /** The first groups of all variants for one value. */
 export const groupsWith = (initial: typeof defaults): readonly FieldGroup[] => [
@@ -21,6 +21,12 @@ export const groupsWith = (initial: typeof defaults): readonly FieldGroup[] => [
   chanceGroup(initial),
 ];
 
+const quorumChoice = (word: string) => ({ word, label: `paxos.form.sizes.${word}` });
+export const quorumsField = choiceField(['quorums'], { label: 'paxos.form.quorums', hint: null }, [
+  quorumChoice(quorumNames[0]),
+  ...quorumNames.slice(1).map(quorumChoice),
+]);
+
 export const patienceField = choiceField(['config', 'patience'], { label: 'paxos.form.patience', hint: null }, [
   { word: 'random', label: 'paxos.form.patience.random' },
   { word: 'none', label: 'paxos.form.patience.none' },
@@ -38,6 +44,7 @@ export const form: SetupForm = {
   groups: [
     ...groupsWith(defaults),
     configGroup([
+      quorumsField,
       patienceField,
       choiceField(['config', 'main'], { label: 'paxos.form.main', hint: null }, [
         { word: 'none', label: 'paxos.form.main.none' },

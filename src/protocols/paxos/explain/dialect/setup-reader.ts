@@ -1,6 +1,6 @@
 import type { Read } from '../../../../kernel/dialect';
 import { duration, type ProcessId, processId } from '../../../../kernel/ids';
-import type { Rule } from '../../../../kernel/protocol';
+import type { Rule, RuleId } from '../../../../kernel/protocol';
 import type { Setup, Timing } from '../../../../kernel/world';
 import {
   checkKeys,
@@ -13,9 +13,9 @@ import {
   refuse,
   wholeNumber,
 } from '../../../shared/fields';
-import { doMeet, type Quorums } from '../../model/quorums';
+import { doMeet, namedQuorums, type Quorums } from '../../model/quorums';
 import { rules } from '../../model/rules';
-import type { Paxos, PaxosConfig, Role, Stable } from '../../model/state';
+import type { Paxos, PaxosConfig, Proposal, Role, Stable } from '../../model/state';
 
 export const most = { proposers: 5, acceptors: 9, learners: 5, servers: 9 } as const;
 const maxBallot = 1_000_000;
@@ -34,9 +34,7 @@ const keys = [
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<Paxos>> {
   const { root, field, setup, group } = readGroup(fields, defaults, rules);
   checkKeys(field, ['told', 'patience', 'main', 'ahead', 'timeout']);
-  const quorums = readQuorums(fieldOf(root, 'quorums'), group.acceptors.length);
-  if (!doMeet(quorums, group.acceptors) && !setup.rulesOff.includes('quorums-meet'))
-    refuse(fieldOf(root, 'quorums'), 'paxos.scenario.quorumsMeet');
+  const quorums = readQuorums(fieldOf(root, 'quorums'), group.acceptors, setup.rulesOff);
   const proposers = setup.processes.filter(({ id }) => group.proposers.includes(id));
   const main = oneOf(fieldOf(field, 'main'), ['none', ...proposers.map(({ name }) => name)], 'none');
   const config: PaxosConfig = {
@@ -59,6 +57,24 @@ export function readGroup(
   ownRules: readonly Rule[],
 ) {
   const root: Field = { value: fields, path: [], problems: [] };
+  const { members, roles, disks } = readRoles(root, initial);
+  const field = fieldOf(root, 'config');
+  return {
+    ...{ root, field },
+    setup: {
+      ...readCommon(root, initial, ownRules),
+      processes: members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name)) })),
+    },
+    group: {
+      ...roles,
+      patience: oneOf(fieldOf(field, 'patience'), ['random', 'none'], 'random'),
+      timeout: wholeNumber(fieldOf(field, 'timeout'), { from: 1, to: 600_000, otherwise: defaults.timeout }),
+    },
+  };
+}
+
+/** Reads the processes, and who has which role. */
+export function readRoles(root: Field, initial: Counts) {
   checkKeys(root, keys);
   const members = readMembers(root, initial).map((member, i) => ({ ...member, id: processId(i + 1) }));
   const idsOf = (role: Role): readonly ProcessId[] =>
@@ -68,19 +84,8 @@ export function readGroup(
     disks,
     members.map(({ name }) => name),
   );
-  const field = fieldOf(root, 'config');
-  return {
-    ...{ root, field },
-    setup: {
-      ...readCommon(root, initial, ownRules),
-      processes: members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name)) })),
-    },
-    group: {
-      ...{ proposers: idsOf('proposer'), acceptors: idsOf('acceptor'), learners: idsOf('learner') },
-      patience: oneOf(fieldOf(field, 'patience'), ['random', 'none'], 'random'),
-      timeout: wholeNumber(fieldOf(field, 'timeout'), { from: 1, to: 600_000, otherwise: defaults.timeout }),
-    },
-  };
+  const roles = { proposers: idsOf('proposer'), acceptors: idsOf('acceptor'), learners: idsOf('learner') };
+  return { members, roles, disks };
 }
 
 type Named = Pick<Setup<Paxos>['processes'][number], 'name' | 'kind'>;
@@ -101,9 +106,18 @@ function readMembers(root: Field, initial: Counts): readonly Named[] {
   ];
 }
 
-/** Reads `majority`, `{promise: 3, accept: 1}` or `{columns: 2}`. */
-function readQuorums(field: Field, acceptors: number): Quorums {
-  if (!isRecord(field.value)) return { type: oneOf(field, ['majority'], 'majority') };
+/** Reads quorums, and checks that they meet. */
+export function readQuorums(field: Field, acceptors: readonly ProcessId[], rulesOff: readonly RuleId[]): Quorums {
+  const quorums = readSizes(field, acceptors.length);
+  if (!doMeet(quorums, acceptors) && !rulesOff.includes('quorums-meet')) refuse(field, 'paxos.scenario.quorumsMeet');
+  return quorums;
+}
+
+export const quorumNames = ['majority', 'flexible', 'grid', 'small'] as const;
+
+/** Reads a name, `{promise: 3, accept: 1}` or `{columns: 2}`. */
+function readSizes(field: Field, acceptors: number): Quorums {
+  if (!isRecord(field.value)) return namedQuorums[oneOf(field, quorumNames, 'majority')](acceptors);
   checkKeys(field, ['promise', 'accept', 'columns']);
   const size = (key: string): number =>
     wholeNumber(fieldOf(field, key), { from: 1, to: acceptors, otherwise: Math.floor(acceptors / 2) + 1 });
@@ -114,16 +128,23 @@ function readQuorums(field: Field, acceptors: number): Quorums {
 
 /** A disk such as `{promised: 5, accepted: {ballot: 3, value: x}}`. */
 function readDisk(field: Field): Stable {
-  const number = (parent: Field, key: string, from: number): number =>
-    wholeNumber(fieldOf(parent, key), { from, to: maxBallot, otherwise: from });
-  if (field.value === undefined) return { used: 0, promised: 0, accepted: null, earlier: [] };
+  const accepted = readProposal(fieldOf(field, 'accepted'));
+  return { ...readBallots(field, accepted?.ballot ?? 0), accepted, earlier: [] };
+}
+
+/** The ballots on a disk. A vote is also a promise, so `promised` is at least the ballot of the newest vote. */
+export function readBallots(field: Field, newest: number): Pick<Stable, 'used' | 'promised'> {
   checkKeys(field, ['used', 'promised', 'accepted']);
-  const accepted = fieldOf(field, 'accepted');
-  checkKeys(accepted, ['ballot', 'value']);
-  const ballot = accepted.value === undefined ? 0 : number(accepted, 'ballot', 1);
-  return {
-    ...{ used: number(field, 'used', 0), promised: number(field, 'promised', ballot) },
-    accepted: ballot === 0 ? null : { ballot, value: String(fieldOf(accepted, 'value').value ?? '') },
-    earlier: [],
-  };
+  return { used: readBallot(field, 'used', 0), promised: readBallot(field, 'promised', newest) };
+}
+
+export const readBallot = (parent: Field, key: string, from: number): number =>
+  wholeNumber(fieldOf(parent, key), { from, to: maxBallot, otherwise: from });
+
+/** Reads `{ballot: 3, value: x}`, or `null` as in the facts. Ballot 0 is older than those of all proposers. */
+export function readProposal(field: Field): Proposal | null {
+  if ((field.value ?? 'null') === 'null') return null;
+  checkKeys(field, ['ballot', 'value']);
+  const ballot = wholeNumber(fieldOf(field, 'ballot'), { from: 0, to: maxBallot, otherwise: 1 });
+  return { ballot, value: String(fieldOf(field, 'value').value ?? '') };
 }

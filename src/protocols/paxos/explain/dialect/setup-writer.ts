@@ -1,14 +1,15 @@
+import type { ProtocolTypes } from '../../../../kernel/protocol';
 import type { Setup } from '../../../../kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
+import type { Quorums } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 
 /** Writes a setup as front matter. */
 export function writeSetup(setup: Setup<Paxos>) {
   const { told, patience, main, ahead, timeout, quorums } = setup.config;
-  const { type, ...sizes } = quorums;
   return {
     ...writeGroup(setup),
-    quorums: type === 'majority' ? type : sizes,
+    quorums: writeQuorums(quorums),
     config: {
       ...{ told, patience, main: setup.processes.find(({ id }) => id === main)?.name ?? 'none' },
       ...{ ahead: ahead ? 'on' : 'off', timeout },
@@ -16,14 +17,23 @@ export function writeSetup(setup: Setup<Paxos>) {
   };
 }
 
+export const writeQuorums = ({ type, ...sizes }: Quorums) => (type === 'majority' ? type : sizes);
+
 /** What the front matter of all variants for one value has. */
-export function writeGroup({ processes, start, seed, timing, rulesOff }: Setup<Paxos>) {
+export const writeGroup = (setup: Setup<Paxos>) => writeRoles(setup, ({ accepted }) => accepted);
+
+/** The processes with their disks. `acceptedOn` writes the votes on a disk, or null if it has none. */
+export function writeRoles<P extends ProtocolTypes & { stable: Pick<Paxos['stable'], 'used' | 'promised'> }>(
+  { processes, start, seed, timing, rulesOff }: Setup<P>,
+  acceptedOn: (stable: P['stable']) => object | null,
+) {
   const count = (wanted: string): number => processes.filter(({ kind }) => kind === wanted).length;
-  const disks = processes.flatMap(({ name, stable: { used, promised, accepted } }) =>
-    used === 0 && promised === 0
-      ? []
-      : [[name, { used, promised, ...(accepted === null ? {} : { accepted }) }] as const],
-  );
+  const disks = processes.flatMap(({ name, stable }) => {
+    const { used, promised } = stable;
+    const accepted = acceptedOn(stable);
+    if (used === 0 && promised === 0 && accepted === null) return [];
+    return [[name, { used, promised, ...(accepted === null ? {} : { accepted }) }] as const];
+  });
   const counts = { proposers: count('proposer'), acceptors: count('acceptor'), learners: count('learner') };
   return {
     ...(count('server') > 0 ? { servers: processes.length } : counts),

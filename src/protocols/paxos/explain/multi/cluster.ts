@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import { isRunning, type Process, type World } from '../../../../kernel/world';
+import { isEnough } from '../../model/multi/is-enough';
 import { type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';
-import { isQuorum } from '../../model/quorums';
 
 export type Server = Process<MultiPaxos>;
 
@@ -14,7 +14,7 @@ export const stateOf = (server: Server | undefined): string => (isRunning(server
 /** Whether a quorum has promised a newer ballot, so that this leader can no longer get a value chosen. */
 export function isReplaced({ processes, setup }: World<MultiPaxos>, ballot: number): boolean {
   const left = processes.filter(({ disk }) => disk.stable.promised > ballot).map(({ id }) => id);
-  return isQuorum(setup.config.quorums, setup.config.servers, 'promise', left);
+  return isEnough(setup.config, 'promise', left);
 }
 
 /** The servers that can exchange messages with this one, itself included. */
@@ -27,9 +27,8 @@ export function reachedBy({ processes, links }: World<MultiPaxos>, id: ProcessId
 
 /** Whether a leader can still get a value chosen. */
 export function reachesQuorum(world: World<MultiPaxos>, leader: ProcessId | null): boolean {
-  const { quorums, servers } = world.setup.config;
   const reached = leader === null ? [] : reachedBy(world, leader).map(({ id }) => id);
-  return isQuorum(quorums, servers, 'accept', reached);
+  return isEnough(world.setup.config, 'accept', reached);
 }
 
 /** The leader with the newest ballot. */
@@ -47,7 +46,7 @@ export function chosenValue({ processes, setup }: World<MultiPaxos>, slot: numbe
   });
   const isChosen = ({ ballot, value }: Vote): boolean => {
     const by = votes.filter((vote) => vote.ballot === ballot && vote.value === value).map(({ id }) => id);
-    return isQuorum(setup.config.quorums, setup.config.servers, 'accept', by);
+    return isEnough(setup.config, 'accept', by);
   };
   return votes.find(isChosen)?.value ?? null;
 }

@@ -1,67 +1,23 @@
 import type { Dialect, Expectation, ReadWords } from '../../../../kernel/dialect';
-import { duration, processId } from '../../../../kernel/ids';
 import type { Trace } from '../../../../kernel/trace';
 import { slice, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type Setup } from '../../../../kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
-import {
-  checkKeys,
-  type Field,
-  fieldOf,
-  readCommon,
-  wholeNumber,
-  writeRules,
-  writeTiming,
-} from '../../../shared/fields';
 import { upcoming } from '../../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, same, type Words } from '../../../shared/words';
-import { multiPaxos } from '../../model/multi/protocol';
-import { rules } from '../../model/multi/rules';
-import { voteIn } from '../../model/multi/slots';
+import { slotsFrom, voteIn } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { readRequest, writeRequest } from '../dialect/request-words';
 import { chosenValue, contextOf, leaderOf, reachedBy, type Server, stableOf, stateOf } from './cluster';
+import { acceptedOn, readSetup, writeSetup } from './setup';
 
 type MultiTrace = Trace<MultiPaxos>;
 type Read = ReadWords<Expectation<MultiPaxos>>;
 const form = helpIn('paxos');
 
-export const mostServers = 9;
-export const defaults = {
-  seed: 1,
-  latency: [duration(2000), duration(8000)],
-  disk: [duration(1000), duration(3000)],
-} as const;
-
 /** What Multi-Paxos adds to the scenario language. */
 export const dialect: Dialect<MultiPaxos> = {
-  readSetup(fields) {
-    const root: Field = { value: fields, path: [], problems: [] };
-    checkKeys(root, ['servers', 'start', 'seed', 'timing', 'config', 'rules']);
-    const count = wholeNumber(fieldOf(root, 'servers'), { from: 1, to: mostServers, otherwise: 3 });
-    const ids = Array.from({ length: count }, (_, i) => processId(i + 1));
-    const field = fieldOf(root, 'config');
-    checkKeys(field, ['heartbeat', 'patience']);
-    const heartbeat = wholeNumber(fieldOf(field, 'heartbeat'), { from: 1, to: 60_000, otherwise: 50 });
-    const patience = wholeNumber(fieldOf(field, 'patience'), { from: 2 * heartbeat, to: 600_000, otherwise: 150 });
-    const config = {
-      servers: ids,
-      quorums: { type: 'majority' },
-      heartbeat,
-      patience: [patience, 2 * patience],
-    } as const;
-    const setup: Setup<MultiPaxos> = {
-      ...{ protocol: 'multi-paxos', config, ...readCommon(root, defaults, rules) },
-      processes: ids.map((id) => ({ id, name: `S${id}`, kind: 'server', stable: multiPaxos.emptyStable(config) })),
-    };
-    return root.problems.length === 0 ? { ok: true, value: setup } : { ok: false, problems: root.problems };
-  },
-  writeSetup: ({ config, start, seed, timing, rulesOff }) => ({
-    ...{ servers: config.servers.length, start, seed },
-    timing: writeTiming(timing),
-    config: { heartbeat: config.heartbeat, patience: config.patience[0] },
-    ...writeRules(rulesOff),
-  }),
+  ...{ readSetup, writeSetup },
   roles: { leader: leaderOf },
   samples: { message: 'Accept', answer: 'Accepted', timer: 'heartbeat', milestone: 'leads' },
   requests: [form('propose VALUE', 'propose x', 'propose')],
@@ -141,12 +97,21 @@ function facts(trace: MultiTrace): Readonly<Record<string, unknown>> {
     ...{ format: 'ensemble-multi-paxos-facts', version: 1, protocol: 'multi-paxos', seed: trace.setup.seed },
     ...{ timeUs: world.now, steps: trace.steps.length, leader: leader === null ? null : nameIn(trace, leader) },
     chosen: Object.fromEntries(chosen.filter(([, value]) => value !== null)),
-    servers: world.processes.map((server) => ({
-      ...{ name: nameIn(trace, server.id), status: server.status === 'dead' ? 'down' : server.status },
-      ...{ role: stateOf(server), ballot: contextOf(server)?.lead?.ballot ?? null },
-      ...{ promised: stableOf(server).promised, slots: toArray(stableOf(server).slots.votes) },
-    })),
+    servers: world.processes.map((server) => serverFacts(trace, server)),
     requests: Array.from(slice(world.requests), (each) => requestFacts(each, writeRequest(each.request))),
     invariants: invariantFacts(trace),
+  };
+}
+
+function serverFacts(trace: MultiTrace, server: Server): Readonly<Record<string, unknown>> {
+  const stable = stableOf(server);
+  const { promised, slots } = stable;
+  const learned = [...slotsFrom(slots, 1)].flatMap(([slot, vote]) => (vote?.chosen ? [[slot, vote.value]] : []));
+  return {
+    ...{ name: nameIn(trace, server.id), status: server.status === 'dead' ? 'down' : server.status },
+    ...{ role: stateOf(server), phase: stateOf(server), ballot: contextOf(server)?.lead?.ballot ?? null, promised },
+    accepted: (trace.setup.config.acceptors.includes(server.id) && acceptedOn(stable)) || {},
+    learned: Object.fromEntries(learned),
+    slots: toArray(slots.votes).map((vote) => vote && { ballot: vote.ballot, value: vote.value, chosen: vote.chosen }),
   };
 }

@@ -1,19 +1,26 @@
 import type { SetupForm } from '../../../../kernel/setup-form';
 import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/multi/rules';
-import { defaults, mostServers } from './dialect';
+import { quorumsField } from '../dialect/form';
+import { most } from '../dialect/setup-reader';
+import { defaults } from './setup';
 
 export const form: SetupForm = {
   groups: [
     {
       ...{ label: 'paxos.form.group', hint: null, isFolded: false },
       fields: [
-        numberField(['servers'], { label: 'paxos.form.servers', hint: null }, { from: 1, to: mostServers, initial: 3 }),
+        numberField(
+          ['servers'],
+          { label: 'paxos.form.servers', hint: null },
+          { from: 1, to: most.servers, initial: 3 },
+        ),
         startField,
       ],
     },
     chanceGroup(defaults),
     configGroup([
+      quorumsField,
       numberField(
         ['config', 'heartbeat'],
         { label: 'paxos.form.heartbeat', hint: null },

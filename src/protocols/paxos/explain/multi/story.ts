@@ -62,7 +62,7 @@ const plain: Story<MultiPaxos> = {
   },
   nodes: () => [],
 };
-export const story = withBallotColours(plain, ({ setup }) => setup.config.servers.length);
+export const story = withBallotColours(plain, ({ setup }) => setup.config.proposers.length);
 
 const cached = placeCache<MultiPaxos>();
 
@@ -76,7 +76,7 @@ function place(server: Server, world: World<MultiPaxos>): Place {
   const isOld = context?.lead != null && isReplaced(world, context.lead.ballot);
   return cached(server, `${chosen} ${isOld}`, () => ({
     ...{ ...plainPlace, ...standing(server, world, isOld), life: lifeOf(server), ...cellsOf(server, earlier, chosen) },
-    kept: [keptPromise(server.disk.stable.promised)],
+    kept: world.setup.config.acceptors.includes(server.id) ? [keptPromise(server.disk.stable.promised)] : [],
   }));
 }
 
@@ -139,7 +139,8 @@ function tokens(message: MultiMessage): readonly Token[] {
 
 /** Promises for a new leader, or acceptors of the oldest slot that is not chosen. */
 function tallies(world: World<MultiPaxos>): readonly Tally[] {
-  const { quorums, servers: acceptors } = world.setup.config;
+  const { quorums, acceptors } = world.setup.config;
+  const counting = (ids: typeof acceptors) => ids.filter((id) => acceptors.includes(id));
   return world.processes.flatMap((server) => {
     const context = contextOf(server);
     if (context?.lead == null || isReplaced(world, context.lead.ballot)) return [];
@@ -148,7 +149,7 @@ function tallies(world: World<MultiPaxos>): readonly Tally[] {
       return tallyOf(
         world,
         {
-          ...{ phase: 'promise', quorums, acceptors, have: promises.map(({ from }) => from) },
+          ...{ phase: 'promise', quorums, acceptors, have: counting(promises.map(({ from }) => from)) },
           isAnswer: (message) => message.type === 'Promise' && message.ballot === ballot,
         },
         { of: say('tally.promises', { ballot }), by: server.id, era: 'vacant' },
@@ -160,7 +161,7 @@ function tallies(world: World<MultiPaxos>): readonly Tally[] {
     return tallyOf(
       world,
       {
-        ...{ phase: 'accept', quorums, acceptors, have: mapGet(accepted, String(slot)) ?? [] },
+        ...{ phase: 'accept', quorums, acceptors, have: counting(mapGet(accepted, String(slot)) ?? []) },
         isAnswer: (message) => message.type === 'Accepted' && message.ballot === ballot && message.slot === slot,
       },
       { of: say('tally.slot', { slot, value: vote?.value ?? '' }), by: server.id, era: ballot, slot: slot - 1 },
@@ -229,5 +230,5 @@ function tell(past: MultiPast, { process, milestone, facts, step }: Milestone): 
     return claimOf('leadsAll', process, values, { chapter, next: dies });
   }
   if (milestone !== 'chosen' || facts.value === nothing) return null;
-  return claimOf('slotChosen', process, values, { next: dies });
+  return claimOf('slotChosen', process, { ...values, quorums: past.setup.config.quorums.type }, { next: dies });
 }

@@ -22,7 +22,8 @@ export function withBallotColours<P extends ProtocolTypes>(
   const colouredIn = (world: World<P>) => {
     const proposers = proposersIn(world);
     return <T extends { readonly era: Era }>(part: T): T =>
-      typeof part.era === 'number' ? { ...part, era: eraOf(part.era, proposers) } : part;
+      // Only a disk at the start can have ballot 0. It belongs to no proposer.
+      typeof part.era === 'number' ? { ...part, era: part.era === 0 ? 'none' : eraOf(part.era, proposers) } : part;
   };
   return {
     ...story,

@@ -3,8 +3,10 @@ import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../../../kernel
 import type { Auditor } from '../../../../kernel/protocol';
 import { actorOf, milestoneOf } from '../../../../kernel/run';
 import { isRunning, processOf, type World } from '../../../../kernel/world';
-import { type Audited, audited } from '../../../shared/audit';
-import { isQuorum, type Voters, votersFor, withVoter } from '../quorums';
+import { type Audited, audited, type Report } from '../../../shared/audit';
+import { type Voters, votersFor, withVoter } from '../quorums';
+import type { Proposal } from '../state';
+import { isEnough } from './is-enough';
 import { type Slots, slotsFrom } from './slots';
 import type { MultiPaxos } from './state';
 
@@ -28,24 +30,24 @@ export const auditor: Auditor<MultiPaxos> = {
     { id: 'one-value-a-slot', source: 'Lamport 2001, section 3' },
     { id: 'same-log', source: 'Lamport 2001, section 3: all servers execute the same sequence' },
   ],
-  begin: (): Ghost => ({ votes: emptyMap(), chosen: emptyMap(), believed: emptyMap(), broken: [] }),
+  /** The disks can have votes at the start. */
+  begin(world): Ghost {
+    let ghost: Ghost = { votes: emptyMap(), chosen: emptyMap(), believed: emptyMap(), broken: [] };
+    for (const { id, disk } of world.processes)
+      for (const [slot, vote] of slotsFrom(disk.stable.slots, 1))
+        if (vote !== null) ghost = counted(ghost, { ...vote, id, slot }, world, () => {});
+    return ghost;
+  },
   observe(known, before, after, step) {
     const id = actorOf(step);
     if (id === null) return [known, []];
-    const { quorums, servers } = after.setup.config;
     return audited(known as Ghost, { process: id }, (report) => {
       let ghost = known as Ghost;
       for (const effect of step.effects) {
         const reached = milestoneOf(effect);
         if (reached?.milestone !== 'accepted') continue;
-        const [slot, value] = [Number(reached.facts.slot), String(reached.facts.value)];
-        const key = `${slot} ${reached.facts.ballot} ${value}`;
-        ghost = { ...ghost, votes: withVoter(ghost.votes, key, id) };
-        const values = chosenFor(ghost, slot);
-        if (values.includes(value) || !isQuorum(quorums, servers, 'accept', votersFor(ghost.votes, key))) continue;
-        // Two quorums can choose different values although no server has noticed it.
-        if (values[0] !== undefined) report('one-value-a-slot', { slot, value, other: values[0] });
-        ghost = { ...ghost, chosen: mapSet(ghost.chosen, String(slot), [...values, value]) };
+        const { slot, ballot, value } = reached.facts;
+        ghost = counted(ghost, { id, slot: Number(slot), ballot: Number(ballot), value: String(value) }, after, report);
       }
       const [old, slots] = [before, after].map((world) => slotsOf(world, id));
       if (old === slots) return ghost;
@@ -61,3 +63,18 @@ export const auditor: Auditor<MultiPaxos> = {
     });
   },
 };
+
+/** Adds a vote. Two quorums can choose different values although no server has noticed it. */
+function counted(
+  ghost: Ghost,
+  { id, slot, ballot, value }: Proposal & { readonly id: ProcessId; readonly slot: number },
+  { setup }: World<MultiPaxos>,
+  report: Report,
+): Ghost {
+  const key = `${slot} ${ballot} ${value}`;
+  const votes = withVoter(ghost.votes, key, id);
+  const values = chosenFor(ghost, slot);
+  if (values.includes(value) || !isEnough(setup.config, 'accept', votersFor(votes, key))) return { ...ghost, votes };
+  if (values[0] !== undefined) report('one-value-a-slot', { slot, value, other: values[0] });
+  return { ...ghost, votes, chosen: mapSet(ghost.chosen, String(slot), [...values, value]) };
+}

@@ -13,10 +13,11 @@ const { sendAway, prepare, notePromise, lead, takeRequest, nextHeartbeat, noteAc
 const acts: Acts<MultiPaxos, MultiContext> = {
   ...{ waitForLeader, follow, answerPrepare, answerAccept, answerHeartbeat, takeChosen, refuse, noteRefusal, sendAway },
   ...{ prepare, notePromise, lead, takeRequest, nextHeartbeat, noteAccepted, countOwn, update, noteSaved },
+  keepRequest: server.keepRequest,
 };
-const { isNewer, isOlder, isCurrent, hasPromises } = server;
+const { isNewer, isOlder, isCurrent, hasPromises, onlyProposes } = server;
 const guards: Readonly<Record<string, (knows: MultiContext, event: MultiEvent) => boolean>> = {
-  ...{ isNewer, isOlder, isCurrent, hasPromises },
+  ...{ isNewer, isOlder, isCurrent, hasPromises, onlyProposes },
 };
 
 const source = { source: 'Lamport 2001, section 3' };
@@ -29,6 +30,7 @@ const fromLeader = (action: string) => [
   { actions: action },
 ];
 const refused = [{ guard: 'isCurrent', target: 'following', actions: ['noteRefusal', 'follow'] }];
+const early = { guard: 'onlyProposes', actions: 'keepRequest' };
 
 export const definition = {
   id: 'server',
@@ -43,7 +45,11 @@ export const definition = {
     synced: { actions: 'noteSaved' },
   },
   states: {
-    following: { id: 'following', meta: source, on: { silence: { target: 'preparing' } } },
+    following: {
+      id: 'following',
+      meta: source,
+      on: { silence: { target: 'preparing' }, request: { ...early, description: '', target: 'preparing' } },
+    },
     // Phase 1, once for all slots.
     preparing: {
       meta: source,
@@ -52,6 +58,7 @@ export const definition = {
       on: {
         Promise: { guard: 'isCurrent', actions: 'notePromise' },
         Refused: refused,
+        request: early,
         // Messages are lost, or a majority is down. As in Paxos, the server tries again with a new ballot.
         silence: { target: 'preparing', reenter: true },
       },
@@ -74,7 +81,7 @@ export const definition = {
 };
 
 const first = (input: BootInput<MultiPaxos>): MultiContext => ({
-  ...{ ...knownAtStart(input), leader: null, seen: 0, lead: null, waiting: [] },
+  ...{ ...knownAtStart(input), leader: null, seen: 0, lead: null, waiting: [], early: [] },
 });
 const chart = chartOfTurns({ definition, acts, guards, first });
 

@@ -7,6 +7,7 @@ const safety = {
   'promise-for-all-slots': 'PMS, section 3: one prepare request for infinitely many instances',
   'keeps-promise': 'PMS, section 2.2, P1a',
   'chosen-by-ballot': 'PSUM: a follower marks only what it has accepted in the ballot of this leader',
+  'quorums-meet': 'Howard, Malkhi, Spiegelman 2016: each quorum that promises meets each quorum that accepts',
 } as const;
 const decisions = {
   'fills-gaps': 'PMS, section 3: no-op commands',

@@ -3,10 +3,10 @@ import { mapGet, mapSet } from '../../../../kernel/persistent-map';
 import type { Facts } from '../../../../kernel/protocol';
 import * as shared from '../../../shared/turn';
 import { ballotAfter, newestOf } from '../ballots';
-import { isQuorum } from '../quorums';
+import { isEnough } from './is-enough';
 import { holds, type MultiRule } from './rules';
 import { slotsFrom, type Vote, voteIn, votesFrom, withVote } from './slots';
-import type { Arrival, Lead, MultiContext, MultiEvent, MultiPaxos } from './state';
+import type { Arrival, Asked, Lead, MultiContext, MultiEvent, MultiPaxos } from './state';
 
 export type Turn = shared.Turn<MultiPaxos, MultiContext>;
 const { know, reach, reply, send, sendOnceSaved, startTimer, stopTimer, write } = shared;
@@ -16,6 +16,8 @@ const because = (turn: Turn, rule: MultiRule, facts: Facts): void => shared.beca
 export const nothing = '-';
 
 const others = ({ config, self }: MultiContext): readonly ProcessId[] => config.servers.filter((id) => id !== self);
+const otherAcceptors = ({ config, self }: MultiContext): readonly ProcessId[] =>
+  config.acceptors.filter((id) => id !== self);
 const accepters = ({ accepted }: Lead, slot: number): readonly ProcessId[] => mapGet(accepted, String(slot)) ?? [];
 
 // Guards
@@ -30,19 +32,26 @@ export const isOlder = ({ stable, rulesOff }: MultiContext, event: MultiEvent): 
 export const isCurrent = ({ lead }: MultiContext, event: MultiEvent): boolean =>
   event.kind === 'message' && event.message.ballot === lead?.ballot;
 export const hasPromises = ({ config, lead }: MultiContext): boolean =>
-  isQuorum(config.quorums, config.servers, 'promise', lead?.promises.map(({ from }) => from) ?? []);
+  isEnough(config, 'promise', lead?.promises.map(({ from }) => from) ?? []);
+/** A process whose only role is to propose does not send its client away. It tries to lead, as in Paxos. */
+export const onlyProposes = ({ config, self }: MultiContext): boolean =>
+  config.proposers.includes(self) && !config.acceptors.includes(self);
 
 // A server that does not lead
 
-export const waitForLeader = (turn: Turn): void => startTimer(turn, 'silence', ...turn.context.config.patience);
+export function waitForLeader(turn: Turn): void {
+  const { config, self } = turn.context;
+  if (config.proposers.includes(self)) startTimer(turn, 'silence', ...config.patience);
+}
 
 export function follow(turn: Turn): void {
   if (turn.context.lead !== null) {
     stopTimer(turn, 'heartbeat');
     reach(turn, 'steppedDown', { ballot: turn.context.lead.ballot });
   }
+  for (const asked of turn.context.early) sendAway(turn, asked);
   // `waiting` stays. If the next leader finishes these slots, the clients get their answers.
-  know(turn, { lead: null });
+  know(turn, { lead: null, early: [] });
   waitForLeader(turn);
 }
 
@@ -129,7 +138,7 @@ export function refuse(turn: Turn, event: MultiEvent): void {
 export const noteRefusal = (turn: Turn, { message }: Arrival<'Refused'>): void =>
   know(turn, { seen: Math.max(turn.context.seen, message.promised) });
 
-export function sendAway(turn: Turn, event: Extract<MultiEvent, { readonly kind: 'request' }>): void {
+export function sendAway(turn: Turn, event: Asked): void {
   const { leader } = turn.context;
   because(turn, 'not-the-leader', { leader });
   reply(turn, event.id, { error: 'NOTLEADER', value: leader === null ? null : String(leader) });
@@ -150,9 +159,11 @@ export function prepare(turn: Turn): void {
   const own = { from: self, open, votes: votesFrom(stable.slots, open) };
   know(turn, { leader: null, lead: { ballot, promises: [own], accepted: null } });
   reach(turn, 'prepared', { ballot });
-  for (const id of others(turn.context)) sendOnceSaved(turn, id, { type: 'Prepare', ballot, open });
+  for (const id of otherAcceptors(turn.context)) sendOnceSaved(turn, id, { type: 'Prepare', ballot, open });
   waitForLeader(turn);
 }
+
+export const keepRequest = (turn: Turn, asked: Asked): void => know(turn, { early: [...turn.context.early, asked] });
 
 const knowLead = (turn: Turn, change: Partial<Lead>): void => {
   const { lead } = turn.context;
@@ -193,6 +204,8 @@ export function lead(turn: Turn): void {
     else because(turn, 'finishes-votes', { slot, value: taken.value, ballot: taken.ballot });
     propose(turn, slot, taken?.value ?? nothing);
   }
+  for (const asked of turn.context.early) takeRequest(turn, asked);
+  know(turn, { early: [] });
   sendHeartbeats(turn);
 }
 
@@ -204,10 +217,10 @@ function propose(turn: Turn, slot: number, value: string): void {
   write(turn, { slots: withVote(stable.slots, slot, { ballot, value, chosen: false }) });
   const { open } = turn.context.stable.slots;
   // The others can write at the same time. The leader counts its own vote later, in `countOwn`.
-  for (const id of others(turn.context)) send(turn, id, { type: 'Accept', ballot, slot, value, open });
+  for (const id of otherAcceptors(turn.context)) send(turn, id, { type: 'Accept', ballot, slot, value, open });
 }
 
-export function takeRequest(turn: Turn, { id, request }: Extract<MultiEvent, { readonly kind: 'request' }>): void {
+export function takeRequest(turn: Turn, { id, request }: Asked): void {
   // Does not wait for earlier slots: any number of commands can be in flight.
   const slot = turn.context.stable.slots.votes.length + 1;
   know(turn, { waiting: [...turn.context.waiting, { request: id, slot, value: request.value }] });
@@ -232,7 +245,7 @@ function sendAgain(turn: Turn): void {
   const { open } = stable.slots;
   for (const [slot, vote] of slotsFrom(stable.slots, open)) {
     if (vote === null || vote.chosen || vote.ballot !== own.ballot) continue;
-    const missing = others(turn.context).filter((id) => !accepters(own, slot).includes(id));
+    const missing = otherAcceptors(turn.context).filter((id) => !accepters(own, slot).includes(id));
     for (const id of missing) send(turn, id, { type: 'Accept', ballot: own.ballot, slot, value: vote.value, open });
   }
 }
@@ -258,7 +271,7 @@ function count(turn: Turn, slot: number, from: ProcessId): void {
   knowLead(turn, { accepted: mapSet(own.accepted, String(slot), accepted) });
   const vote = voteIn(stable.slots, slot);
   if (vote === null || vote.chosen) return;
-  if (!isQuorum(config.quorums, config.servers, 'accept', accepted)) return;
+  if (!isEnough(config, 'accept', accepted)) return;
   because(turn, 'quorum-accepted', { slot, value: vote.value, ballot: vote.ballot });
   write(turn, { slots: withVote(stable.slots, slot, { ...vote, chosen: true }) });
   reach(turn, 'chosen', { slot, value: vote.value });
@@ -302,8 +315,9 @@ const isOwn = (own: Lead, vote: Vote, from: ProcessId, slot: number): boolean =>
 
 /** The milestone comes after the write. A vote that a crash can still erase must not count for the invariants. */
 export function noteSaved(turn: Turn, { stable }: Extract<MultiEvent, { readonly kind: 'synced' }>): void {
-  const before = turn.context.durable;
+  const { durable: before, config, self } = turn.context;
   shared.noteSaved(turn, stable);
+  if (!config.acceptors.includes(self)) return;
   for (const [slot, vote] of slotsFrom(stable.slots, before.slots.open)) {
     const old = voteIn(before.slots, slot);
     if (vote !== null && (vote.ballot !== old?.ballot || vote.value !== old.value))

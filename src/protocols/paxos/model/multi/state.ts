@@ -3,11 +3,15 @@ import type { PersistentMap } from '../../../../kernel/persistent-map';
 import type { ChartEvent } from '../../../shared/machine';
 import type { Knowledge } from '../../../shared/turn';
 import type { Quorums } from '../quorums';
+import type { Role } from '../state';
 import type { Slots, Vote } from './slots';
 
 /** Every server knows the configuration. Times are in milliseconds. */
 export interface MultiConfig {
+  /** Every process keeps a log of the chosen values. Only proposers lead, and only acceptors count for a quorum. */
   readonly servers: readonly ProcessId[];
+  readonly proposers: readonly ProcessId[];
+  readonly acceptors: readonly ProcessId[];
   readonly quorums: Quorums;
   readonly heartbeat: number;
   /** How long a server waits for a leader before it tries to lead. */
@@ -56,6 +60,8 @@ export interface MultiContext extends Knowledge<MultiPaxos> {
   readonly lead: Lead | null;
   /** Clients, with the slot of their command. */
   readonly waiting: readonly { readonly request: RequestId; readonly slot: number; readonly value: string }[];
+  /** Requests that wait for the end of phase 1. */
+  readonly early: readonly Asked[];
 }
 /** What a server knows that leads, or that tries to. */
 export interface Lead {
@@ -90,7 +96,9 @@ export interface MultiPaxos {
   milestone: 'prepared' | 'leads' | 'accepted' | 'chosen' | 'steppedDown';
   channel: never;
   config: MultiConfig;
-  kind: 'server';
+  /** `server` has all three roles. */
+  kind: Role | 'server';
 }
 export type MultiEvent = ChartEvent<MultiPaxos>;
+export type Asked = Extract<MultiEvent, { readonly kind: 'request' }>;
 export type Arrival<T extends MultiMessage['type']> = Extract<MultiEvent, { readonly type: T }>;

@@ -88,7 +88,13 @@ const multi: Checked<MultiPaxos> = {
   votesOf: ({ slots }) =>
     votesFrom(slots, 1).flatMap((vote, slot) => (vote === null || vote.chosen ? [] : [{ slot, ...vote }])),
   valueOf: (label) => label,
-  isQuorum: ({ quorums, servers }, _, have) => isQuorum(quorums, servers, 'accept', have),
+  isQuorum: ({ quorums, acceptors }, _, have) =>
+    isQuorum(
+      quorums,
+      acceptors,
+      'accept',
+      acceptors.filter((id) => have.includes(id)),
+    ),
 };
 
 describe('the cards show a value as chosen if and only if a quorum has accepted it in one ballot', () => {

@@ -1,0 +1,60 @@
+import type { Read } from '../../../../kernel/dialect';
+import type { Setup } from '../../../../kernel/world';
+import { checkKeys, type Field, fieldOf, isRecord, readCommon, wholeNumber } from '../../../shared/fields';
+import { rules } from '../../model/multi/rules';
+import { noSlots, slotsFrom, withVote } from '../../model/multi/slots';
+import type { MultiConfig, MultiPaxos, MultiStable } from '../../model/multi/state';
+import { defaults, readBallots, readFrom, readProposal, readQuorums, readRoles } from '../dialect/setup-reader';
+import { writeQuorums, writeRoles } from '../dialect/setup-writer';
+
+export { defaults };
+
+const mostSlots = 1000;
+
+/** Unless the front matter names a role, there are three servers with all roles. */
+export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<MultiPaxos>> {
+  const hasRoles = ['proposers', 'acceptors', 'learners'].some((key) => key in fields);
+  const root: Field = { value: hasRoles ? fields : { servers: '3', ...fields }, path: [], problems: [] };
+  const { members, roles, disks } = readRoles(root, defaults);
+  const { proposers, acceptors } = roles;
+  const common = readCommon(root, defaults, rules);
+  const field = fieldOf(root, 'config');
+  checkKeys(field, ['heartbeat', 'patience']);
+  const heartbeat = wholeNumber(fieldOf(field, 'heartbeat'), { from: 1, to: 60_000, otherwise: 50 });
+  const patience = wholeNumber(fieldOf(field, 'patience'), { from: 2 * heartbeat, to: 600_000, otherwise: 150 });
+  const config: MultiConfig = {
+    ...{ servers: members.map(({ id }) => id), proposers, acceptors, heartbeat, patience: [patience, 2 * patience] },
+    quorums: readQuorums(fieldOf(root, 'quorums'), acceptors, common.rulesOff),
+  };
+  const processes = members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name)) }));
+  return readFrom(root, { protocol: 'multi-paxos', config, ...common, processes });
+}
+
+/** A disk such as `{promised: 5, accepted: {7: {ballot: 3, value: x}}}`. A vote without a slot is in slot 1. */
+function readDisk(field: Field): MultiStable {
+  const accepted = fieldOf(field, 'accepted');
+  const hasSlots = isRecord(accepted.value) && !('value' in accepted.value);
+  let [slots, newest] = [noSlots, 0];
+  for (const key of hasSlots ? Object.keys(accepted.value) : ['1']) {
+    const own = hasSlots ? fieldOf(accepted, key) : accepted;
+    const slot = wholeNumber({ ...own, value: key }, { from: 1, to: mostSlots, otherwise: 1 });
+    const vote = readProposal(own);
+    if (vote === null) continue;
+    slots = withVote(slots, slot, { ...vote, chosen: false });
+    newest = Math.max(newest, vote.ballot);
+  }
+  return { ...readBallots(field, newest), slots };
+}
+
+export const writeSetup = (setup: Setup<MultiPaxos>) => ({
+  ...{ ...writeRoles(setup, acceptedOn), quorums: writeQuorums(setup.config.quorums) },
+  config: { heartbeat: setup.config.heartbeat, patience: setup.config.patience[0] },
+});
+
+/** The votes on a disk by slot, as front matter and facts write them. */
+export function acceptedOn({ slots }: MultiStable): object | null {
+  const votes = [...slotsFrom(slots, 1)].flatMap(([slot, vote]) =>
+    vote === null ? [] : [[slot, { ballot: vote.ballot, value: vote.value }]],
+  );
+  return votes.length === 0 ? null : Object.fromEntries(votes);
+}
