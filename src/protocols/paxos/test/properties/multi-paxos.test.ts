@@ -3,18 +3,26 @@ import { replay } from '../../../../kernel/run';
 import { toArray } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
 import { mend, run } from '../../../shared/test/chaos';
+import { untilWritten } from '../../../shared/test/liveness';
+import { leaderOf } from '../../explain/multi/cluster';
 import { rules } from '../../model/multi/rules';
 import { votesFrom } from '../../model/multi/slots';
 import { chaos, leaders } from '../multi-fixture';
 
-const seeds = 500;
+const seeds = 2000;
+/** So many runs go on for seconds after the repair. That takes longer than the faults. */
+const longRuns = 500;
 
 describe('multi-paxos with all faults', () => {
-  it('keeps one value for each slot, and all servers have the same log after a repair', () => {
+  it('keeps one value for each slot, and after a repair chooses another value and gives all servers the same log', () => {
     for (let seed = 1; seed <= seeds; seed++) {
       const trace = chaos(seed);
       const broken = toArray(trace.violations);
       if (broken.length > 0) expect.fail(`seed ${seed}: ${JSON.stringify(broken)}`);
+      const written = untilWritten(mend(trace), { type: 'propose', value: 'last' }, leaderOf, 3000);
+      if (written === null) expect.fail(`seed ${seed}: no value is chosen after a repair`);
+      if (written.violations.length > 0) expect.fail(`seed ${seed}: broken after the repair`);
+      if (seed > longRuns) continue;
       const later = run(mend(trace), 3000);
       const logs = later.head.world.processes.filter(isRunning).map(({ state }) => state.context.stable.slots);
       // A server can keep votes for later slots that nobody has finished.

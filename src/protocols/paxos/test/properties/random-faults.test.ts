@@ -5,7 +5,7 @@ import { mend, run, tryAct } from '../../../shared/test/chaos';
 import { rules } from '../../model/rules';
 import { chaos } from '../setup-fixture';
 
-const seeds = 1000;
+const seeds = 2000;
 
 describe('paxos with all faults', () => {
   it('never chooses two values, and chooses one after a repair', () => {
@@ -20,6 +20,7 @@ describe('paxos with all faults', () => {
       const outcome = toArray(later.head.world.requests).at(-1)?.outcome;
       if (outcome?.type !== 'answered' || outcome.result.value === null)
         expect.fail(`seed ${seed}: no value is chosen`);
+      if (later.violations.length > 0) expect.fail(`seed ${seed}: broken after the repair`);
       if (seed % 50 === 0) expect(toArray(replay(trace).steps)).toEqual(toArray(trace.steps));
     }
   });

@@ -5,13 +5,17 @@ import { toArray } from '../../../../kernel/vector';
 import { perform } from '../../../../scenario/play';
 import { switchesIn } from '../../../shared/rules';
 import { mend, run } from '../../../shared/test/chaos';
+import { untilWritten } from '../../../shared/test/liveness';
 import { scriptOf } from '../../../shared/test/script';
 import { raftEntry } from '../../entries';
+import { leaderOf } from '../../explain/cluster';
 import { raft } from '../../model/protocol';
 import { rules } from '../../model/rules';
 import { chaos, type RaftTrace } from './chaos';
 
-const seeds = 600;
+const seeds = 2000;
+/** So many runs go on for seconds after the repair. That takes longer than the faults. */
+const longRuns = 600;
 
 /** A removed server does not hear the leader, so it campaigns forever. Only the check of the quorum protects the others. */
 const canBeDisturbed = ({ setup, head: { world } }: RaftTrace): boolean =>
@@ -19,13 +23,17 @@ const canBeDisturbed = ({ setup, head: { world } }: RaftTrace): boolean =>
   world.processes.some(({ disk: { stable } }) => stable.log.memberships.length > 1 || stable.log.base.index > 0);
 
 describe('raft with all faults', () => {
-  it('keeps its invariants, reaches all milestones, and elects a leader after a repair', () => {
+  it('keeps its invariants, reaches all milestones, and commits a write after a repair', () => {
     const reached = new Set<string>();
     for (let seed = 1; seed <= seeds; seed++) {
       const trace = chaos(seed);
       const broken = toArray(trace.violations);
       if (broken.length > 0) expect.fail(`seed ${seed}: ${JSON.stringify(broken)}`);
       for (const { milestone } of toArray(trace.milestones)) reached.add(milestone);
+      const written = untilWritten(mend(trace), { type: 'set', key: 'x', value: 'last' }, leaderOf, 4000);
+      if (written === null) expect.fail(`seed ${seed}: no write is committed after a repair`);
+      if (written.violations.length > 0) expect.fail(`seed ${seed}: broken after the repair`);
+      if (seed > longRuns) continue;
       const later = run(mend(trace), 4000);
       if (canBeDisturbed(later)) continue;
       const leaders = later.head.world.processes.filter(
