@@ -35,12 +35,13 @@ export const isCurrent = ({ stable, rulesOff }: RaftContext, event: RaftEvent): 
  * A server that hears its leader does not help to replace it, unless that leader has asked for it (section 4.2.3).
  * Otherwise a removed server that gets no heartbeats could depose one leader after another.
  */
-export const isProtected = ({ config, hearsLeader, role }: RaftContext, event: RaftEvent): boolean => {
+export const isProtected = ({ config, hearsLeader, leader, role }: RaftContext, event: RaftEvent): boolean => {
   if (!config.checkQuorum || event.kind !== 'message') return false;
   const { message } = event;
   // Without this exception, no server would vote for the successor that a live leader has chosen (section 3.10).
   const isAsked = message.type === 'RequestVote' && message.asked;
-  return !isAsked && (hearsLeader || role.type === 'leader');
+  // A leader that campaigns again has given up its term. Its own followers must not hold it up (HashiCorp Raft, issue 606).
+  return !isAsked && event.from !== leader && (hearsLeader || role.type === 'leader');
 };
 
 /** After a partition, a server could return with a high term and depose a good leader. So it asks first (section 9.6). */
