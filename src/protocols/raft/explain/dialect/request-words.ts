@@ -64,7 +64,10 @@ function readNumbered(words: Words, from: number, write: Write): ReadRequest {
 function readChanges(words: Words, from: number, setup?: Setup<Raft>): ReadWords<readonly Change[]> {
   const value: Change[] = [];
   for (let i = from; i < Math.max(words.length, from + 1); i += 2) {
-    const type = ownValue(changes, words[i]?.toLowerCase() ?? '');
+    // Another server after a change gets the same change.
+    const isMore = value.length > 0 && serverIn(words[i], setup) !== null;
+    const type = isMore ? value.at(-1)?.type : ownValue(changes, words[i]?.toLowerCase() ?? '');
+    if (isMore) i--;
     const others = from === 0 ? 'set, increment, get, session, joint, transfer, ' : '';
     if (type === undefined) return fail(i, `scenario.oneOf ${others}${Object.keys(changes).join(', ')}`);
     const id = serverIn(words[i + 1], setup);
