@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
 import { type ProcessId, processId } from '../../../../kernel/ids';
-import { slice, vectorOf } from '../../../../kernel/vector';
 import { alone } from '../../../shared/test/alone';
+import type { Row } from '../../../shared/test/report';
+import { row } from '../../../shared/test/vectors';
 import { readRequest } from '../../explain/dialect/request-words';
 import { type BackOff, hintOf, newestBelow, retryAt } from '../../model/back-off';
-import { emptyLog, firstNew, isUpToDate, type Log, lastIndex, merge, type Position, termAt } from '../../model/log';
+import { firstNew, isUpToDate, type Log, lastIndex, merge, type Position, termAt } from '../../model/log';
 import { agreedIndex, type Members, membersOf, poll } from '../../model/members';
 import { raft } from '../../model/protocol';
 import { setupOf } from '../setup-fixture';
+import { commitAfter, entry, logOf, type Terms, termsOf } from './server';
 
 /** Inputs and results of other implementations: etcd, HashiCorp Raft and the dissertation. */
 interface Vectors {
@@ -46,6 +47,13 @@ interface Vectors {
     readonly terms: Terms;
     readonly expected: number;
   }[];
+  readonly commit: readonly {
+    readonly id: string;
+    readonly matches: Terms;
+    readonly log: Terms;
+    readonly term: number;
+    readonly expected: number;
+  }[];
   /** An answer is a value or an error. */
   readonly sessions: readonly {
     readonly id: string;
@@ -59,56 +67,53 @@ interface Lists {
   readonly outgoing: Terms;
 }
 type Known = Readonly<Record<string, number | null>>;
-type Terms = readonly number[];
 
 const vectors: Vectors = JSON.parse(readFileSync(new URL('vectors.json', import.meta.url), 'utf8'));
 
 const ids = (numbers: Terms): readonly ProcessId[] => numbers.map(processId);
 const members = ({ voters, outgoing }: Lists): Members => ({ ...membersOf(ids(voters)), outgoing: ids(outgoing) });
-const entry = (term: number) => ({ term, command: { type: 'none' } }) as const;
-const logOf = (terms: Terms, base: Position = { index: 0, term: 0 }): Log => ({
-  ...{ ...emptyLog(membersOf([])), base, entries: vectorOf(terms.map(entry)) },
-});
 const defined = <T>(values: Readonly<Record<string, T | null>>): Readonly<Record<string, T>> =>
   Object.fromEntries(Object.entries(values).flatMap(([key, value]) => (value === null ? [] : [[key, value]])));
 
-describe('raft agrees with other implementations', () => {
-  it.each(vectors.agreed)('$id: the index that a majority has', ({ known, expected, ...lists }) => {
+const logs = { X: logOf([2, 2, 5, 5, 5]), Y: logOf([3, 3, 4, 4, 4], { index: 10, term: 3 }) };
+const methods: readonly BackOff[] = ['one', 'length', 'term', 'hint'];
+
+/** The vectors of `vectors.json`. */
+export const tableRows = (): readonly Row[] => [
+  ...vectors.agreed.map(({ known, expected, ...lists }) => {
     const index = agreedIndex(members(lists), defined(known));
-    expect(index === Number.POSITIVE_INFINITY ? 'infinite' : index).toBe(expected);
-  });
-
-  it.each(vectors.poll)('$id: the result of an election', ({ votes, expected, ...lists }) => {
-    expect(poll(members(lists), defined(votes))).toBe(expected);
-  });
-
-  it.each(vectors.upToDate)('$id: who may lead', ({ own, candidate, granted }) => {
-    expect(isUpToDate(candidate, own)).toBe(granted);
-  });
-
-  const logs = { X: logOf([2, 2, 5, 5, 5]), Y: logOf([3, 3, 4, 4, 4], { index: 10, term: 3 }) };
-  it.each(vectors.newestBelow)('$id: the last entry up to a term', ({ log, index, term, expected }) => {
-    expect(newestBelow(logs[log], index, term)).toBe(expected);
-  });
-
-  const methods: readonly BackOff[] = ['one', 'length', 'term', 'hint'];
-  it.each(vectors.probes)('$id: how a leader finds the last shared entry', ({ leader, follower, ...expected }) => {
-    for (const method of methods) expect(probes(method, logOf(leader), logOf(follower))).toEqual(expected[method]);
-  });
-
-  it.each(vectors.append)('$id: the log after new entries', ({ log, previous, entries, after }) => {
-    const merged = merge(logOf(log), previous.index, entries.map(entry));
-    expect(Array.from(slice(merged.entries), ({ term }) => term)).toEqual(after);
-  });
-
-  it.each(vectors.conflict)('$id: the first entry that is new', ({ first, terms, expected }) => {
-    expect(firstNew(logOf([1, 2, 3]), first - 1, terms.map(entry)) ?? 0).toBe(expected);
-  });
-
-  it.each(vectors.sessions)('$id: what a client hears', ({ requests, answers }) => {
-    expect(answersTo(requests)).toEqual(answers);
-  });
-});
+    return row(lists.id, 'the index that a majority has', expected, Number.isFinite(index) ? index : 'infinite');
+  }),
+  ...vectors.poll.map(({ votes, expected, ...lists }) =>
+    row(lists.id, 'the result of an election', expected, poll(members(lists), defined(votes))),
+  ),
+  ...vectors.upToDate.map(({ id, own, candidate, granted }) =>
+    row(id, 'who may lead', granted, isUpToDate(candidate, own)),
+  ),
+  ...vectors.newestBelow.map(({ id, log, index, term, expected }) =>
+    row(id, 'the last entry up to a term', expected, newestBelow(logs[log], index, term)),
+  ),
+  ...vectors.probes.flatMap(({ id, leader, follower, ...expected }) =>
+    methods.map((method) =>
+      row(
+        id,
+        'how a leader finds the last shared entry',
+        expected[method],
+        probes(method, logOf(leader), logOf(follower)),
+      ),
+    ),
+  ),
+  ...vectors.append.map(({ id, log, previous, entries, after }) =>
+    row(id, 'the log after new entries', after, termsOf(merge(logOf(log), previous.index, entries.map(entry)))),
+  ),
+  ...vectors.conflict.map(({ id, first, terms, expected }) =>
+    row(id, 'the first entry that is new', expected, firstNew(logOf([1, 2, 3]), first - 1, terms.map(entry)) ?? 0),
+  ),
+  ...vectors.commit.map(({ id, matches, log, term, expected }) =>
+    row(id, 'what a leader commits', expected, commitAfter({ log, term, matches })),
+  ),
+  ...vectors.sessions.map(({ id, requests, answers }) => row(id, 'what a client hears', answers, answersTo(requests))),
+];
 
 /** The entries that a leader asks about, up to the first that the follower has too. */
 function probes(method: BackOff, leader: Log, follower: Log): Terms {
