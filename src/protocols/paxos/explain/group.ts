@@ -26,7 +26,8 @@ export function chosenIn({ milestones, setup }: Past<Paxos>): Choice | null {
   const known = choices.get(milestones);
   if (known !== undefined) return known;
   const found = firstChoice({ milestones, setup });
-  choices.set(milestones, found);
+  // All runs begin with the same empty list, but their disks differ.
+  if (milestones.length > 0) choices.set(milestones, found);
   return found;
 }
 
