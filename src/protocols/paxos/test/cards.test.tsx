@@ -1,5 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { handout } from '../../../pictures/handout';
+import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { installPlayer } from '../../../player/player';
 import { playerOf, stillClock } from '../../../player/player-fixture';
 import { compactMeasures, measure } from '../../../views/story/measures';
@@ -35,4 +37,16 @@ it('shows the balance and the vote on seven cards in half a window', () => {
     </MeasuresContext>,
   );
   for (const text of ['undo 100', 'redo 110', 'prepared']) expect(markup).toContain(`>${text}<`);
+});
+
+it('keeps two rows of text below the line of a card in a handout', async () => {
+  const commit = entries.find(({ protocol }) => protocol.id === 'paxos-commit');
+  const player = playerOf('---\n---\nrun settled\nP1 transfer 10\nrun until P2 sends Vote\n', stillClock(), commit);
+  player.getState().toEnd();
+  const parts = await handout(handoutInput(player), easel, { report: () => {}, signal: new AbortController().signal });
+  const card =
+    /<path d="M[\d.]+ (\d+)V(?:(?!<path d="M[\d.]+ \d+V)[\s\S])*? y="([\d.]+)" font-size="([\d.]+)"[^>]*>undo 100</;
+  const [, line, baseline, size] = card.exec(parts.join('')) ?? [];
+  // The letter d is three quarters of the font size high.
+  expect(Number(baseline) - 0.75 * Number(size)).toBeGreaterThanOrEqual(Number(line));
 });

@@ -61,7 +61,7 @@ export function Disk(props: CardProps): JSX.Element {
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? 26 : (bottom - line) / 2);
   const x = isStacked ? middleOf(box) - Math.max(cells.width, marks.width) / 2 : box.x + sizes.pad;
   const textX = isStacked ? middleOf(box) : hasTwoLines ? x + 2 : box.x + box.width - sizes.pad;
-  const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? 20 : 23) : y;
+  const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? Math.max(20, sizes.kept) : 23) : y;
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
   // A narrow card has no words meanwhile, so the entry can move away from the name.
