@@ -50,7 +50,9 @@ const plain: Story<MultiPaxos> = {
   period(world) {
     const leader = leaderOf(world);
     const ballot = leader === null ? null : (contextOf(processOf(world, leader))?.lead?.ballot ?? null);
-    return ballot === null || !reachesQuorum(world, leader) ? say('period.vacant') : say('period.ballot', { ballot });
+    return leader === null || ballot === null || !reachesQuorum(world, leader)
+      ? say('period.vacant')
+      : say('period.ballot', { ballot, name: nameIn(world, leader) });
   },
   sequel({ head: { world } }) {
     const leader = leaderOf(world);

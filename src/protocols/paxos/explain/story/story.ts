@@ -17,7 +17,13 @@ export const plainStory: Story<Paxos> = {
       Math.max(process.disk.stable.promised, contextOf(process)?.proposer.ballot ?? 0),
     );
     const ballot = Math.max(0, ...ballots);
-    return ballot === 0 ? say('period.start') : say('period.ballot', { ballot });
+    const { proposers, quorums } = world.setup.config;
+    // In Fast Paxos, the first proposer has all fast ballots and the one after them.
+    const owner =
+      proposers[quorums.type === 'fast' && ballot <= quorums.ballots + 1 ? 0 : (ballot - 1) % proposers.length];
+    return owner === undefined || ballot === 0
+      ? say('period.start')
+      : say('period.ballot', { ballot, name: nameIn(world, owner) });
   },
   sequel: (past) => (past.head.world.requests.length === 0 ? ['P1 propose x'] : []),
   write(world, to) {

@@ -20,3 +20,18 @@ it.each(['isolate leader', 'crash leader'])(
     expect(periods[2]?.at).toBe(lost?.at);
   },
 );
+
+// The time line shows a duration after the name. Two numbers in a row would read as one.
+it.each([
+  ['paxos', 'P2 propose x', 'ballot 2 (P2)'],
+  [
+    'fast-paxos',
+    'P1 propose x\nP2 propose y\ndelay Propose P1 -> A3 by 9ms\ndelay Propose P1 -> A4 by 9ms\ndelay Propose P2 -> A1 by 9ms\ndelay Propose P2 -> A2 by 9ms',
+    'ballot 2 (P1)',
+  ],
+  ['multi-paxos', 'timer S2 silence in 0ms', expect.stringMatching(/^ballot \d \(S2\)$/)],
+])('names the proposer after the number of a ballot: %s', (protocol, commands, name) => {
+  const script = scriptOf(`---\nprotocol: ${protocol}\n---\nrun 30ms\n${commands}\nrun settled`, entries);
+  const { id, values } = script.entry.story.period(perform(script).trace.head.world);
+  expect(t(id, values)).toEqual(name);
+});

@@ -16,7 +16,7 @@ export const story: Story<Raft> = {
   period(world) {
     const { leader } = overviewOf(world);
     return leader !== null && canCommit(world, leader.id)
-      ? say('period.term', { term: leader.context.stable.term })
+      ? say('period.term', { term: leader.context.stable.term, name: nameIn(world, leader.id) })
       : say('period.vacant');
   },
   /**
