@@ -126,11 +126,17 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
   return claim(say('claim.leads', { name, term }), news, { ...more, because, terms, isKey: true });
 }
 
-/** Whether the disk of a leader has only the entry with which its term began. Then the page explains that entry. */
+/**
+ * Whether the disk of a leader ends with the entry with which its term began. Then the page explains that entry. After older entries,
+ * that is news only until it is committed.
+ */
 export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId | undefined): boolean {
-  const stable = processes.find((each) => each.id === id)?.disk.stable;
-  if (stable === undefined || setup.rulesOff.length > 0) return false;
-  return lastIndex(stable.log) === 1 && termAt(stable.log, 1) === stable.term;
+  const server = processes.find((each) => each.id === id);
+  if (server === undefined || setup.rulesOff.length > 0) return false;
+  const { log, term } = server.disk.stable;
+  const index = lastIndex(log);
+  const isFirst = termAt(log, index) === term && termAt(log, index - 1) !== term;
+  return isFirst && (index === 1 || index > (contextOf(server)?.commitIndex ?? index));
 }
 
 /** A server has a newer log than a candidate. */

@@ -39,7 +39,7 @@ export function latestNews(past: Past<Raft>): News | null {
     found = latest.get(step);
     if (found !== undefined) break;
     passed.push(step);
-    if (!isNotable(step)) continue;
+    if (!isNotable(step) && !savesFirstEntry(past, step)) continue;
     const told = newsOf(past, step, index < steps.length - 1 ? worldAt(past, index) : head.world);
     if (told !== null) found = { claim: told, step: step.index };
   }
@@ -64,6 +64,13 @@ const isNotable = ({ occurrence, effects }: Step<Raft>): boolean =>
 const isVote = (effect: Effect<Raft>): boolean =>
   effect.type === 'send' && effect.message.type === 'Vote' && effect.message.granted;
 
+/** Whether the disk of a new leader has finished the write that its election began. */
+const savesFirstEntry = ({ steps }: Past<Raft>, { occurrence, cause }: Step<Raft>): boolean =>
+  occurrence.type === 'event' &&
+  occurrence.event.kind === 'synced' &&
+  (at(steps, cause ?? -1)?.effects.some((each) => each.type === 'reach' && each.milestone === 'leaderElected') ??
+    false);
+
 function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim | null {
   const { occurrence, effects } = step;
   if (occurrence.type === 'act') return actClaim(past, step, world);
@@ -72,7 +79,9 @@ function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim |
     const found = claimOf(event, effect);
     if (found !== null) return found;
   }
-  return null;
+  const { actor } = event;
+  const begins = savesFirstEntry(past, step) && overviewOf(world).leader?.id === actor && hasFirstEntry(world, actor);
+  return begins ? toldLeader(world, actor) : null;
 }
 
 /** If one step does several things, the first of these is the news. */

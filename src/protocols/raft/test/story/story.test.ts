@@ -171,7 +171,9 @@ describe('the story of a Raft run', () => {
 
   it('explains the first block, and why a new leader writes it', () => {
     const leads = toldIn('raft-election').filter(({ says }) => /claim\.(leads|firstEntry)$/.test(says.id));
-    expect(leads.map(({ says }) => says.id.replace('raft.story.claim.', ''))).toEqual(['leads', 'firstEntry', 'leads']);
+    expect(leads.map(({ says }) => says.id.replace('raft.story.claim.', ''))).toEqual([
+      ...['leads', 'firstEntry', 'leads', 'firstEntry'],
+    ]);
     expect(leads[0]?.terms).toMatchObject([{ id: 'raft.story.term.block' }]);
     // Here the logs have entries from the beginning.
     expect(toldIn('raft-log-repair')[0]?.terms).toContainEqual({ id: 'raft.story.term.block', values: {} });
