@@ -11,30 +11,55 @@ import { installPlayer, player } from '../../../player/player';
 import { stillClock } from '../../../player/player-fixture';
 import { sourceOf } from '../../../player/source-fixture';
 import { toldRun } from '../../../player/told-run';
+import { perform } from '../../../scenario/play';
 import { openBeside } from '../../../views/lock-step/put-beside';
+import { scriptOf } from '../../shared/test/script';
+import { journeyOf } from '../explain/story/parts';
 
 afterEach(endLockStep);
 vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
 
-const wanted = ['fast-paxos-any-value', 'paxos-leader-ahead'];
-const scenarios = shippedScenarios()
-  .filter(({ id }) => wanted.includes(id))
-  .map(({ id, path }) => sourceOf(id, readFileSync(path, 'utf8')));
+const scenarios = shippedScenarios().map(({ id, path }) => sourceOf(id, readFileSync(path, 'utf8')));
+const translate = createTranslator('en');
 
-it.each([
-  [0, 1, 'two', 'three'],
-  [1, 0, 'three', 'two'],
-])('the comparison of Fast Paxos and Paxos opens with the delays of both', (first, second, ...delays) => {
-  const translate = createTranslator('en');
-  const [one, other] = [first, second].map((i) => scenarios.find(({ id }) => id === wanted[i]) ?? sourceOf('', ''));
+/** What both runs say when their comparison opens. */
+function openings(...ids: readonly [string, string]): readonly string[] {
+  const [one, other] = ids.map((wanted) => scenarios.find(({ id }) => id === wanted));
   if (one === undefined || other === undefined) throw new Error('both runs exist');
   const clock = stillClock();
   installPlayer(createPlayer({ entries, scenarios: [one] }, clock, { language: 'en' }));
   expect(openBeside(player, other, { registry: { entries, scenarios }, clock })).toBeNull();
-  const said = lockStep.getState().pair?.runs.map((run) => {
+  return (lockStep.getState().pair?.runs ?? []).map((run) => {
     const state = run.getState();
-    const scene = [...slice(toldRun(state).telling.scenes)].findLast(({ at }) => at <= state.playhead);
-    return scene?.claim.because && translate(scene.claim.because.id, scene.claim.because.values);
+    const claim = [...slice(toldRun(state).telling.scenes)].findLast(({ at }) => at <= state.playhead)?.claim;
+    return [claim?.says, claim?.because].map((each) => each && translate(each.id, each.values)).join(' ');
   });
-  expect(said).toEqual(delays.map((count) => expect.stringContaining(`It took ${count} message delays`)));
+}
+
+it.each([
+  ['fast-paxos-any-value', 'paxos-leader-ahead', 'It took two message delays', 'It took three message delays'],
+  ['paxos-leader-ahead', 'fast-paxos-any-value', 'It took three message delays', 'It took two message delays'],
+  ['paxos-or-multi-paxos', 'multi-paxos-log', 'took two round trips', 'took one round trip'],
+  ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
+  ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
+])('the comparison of %s and %s opens with the results of both', (first, second, ...results) => {
+  expect(openings(first, second)).toEqual(results.map((result) => expect.stringContaining(result)));
+});
+
+// Runs of two families play from the beginning, so their first sentence names the result.
+it.each([
+  ['paxos-commit-same-crash', 's-2pc-4', 'Paxos Commit will finish without C, and 2PC will block.'],
+  ['raft-same-crash', 'zookeeper-same-crash', 'Raft will lose the write x = 1, and ZooKeeper will keep it.'],
+])('the comparison of %s and %s opens with its result', (first, second, result) => {
+  expect(openings(first, second)[0]).toContain(result);
+});
+
+it.each([
+  ['paxos-or-multi-paxos', [4]],
+  ['multi-paxos-log', [2, 2, 2]],
+])('the note of %s names the round trips of its run', (wanted, delays) => {
+  const text = readFileSync(new URL(`../scenarios/${wanted}.txt`, import.meta.url), 'utf8');
+  const { trace } = perform(scriptOf(text, entries));
+  const answers = [...slice(trace.head.world.requests)].flatMap(({ outcome }) => outcome?.step ?? []);
+  expect(answers.map((step) => (journeyOf(trace, step)?.length ?? 0) - 1)).toEqual(delays);
 });
