@@ -44,8 +44,10 @@ export const auditor: Auditor<Paxos> = {
     const { occurrence } = step;
     return audited(known as Ghost, { process: id }, (report) => {
       let ghost = known as Ghost;
-      if (occurrence.type === 'act' && occurrence.act.type === 'request' && occurrence.act.request.type === 'propose')
-        ghost = { ...ghost, wanted: [...new Set([...ghost.wanted, occurrence.act.request.value])] };
+      if (occurrence.type === 'act' && occurrence.act.type === 'request' && occurrence.act.request.type === 'propose') {
+        const { value } = occurrence.act.request;
+        if (!ghost.wanted.includes(value)) ghost = { ...ghost, wanted: [...ghost.wanted, value] };
+      }
       for (const effect of step.effects) {
         const reached = milestoneOf(effect);
         if (reached === null) continue;

@@ -1,4 +1,4 @@
-import type { Effect, Protocol, Reaction } from '../../../kernel/protocol';
+import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../kernel/protocol';
 import { type Chart, chartEvent, start, step } from '../../shared/machine';
 import type { Paxos, PaxosEvent, PaxosSnapshot, Role } from './state';
 import { noteSaved, type PaxosEffect, type Turn } from './turn';
@@ -9,8 +9,14 @@ type Charts<P extends Paxos> = Readonly<Record<Role, Chart<P['state']['context']
 export const behaviourOfRoles = <P extends Paxos>(charts: Charts<P>): Pick<Protocol<P>, 'boot' | 'step'> => ({
   boot: (input) =>
     startCharts(charts, input.kind === 'server' ? ['proposer', 'acceptor', 'learner'] : [input.kind], input),
-  step: (state, event) => stepOf(charts, state, chartEvent(event)) as Reaction<P>,
+  step: (state, event) => stepOf(charts, state, named(event)) as Reaction<P>,
 });
+
+/** Once a value is chosen, almost every event is a request. `chartEvent` spreads those, which takes several times as long. */
+const named = (event: ProcessEvent<Paxos>): PaxosEvent =>
+  event.kind === 'request'
+    ? { type: 'request', kind: 'request', id: event.id, request: event.request, at: event.at }
+    : chartEvent<Paxos>(event);
 
 /** A process with several roles: the state of each chart, and what the charts share. */
 interface Placed<R extends string, K> {
@@ -51,14 +57,14 @@ export function stepCharts<R extends string, K, E>(
   return [context === state.context && places === state.places ? state : { places, context }, effects];
 }
 
-function stepOf<P extends Paxos>(charts: Charts<P>, state: PaxosSnapshot, named: PaxosEvent): Reaction<Paxos> {
-  const answer = answerNow(state, named);
+function stepOf<P extends Paxos>(charts: Charts<P>, state: PaxosSnapshot, event: PaxosEvent): Reaction<Paxos> {
+  const answer = answerNow(state, event);
   if (answer !== null) return [state, [answer]];
   const turn: Turn = { context: state.context, effects: [] };
   // Before the charts, because `hearOwn` of Fast Paxos reads what is on disk now.
-  if (named.kind === 'synced') noteSaved(turn, named);
+  if (event.kind === 'synced') noteSaved(turn, event);
   const saved = turn.context === state.context ? state : { ...state, context: turn.context };
-  const [next, effects] = stepCharts(charts, saved, named);
+  const [next, effects] = stepCharts(charts, saved, event);
   return [next, [...turn.effects, ...effects]];
 }
 
