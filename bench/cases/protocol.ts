@@ -18,6 +18,9 @@ export interface ProtocolOutput {
 /** Virtual time between two requests. Each ends before the next one begins. */
 const betweenRequests = 100_000;
 
+/** The goal is for five servers. Each protocol gets the first of these setups that it can read. */
+const sizes = [{ acceptors: 5 }, { servers: 5 }, { participants: 5 }, {}];
+
 /** The speed of a run with one request after another, with the auditor and keeping the trace. */
 export function measureProtocol({ name, steps, warmUpSteps }: ProtocolInput): ProtocolOutput {
   driven(name, warmUpSteps);
@@ -26,16 +29,16 @@ export function measureProtocol({ name, steps, warmUpSteps }: ProtocolInput): Pr
   return { steps: driven(name, steps).steps.length, run: lap() };
 }
 
-/** A run of at least `steps` steps. The first process repeats the first request that the protocol documents. */
+/** A run of at least `steps` steps. The leader, or else the first process, repeats the first request that the protocol documents. */
 function driven(name: string, steps: number): AnyTrace {
   const entry = entries.find(({ protocol }) => protocol.id === name);
-  const setup = entry?.dialect.readSetup({});
+  const setup = sizes.map((fields) => entry?.dialect.readSetup(fields)).find((read) => read?.ok);
   const request = entry?.dialect.readRequest(entry.dialect.requests[0]?.example.split(' ') ?? []);
   if (!entry || !setup?.ok || !request?.ok) throw new Error(`${name} has a default setup and an example of a request`);
-  const process = setup.value.processes[0]?.id;
-  if (process === undefined) throw new Error(`${name} has processes`);
   let trace: AnyTrace = advanceTo(begin(entry.protocol, setup.value), instant(2_000_000));
   while (trace.steps.length < steps) {
+    const process = entry.dialect.roles.leader?.(trace.head.world) ?? setup.value.processes[0]?.id;
+    if (process === undefined) throw new Error(`${name} has processes`);
     const asked = intervene(trace, { type: 'request', process, request: request.value });
     if (!asked.ok) throw new Error(`a process that is up takes a request: ${asked.refusal}`);
     trace = advanceTo(asked.trace, instant(asked.trace.head.world.now + betweenRequests));

@@ -28,7 +28,7 @@ export async function engineFigures(bench: Bench): Promise<readonly Figure[]> {
   return [...figures, ...(await protocolFigures(bench)), ...(await timeFigures(bench))];
 }
 
-/** Every protocol with its default setup: one request after another. */
+/** Every protocol with five servers or acceptors: one request after another. */
 async function protocolFigures(bench: Bench): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
   for (const name of packages.flatMap(({ protocols }) => protocols)) {
