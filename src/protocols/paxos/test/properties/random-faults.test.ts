@@ -1,7 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../../kernel/run';
 import { toArray } from '../../../../kernel/vector';
+import { perform } from '../../../../scenario/play';
+import { switchesIn } from '../../../shared/rules';
 import { mend, run, tryAct } from '../../../shared/test/chaos';
+import { scriptOf } from '../../../shared/test/script';
+import { paxosEntry } from '../../entries';
 import { rules } from '../../model/rules';
 import { chaos } from '../setup-fixture';
 
@@ -34,4 +39,12 @@ describe('paxos with all faults', () => {
       expect(Array.from({ length: 3000 }).findIndex(isBroken)).not.toBe(-1);
     },
   );
+
+  it.each(switchesIn(rules))('breaks in the scenario without the rule %s, and not with it', (id) => {
+    const text = readFileSync(new URL(`../../scenarios/paxos-without-${id}.txt`, import.meta.url), 'utf8');
+    const isBroken = (script: string): boolean => perform(scriptOf(script, [paxosEntry])).trace.violations.length > 0;
+    // With the rule, only correct quorums are allowed.
+    const correct = text.replace(/^rules: .*\n/m, '').replace(/^quorums: .*\n/m, '');
+    expect([isBroken(text), isBroken(correct)]).toEqual([true, false]);
+  });
 });
