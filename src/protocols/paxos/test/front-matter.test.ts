@@ -4,6 +4,7 @@ import { writeFacts } from '../../../trace-formats/write-facts';
 import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
 import { explanations } from '../explain';
+import type { PaxosConfig } from '../model/state';
 
 /** The facts after a scenario in which every expectation holds. Its setup must survive being written and read. */
 function factsOf(protocol: string, setup: string, ...commands: readonly string[]) {
@@ -106,17 +107,25 @@ describe.each(['paxos', 'multi-paxos'] as const)('the cluster form of %s', (id) 
   const { dialect } = scriptOf(`---\nprotocol: ${id}\n---\n`, entries).entry;
   const quorumsOf = (quorums: string, rules = {}) => {
     const read = dialect.readSetup({ acceptors: '6', quorums, rules });
-    return read.ok ? dialect.writeSetup(read.value).quorums : read.problems[0]?.expected;
+    if (!read.ok) return read.problems[0]?.expected;
+    // The form of a comparison shows the choice of a run only if its name is written.
+    expect(dialect.writeSetup(read.value).quorums).toBe(quorums);
+    return (read.value.config as PaxosConfig).quorums;
   };
 
   it('offers majority, flexible and grid quorums, and refuses those that do not meet', () => {
     expect(field?.kind === 'choice' && field.choices.map(({ word }) => quorumsOf(word))).toEqual([
-      ...['majority', { promise: 4, accept: 3 }, { columns: 2 }, 'paxos.scenario.quorumsMeet'],
+      ...[
+        { type: 'majority' },
+        { type: 'sizes', promise: 4, accept: 3 },
+        { type: 'grid', columns: 2 },
+        'paxos.scenario.quorumsMeet',
+      ],
     ]);
   });
 
   it('has a switch that allows them', () => {
     expect(fields.map(({ path }) => path.join())).toContain('rules,quorums-meet');
-    expect(quorumsOf('small', { 'quorums-meet': 'off' })).toEqual({ promise: 3, accept: 3 });
+    expect(quorumsOf('small', { 'quorums-meet': 'off' })).toEqual({ type: 'sizes', promise: 3, accept: 3 });
   });
 });

@@ -1,15 +1,15 @@
 import type { ProtocolTypes } from '../../../../kernel/protocol';
 import type { Setup } from '../../../../kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
-import type { Quorums } from '../../model/quorums';
+import { namedQuorums, type Quorums } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 
 /** Writes a setup as front matter. */
 export function writeSetup(setup: Setup<Paxos>) {
-  const { told, patience, main, ahead, timeout, quorums } = setup.config;
+  const { told, patience, main, ahead, timeout } = setup.config;
   return {
     ...writeGroup(setup),
-    quorums: writeQuorums(quorums),
+    quorums: writeQuorums(setup.config),
     config: {
       ...{ told, patience, main: setup.processes.find(({ id }) => id === main)?.name ?? 'none' },
       ...{ ahead: ahead ? 'on' : 'off', timeout },
@@ -17,7 +17,12 @@ export function writeSetup(setup: Setup<Paxos>) {
   };
 }
 
-export const writeQuorums = ({ type, ...sizes }: Quorums) => (type === 'majority' ? type : sizes);
+/** The name of the quorums if they have one, because the form offers only names. */
+export function writeQuorums({ quorums, acceptors }: Pick<Paxos['config'], 'quorums' | 'acceptors'>) {
+  const { type: _, ...sizes } = quorums;
+  const isSame = (other: Quorums): boolean => JSON.stringify(other) === JSON.stringify(quorums);
+  return Object.entries(namedQuorums).find(([, of]) => isSame(of(acceptors.length)))?.[0] ?? sizes;
+}
 
 /** What the front matter of all variants for one value has. */
 export const writeGroup = (setup: Setup<Paxos>) => writeRoles(setup, ({ accepted }) => accepted);

@@ -47,7 +47,7 @@ function readDisk(field: Field): MultiStable {
 }
 
 export const writeSetup = (setup: Setup<MultiPaxos>) => ({
-  ...{ ...writeRoles(setup, acceptedOn), quorums: writeQuorums(setup.config.quorums) },
+  ...{ ...writeRoles(setup, acceptedOn), quorums: writeQuorums(setup.config) },
   config: { heartbeat: setup.config.heartbeat, patience: setup.config.patience[0] },
 });
 
