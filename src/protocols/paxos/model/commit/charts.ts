@@ -5,10 +5,27 @@ import * as leader from './leader';
 import * as participant from './participant';
 import type { CommitContext, CommitEvent, PaxosCommit } from './state';
 
-const first = (input: BootInput<PaxosCommit>): CommitContext => ({
-  ...{ ...knownAtStart(input), refuses: false, asked: 0, clients: [] },
-  ...{ ballot: 0, promises: [], proposal: null, seen: 0, decision: null, heard: {} },
-});
+/** Field by field: a run has only one transaction, so with spreads the starts took a sixth of its time. */
+function first(input: BootInput<PaxosCommit>): CommitContext {
+  const { self, config, rulesOff, stable, durable, unsaved } = knownAtStart(input);
+  return {
+    self,
+    config,
+    rulesOff,
+    stable,
+    durable,
+    unsaved,
+    refuses: false,
+    asked: 0,
+    clients: [],
+    ballot: 0,
+    promises: [],
+    proposal: null,
+    seen: 0,
+    decision: null,
+    heard: {},
+  };
+}
 
 const { takeRequest, vote, waitForOutcome, askNextLeader, hearCommit, hearAbort, hearVotes, unlock } = participant;
 const { askForVotes, waitForAnswers, hearAccepted, prepare, notePromise, propose, noteRefusal, backOff } = leader;
