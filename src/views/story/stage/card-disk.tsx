@@ -55,7 +55,9 @@ export function Disk(props: CardProps): JSX.Element {
         ? texts.length > 0
         : fits && taken + cells.width <= room + (cells.width === 0 ? apart : 3) && cells.places.length >= newest,
     );
-  const { texts, cells } = showing(Math.min(2, place.cells.length)) ?? showing(0) ?? lineWith(0);
+  // If a label says which entry it is, the newest one tells how long the log is. Then a wide card keeps its epoch.
+  const least = box.width < 150 || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
+  const { texts, cells } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
   const numbered = columns?.isNumbered ? cells.places : [];
   const stackedY = line + (numbered.length > 0 ? 14 + cells.height / 2 : 21);
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? 26 : (bottom - line) / 2);

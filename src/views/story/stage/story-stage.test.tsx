@@ -74,6 +74,12 @@ describe('the stage', () => {
     expect(markup.match(/>1\.2</g)).toHaveLength(5);
   });
 
+  it('keeps the epoch on a projector, and hides older entries instead', () => {
+    const writes = ['/a', '/b', '/c'].map((path) => `S5 create ${path}\nrun settled\n`).join('');
+    const script = `---\nservers: 5\n---\nrun settled\n${writes}partition S1 S2 / S3 S4 S5\n`;
+    expect(stageOf(script, measure({ width: 1280, height: 720 }, true)).match(/>epoch 1</g)).toHaveLength(5);
+  });
+
   it('says on the narrow cards of a phone that there are earlier entries', () => {
     const script = '---\nservers: 7\n---\nrun settled\nS7 create /a "1"\nS7 create /b "1"\nrun settled\n';
     const markup = stageOf(script, phone);
