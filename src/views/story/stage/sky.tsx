@@ -36,7 +36,10 @@ export function Sky({ world, run, row, seats, steps, sizes, measures }: SkyProps
   const wayOf = useMemo(() => waysOver(row, measures, heights), [row, measures, heights]);
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
   const sky = { world, run, row, story, wayOf, textOf, measures, size: sizes.message };
-  const { named, crowd, losses } = flightsIn(sky, now);
+  const { named, crowd: faint, losses } = flightsIn(sky, now);
+  // While a speaker explains a sentence, the audience sees only its messages. Nobody can read the others from afar.
+  const isExplained = usePlayer(({ isPlaying }) => !isPlaying && measures.kind === 'projector');
+  const crowd = isExplained && row.form !== 'column' ? [] : faint;
   const group = useRef<SVGGElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const look = row.form === 'column' ? sizes.shape : sizes.faint;
