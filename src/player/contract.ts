@@ -90,6 +90,8 @@ export interface PlayerState {
   readonly told: Told | null;
   /** Multiplier of the pace: 0.25 to 16. */
   readonly speed: number;
+  /** Another multiplier, which the user does not choose and the page does not save. */
+  readonly haste: number;
   readonly selection: Selection | null;
   readonly notice: Notice | null;
   /** A problem that lasts. Notices do not replace it. */

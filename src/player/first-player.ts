@@ -88,6 +88,7 @@ const resting = {
   noticeStep: beforeFirst,
   warning: null,
   speed: 1,
+  haste: 1,
   commandLog: [],
   undoable: [],
   redoable: [],

@@ -205,7 +205,7 @@ function hurried(
 }
 
 function played(states: readonly Player[], elapsedMs: number, reading: Reading): readonly Partial<PlayerState>[] {
-  const speed = states[0]?.speed ?? 1;
+  const speed = Math.max(...states.map((state) => state.speed * state.haste));
   const {
     places,
     halt,

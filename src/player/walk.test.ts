@@ -30,13 +30,22 @@ function talk(isStill = false) {
 describe('a talk', () => {
   it('plays to the next stop, and halts exactly there', () => {
     const { player, walk, goal, frames } = talk();
-    player.getState().setSpeed(16);
+    player.getState().setSpeed(4);
     walk.on();
     expect(player.getState().isPlaying).toBe(true);
     frames(3);
     expect(player.getState().playhead).toBeLessThan(goal);
     frames(2_000);
     expect(player.getState()).toMatchObject({ playhead: goal, isPlaying: false });
+  });
+
+  it('reaches the next stop sooner than a reader, because the speaker has already told this sentence', () => {
+    const [walking, playing] = [talk(), talk()];
+    walking.walk.on();
+    playing.player.getState().play();
+    for (const { frames } of [walking, playing]) frames(15);
+    expect(walking.player.getState()).toMatchObject({ playhead: walking.goal, isPlaying: false, haste: 1 });
+    expect(playing.player.getState().playhead).toBeLessThan(playing.goal);
   });
 
   it('jumps to the stop if the speaker asks again on the way', () => {

@@ -14,6 +14,9 @@ export interface Walk {
   end(): void;
 }
 
+/** The speaker has told the present sentence, so the next one must come soon. Otherwise it seems that the press was lost. */
+const haste = 4;
+
 /** If `isStill` returns true, the talk jumps to each stop, for users who prefer less motion. */
 export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   let goal: Instant | null = null;
@@ -33,6 +36,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
       hasActed = false;
       goal = stopAfter(runs());
     }
+    if (!isPlaying && before.isPlaying && state.haste !== 1) player.setState({ haste: 1 });
     if (goal === null) return;
     if (!isPlaying) goal = null;
     // One frame may skip several sentences. Go back to the one that the speaker asked for.
@@ -50,9 +54,13 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
       else {
         player.getState().play();
         goal = next;
+        player.setState({ haste });
       }
     },
     back: () => arrive(stopBefore(runs())),
-    end: stop,
+    end: () => {
+      stop();
+      player.setState({ haste: 1 });
+    },
   };
 }
