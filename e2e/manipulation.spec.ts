@@ -137,11 +137,13 @@ test('a dialog splits the network into any groups', async ({ page }) => {
   await expect(claim(page)).toContainText('The network splits');
 });
 
-test('a press on the sign at a cut explains it', async ({ page }) => {
+test('a press on the sign at a cut explains it, and offers to heal the network', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#scenario=rec-5&step=162');
   await page.getByTestId('held').click();
-  await expect(page.getByTestId('notice')).toContainText('wait until the network heals');
+  await expect(page.getByTestId('menu')).toContainText('wait here until the network heals');
+  await page.getByRole('button', { name: 'Heal the network' }).click();
+  await expect(page.getByTestId('held')).toHaveCount(0);
 });
 
 test.describe('by touch', () => {

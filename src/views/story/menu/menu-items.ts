@@ -37,6 +37,8 @@ const item = (id: string, actFor: MenuItem['actFor'], amount: Amount | null = nu
 });
 const plain = (id: string, act: AnyAct, values = {}): MenuItem => item(id, () => act, null, values);
 
+export const cutItems = [plain('healAll', { type: 'heal', who: [] })];
+
 export const lifeItems = ({ id: process, status }: AnyProcess): readonly MenuItem[] => [
   status === 'up'
     ? plain('pause', { type: 'pause', process })

@@ -16,7 +16,7 @@ import { shownInstant } from '../stage/use-flight';
 import type { Point } from '../stage/ways';
 import { Menu } from './menu';
 import type { AnyAct } from './menu-items';
-import { messageItems } from './menu-items';
+import { cutItems, messageItems } from './menu-items';
 import { MenuSection } from './menu-rows';
 import type { Pull } from './pull';
 import { nearest, type Target, targetsOf } from './targets';
@@ -45,13 +45,14 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
   const button = useRef<HTMLButtonElement>(null);
   const [current, setCurrent] = useState<MessageId | null>(null);
   const [menu, setMenu] = useState<Element | null>(null);
+  const [cut, setCut] = useState<Element | null>(null);
   const [lastX, setLastX] = useState(0);
   const targets = targetsOf(flights, held, world.now);
   const target = targets.find(({ id }) => id === current) ?? targets[0];
   const { item, name, isStream } = useMessage(world, target);
 
   const act = (deed: AnyAct): void => {
-    setLastX(placeIn(player.getState(), target).x);
+    setLastX((cut && signIn(row)) ?? placeIn(player.getState(), target).x);
     perform(deed);
     close();
   };
@@ -61,7 +62,10 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
     button.current.focus();
     setMenu(button.current);
   };
-  const close = (): void => setMenu(null);
+  const close = (): void => {
+    setMenu(null);
+    setCut(null);
+  };
   const { pulling, handlers } = usePull({
     width: measures.width,
     find: (at) => nearest(targets, at, shownInstant(player.getState(), prefersCalm()), size),
@@ -105,16 +109,20 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
           />
         )}
       </div>
-      {/* Explains the sign about the messages that wait at a cut. */}
-      {held.length > 0 && row.cuts.length > 0 && (
+      {row.cuts.length > 0 && (
         <button
           type="button"
           className="sky-sign"
           style={{ '--x': signIn(row), '--y': measures.sky.top } as CSSProperties}
           title={t('menu.whyHeld')}
-          onClick={() => player.getState().tell({ kind: 'info', id: 'menu.whyHeld', values: {} })}
+          onClick={({ currentTarget }) => setCut(currentTarget)}
           data-testid="held"
         />
+      )}
+      {cut !== null && (
+        <Menu name={t('menu.healAll')} anchor={cut} close={close}>
+          <MenuSection title={t('menu.whyHeld')} items={cutItems} perform={act} />
+        </Menu>
       )}
       {pulling !== null && (
         <div className="sky-pull" style={barAt(pulling.at.x, pulling.at.y, measures)} data-testid="sky-pull">
