@@ -22,7 +22,7 @@ interface PresentProps extends LanesProps {
   /** Called when the user starts and stops dragging. */
   readonly hold: (isHeld: boolean) => void;
   /** Shown in the empty future. */
-  readonly hint?: string | undefined;
+  readonly hint?: string;
   /** Shown above the lanes. */
   readonly children?: ReactNode;
 }

@@ -17,6 +17,8 @@ export interface SharedTime extends Pick<ToldRun, 'reading' | 'chapters'> {
   readonly scene: Scene | null;
 }
 
+const hintSeconds = 10;
+
 /** Time: one lane for each process. Drag it to go to another instant. */
 export function StoryTime({ shared }: { readonly shared?: SharedTime | undefined }): JSX.Element {
   const measures = useStoryMeasures();
@@ -24,16 +26,19 @@ export function StoryTime({ shared }: { readonly shared?: SharedTime | undefined
   const scene = useScene();
   const layout = useTimeLayout(measures);
   const { reading, ...told } = shared ?? { ...run, scene };
-  const fresh = readablePart({ reading, ...told }, told.scene === null ? 0 : secondAt(reading, told.scene.at), layout);
+  const second = secondAt(reading, told.scene?.at ?? 0);
+  const fresh = readablePart({ reading, ...told }, second, layout);
   // While you drag, the scale must stay the same. Otherwise time would move away under the pointer.
   const [held, hold] = useState<readonly [number, number] | null>(null);
   const [from, to] = held ?? fresh;
   const scale = useMemo(() => timeScale(reading, [from, to], layout), [reading, from, to, layout]);
   const lanes = useLanes(scale, layout);
   const t = useWords();
-  // The first run says what the lanes are, and the runs of the other first questions how to read them.
+  // The first run says what the lanes are. The runs of the other first questions begin by saying how to read them.
   const entrance = usePlayer(({ scenario }) => scenario.parts.fields.entrance);
-  const hint = entrance === undefined ? undefined : t(entrance === '1' ? 'story.time.hint' : 'story.time.scale');
+  const isEarly = second < secondAt(reading, run.opening?.at ?? 0) + hintSeconds;
+  const hint =
+    shared || !entrance ? '' : entrance === '1' ? t('story.time.hint') : isEarly ? t('story.time.scale') : '';
   return (
     <>
       <PastTime {...lanes} />
