@@ -136,8 +136,10 @@ function finish(past: CommitPast, course: Course): Claim | null {
     decision === 'commit'
       ? whatIf('refusesNext', { name: last }, `${last} refuse`, again)
       : whatIf('transfer', { name }, again);
+  // A coordinator that runs and has not decided can still disagree.
+  const isDone = open.length === 0 && (decisions.has(coordinator) || !isRunning(processOf(world, coordinator)));
   return claimOf(`all.${decision}`, values, {
-    ...{ chapter: open.length === 0 ? chapter('done') : null, about: about(...decided) },
+    ...{ chapter: isDone ? chapter('done') : null, about: about(...decided) },
     why: `all.${why}`,
     next: isReady ? next : isSaved ? worse : null,
   });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../i18n/translator';
 import { toArray } from '../../../../kernel/vector';
@@ -46,6 +47,12 @@ describe('the story of a transaction after rare crashes', () => {
     const skeen = 'protocol: three-phase-commit\nconfig: {variant: skeen}\nrules: {recovered-asks: off}';
     const said = saidAfter(skeen, votes, 'crash C', 'start C', 'run until C sends Abort');
     expect(said).toContain('Its disk has no PreCommit, so it never sent one, and nobody can have committed.');
+  });
+
+  it('names no chapter “Done” while the coordinator can still decide otherwise', () => {
+    const text = readFileSync(new URL('../../scenarios/cell-t1-skeen.txt', import.meta.url), 'utf8');
+    const { scenes } = tell(commitPerformanceOf(text).trace, story);
+    expect(toArray(scenes).map(({ claim }) => claim.chapter?.id)).not.toContain('atomic-commit.story.chapter.done');
   });
 
   it('says that a participant will ask if it crashed before its abort was on disk', () => {
