@@ -61,7 +61,7 @@ describe('the page with two-phase commit', () => {
     expect(html).toContain('<p>P2 and P3 cannot see whether P1 committed or aborted, so they must wait.</p>\n<svg');
     // The sentence after it is about the same moment, so the votes get the picture.
     expect(html).toContain('<h2>All have said Yes. C has not decided.</h2>');
-    expect(html).toContain('</b> P1 has already paid. If P2 and P3 aborted now, its money would be lost.');
+    expect(html).toContain('</b> P1 has paid, so an abort loses money. But for all that P2 and P3 know, P1 said No.');
   });
 
   it('says in the handout of a branch that the original run blocks too, until P1 is back', async () => {
