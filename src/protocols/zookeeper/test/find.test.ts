@@ -7,6 +7,7 @@ describeSearch([
   ['network split client writes on the wrong side', 'rec-5', 'ZooKeeper'],
   ['client writes on the wrong side of a network split', 'rec-5', 'ZooKeeper'],
   ['选举过程', 'fle-1'],
+  ['observer的作用', 'bc-3'],
   ['how is a leader chosen', 'fle-1'],
   ['how is the leader picked', 'fle-1'],
   ['how do they choose a leader', 'fle-1'],
