@@ -22,6 +22,8 @@ const idFacts = new Set([
 
 /** Milestones come before decisions. The two most frequent decisions come last. */
 const weight = (id: string): number => {
+  // The step did not do what its other sentence asks for.
+  if (id.endsWith('.kept-after-truncation')) return 2;
   if (id.startsWith('zookeeper.milestone.')) return id.endsWith('.answered') ? 2 : 3;
   return id === 'zookeeper.because.larger-sid-connects' || id === 'zookeeper.because.tell-the-looking' ? 0 : 1;
 };

@@ -2,6 +2,7 @@ import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import { newlyBroken, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
+import type { Step } from '../../../../kernel/trace';
 import { toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, alarm, claim } from '../../../shared/story';
@@ -12,7 +13,7 @@ import { ruleOff } from './write-claims';
 
 type Broken = ReturnType<typeof newlyBroken>[number];
 
-/** Why an invariant could break: a rule is off, or a disk has lost what it had written. */
+/** Why an invariant could break: a rule is off, a disk has lost what it had written, or ZooKeeper itself has a bug. */
 function causeOf(past: Past<ZooKeeper>, { step }: Broken): Sentence | null {
   const { rulesOff } = past.setup;
   const wiped = toArray(past.interventions).flatMap((done) =>
@@ -21,9 +22,13 @@ function causeOf(past: Past<ZooKeeper>, { step }: Broken): Sentence | null {
       : [],
   );
   const who = past.setup.processes.filter(({ id }) => wiped.includes(id)).map(({ name }) => name);
-  if (who.length === 0) return ruleOff(rulesOff);
+  if (who.length === 0) return ruleOff(rulesOff) ?? (toArray(past.steps).some(keepsWrite) ? knownBug : null);
   return rulesOff.length > 0 ? null : say('because.wiped', { who });
 }
+
+const keepsWrite = ({ effects }: Step<ZooKeeper>): boolean =>
+  effects.some((effect) => effect.type === 'because' && effect.rule === 'kept-after-truncation');
+const knownBug: Sentence = { id: 'zookeeper.rule.kept-after-truncation', values: {} };
 
 const hadData = (world: World<ZooKeeper>, id: ProcessId): boolean =>
   (processOf(world, id)?.disk.stable.acceptedEpoch ?? 0) > 0;

@@ -5,7 +5,7 @@ import { worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { at, last, toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
@@ -18,7 +18,7 @@ import { answerClaim } from './request-claims';
 import { claimOf, say } from './say';
 import { isLate } from './sync-claims';
 import { requestLabel } from './tokens';
-import { canCommit, commitClaim, commitsAlone, reachedBy } from './write-claims';
+import { canCommit, commitClaim, commitsAlone, reachedBy, remedy } from './write-claims';
 
 /** An event that is worth a claim. */
 interface News {
@@ -187,7 +187,8 @@ function serving({ past, step, world, actor }: Event): Claim | null {
     because: fate?.because ?? say(`because.${because}`, isLate ? { name: nameIn(world, actor) } : {}),
     chapter: first ? say('chapter.serves', { name }) : null,
     about: about(id),
-    next: ifDies(world, id),
+    // A lost write stays on the other side of a cut until the network heals.
+    next: fate !== null && hasCutLink(world) ? remedy(world) : ifDies(world, id),
     terms: [say('term.epoch'), say('term.disk')],
   });
 }

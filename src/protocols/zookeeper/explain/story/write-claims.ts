@@ -107,7 +107,7 @@ export function bannedClaim(world: World<ZooKeeper>): Claim | null {
   });
 }
 
-function remedy(world: World<ZooKeeper>): WhatIf | null {
+export function remedy(world: World<ZooKeeper>): WhatIf | null {
   if (hasCutLink(world)) return { asks: say('ask.heals'), commands: ['heal'] };
   const down = world.processes.find((server) => !isRunning(server));
   const name = down === undefined ? null : nameIn(world, down.id);
