@@ -5,7 +5,7 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { toArray } from '../../src/kernel/vector';
 import { createPlayer } from '../../src/player/create-player';
 import { endLockStep } from '../../src/player/lock-step';
-import { besideOf, isAboutBoth } from '../../src/player/opening';
+import { areAkin, besideOf, isAboutBoth } from '../../src/player/opening';
 import { lockStep } from '../../src/player/pair';
 import { installPlayer, player } from '../../src/player/player';
 import { stillClock } from '../../src/player/player-fixture';
@@ -23,6 +23,13 @@ const comparisons = scenarios.filter((source) => {
   return other !== undefined && isAboutBoth(source, other, registry);
 });
 
+it('a question about a difference opens both runs', () => {
+  const asking = scenarios.filter(
+    (source) => besideOf(source, registry) && JSON.stringify(source.parts.fields.question ?? '').includes('区别'),
+  );
+  expect(comparisons).toEqual(expect.arrayContaining(asking));
+});
+
 it.each(comparisons)('the comparison $id opens after all preparations', (source) => {
   const clock = stillClock();
   installPlayer(createPlayer(registry, clock, { language: 'en' }));
@@ -32,6 +39,8 @@ it.each(comparisons)('the comparison $id opens after all preparations', (source)
     const scenes = toArray(toldRun(state).telling.scenes);
     return scenes.filter((scene) => scene === currentScene(state) || scene.at > state.playhead);
   });
-  expect(later.length).toBeGreaterThan(2);
+  // Two runs of one family open at their results. Others play from their beginnings.
+  const [one, other] = lockStep.getState().pair?.runs.map((run) => run.getState().entry) ?? [];
+  expect(later.length).toBeGreaterThan(one !== undefined && areAkin(one, other) ? 1 : 2);
   expect(later.map(({ claim }) => claim.says.id)).not.toContainEqual(expect.stringMatching(/act\.(slow|timer)/));
 });

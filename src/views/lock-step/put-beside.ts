@@ -48,7 +48,7 @@ export function openBeside(player: PlayerStore, source: ScenarioSource, workshop
 }
 
 /**
- * Opens a run alone, even if two are shown. If its question compares two families of protocols, it opens the run of the other one
+ * Opens a run alone, even if two are shown. If its question compares two protocols, it opens the run of the other one
  * next to it.
  */
 export function openWithPartner(player: PlayerStore, source: ScenarioSource, workshop: Workshop): void {
