@@ -15,8 +15,8 @@ import '../views/story/compact.css';
 
 /** The widths of the inspector and of the events, and the height of the stage, in units of the page. Also in workbench.css. */
 const [columns, stageHeight] = [300 + 340, 558];
-/** The sky is higher than that of two runs side by side. */
-const cardTop = 256;
+/** The sky and the disks are higher than those of two runs side by side. */
+const [cardTop, fullCard] = [256, { memory: 46, disk: 88 }];
 /** Two lines of text between the command line and the time line. */
 const noticeHeight = 46;
 
@@ -43,7 +43,7 @@ export function Workbench(): JSX.Element {
     <div className="story bench" data-kind="laptop" data-testid="workbench-page">
       <StoryHead tools={<Tools />} />
       <main className="bench-stage">
-        <StoryPart measures={{ ...stage, card: { ...stage.card, top: cardTop } }} answer={Answer}>
+        <StoryPart measures={{ ...stage, card: { ...stage.card, top: cardTop }, fullCard }} answer={Answer}>
           <InvariantsLine />
         </StoryPart>
       </main>

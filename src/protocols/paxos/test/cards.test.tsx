@@ -50,3 +50,14 @@ it('keeps two rows of text below the line of a card in a handout', async () => {
   // The letter d is three quarters of the font size high.
   expect(Number(baseline) - 0.75 * Number(size)).toBeGreaterThanOrEqual(Number(line));
 });
+
+it('names the disk only on a card that has room for the word', () => {
+  installPlayer(playerOf('---\nservers: 3\n---\nrun 1ms\n', stillClock(), entries[0]));
+  const markup = renderToStaticMarkup(
+    <MeasuresContext value={measure({ width: 1280, height: 720 }, true)}>
+      <StoryStage />
+    </MeasuresContext>,
+  );
+  expect(markup).toContain('nothing promised, nothing accepted');
+  expect(markup).not.toContain('>disk<');
+});

@@ -54,3 +54,17 @@ it('joins what a Chinese card says with a Chinese comma', () => {
   const markup = cardsOf('---\nprotocol: raft\n---\nrun settled', { width: 1280, height: 900 }, 'zh-CN');
   expect(markup.match(/class="card-kept"[^>]*>term 1，投给 S\d</g)).toHaveLength(5);
 });
+
+it('shows four entries on a phone, because two logs can part at the second one', () => {
+  const disks = [1, 2, 3, 4, 5].map((id) => `  S${id}: {log: [1, 2, 4, 6]}`).join('\n');
+  const markup = cardsOf(`---\nprotocol: raft\ndisks:\n${disks}\n---\nrun 1ms`, { width: 390, height: 844 });
+  expect(markup).not.toContain(earlierMark);
+});
+
+it('has one row of text on a phone if the indexes stand above the log', () => {
+  const markup = cardsOf('---\nprotocol: raft\n---\nrun settled\nleader set x 1\nrun committed', {
+    ...{ width: 390, height: 844 },
+  });
+  expect(markup).toContain('font-size="12"');
+  expect(markup).not.toContain('>voted');
+});

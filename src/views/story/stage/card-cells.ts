@@ -60,7 +60,9 @@ export function columnsOf(places: readonly Place[], room: number, height: number
   const cells = places.flatMap((place) => place.cells);
   if (cells.length === 0 || cells.some(({ label, era }) => label !== String(era))) return null;
   const to = 1 + Math.max(...cells.map(({ slot }) => slot));
-  const size = to * (height + near) <= room + near ? height : height * 0.66;
+  // A whole log in small blocks shows where two logs part.
+  const whole = Math.min(height, Math.floor((room + near) / to) - near);
+  const size = whole >= 11 ? whole : height * 0.66;
   const most = (room + near) / (size + near);
   return { from: to <= most ? 0 : Math.min(to - 1, to - Math.floor(most - 0.6)), to, height: size, isNumbered };
 }

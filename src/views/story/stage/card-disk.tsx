@@ -26,6 +26,8 @@ export function Disk(props: CardProps): JSX.Element {
   const marksOf = (mark: number): Line => lineOf(kept.filter(isToken), null, room, { font: sizes.kept, mark }, words);
   const marks = [height, height * 0.75].map(marksOf).find(({ pieces }) => pieces.length > 0) ?? marksOf(height);
   const textRoom = isStacked ? box.width - 8 : room;
+  // The indexes above the log take the room of one row.
+  const mostRows = columns?.isNumbered ? 1 : 2;
   const lineWith = (count: number, smallest = 0) => {
     const shown = sentences.slice(0, count);
     const said = shown.reduce((all, next) => (all === '' ? next : words('story.stage.kept', { all, next })), '');
@@ -34,7 +36,7 @@ export function Disk(props: CardProps): JSX.Element {
       isStacked || hasTwoLines ? [shown, ...[/(?:, |，)/, / (.*)/].map((between) => said.split(between, 2))] : [];
     const texts = [[said], ...halves]
       .map((rows) => rows.map((row) => fitted(row, textRoom, sizes.kept * scale)))
-      .find((rows) => rows.length <= 2 && rows.every(({ text, size }) => text !== '' && size >= smallest));
+      .find((rows) => rows.length <= mostRows && rows.every(({ text, size }) => text !== '' && size >= smallest));
     const taken =
       (hasTwoLines || texts === undefined ? 0 : (texts[0]?.width ?? 0) + apart) +
       (marks.width === 0 ? 0 : marks.width + apart);
@@ -57,7 +59,7 @@ export function Disk(props: CardProps): JSX.Element {
     );
   // If a label says which entry it is, the newest one tells how long the log is. Then a wide card keeps its epoch.
   const least = box.width < 150 || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
-  const { texts, cells } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
+  const { texts, cells, taken } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
   const numbered = columns?.isNumbered ? cells.places : [];
   const stackedY = line + (numbered.length > 0 ? 14 + cells.height / 2 : 21);
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? 26 : (bottom - line) / 2);
@@ -72,7 +74,8 @@ export function Disk(props: CardProps): JSX.Element {
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);
   const way = hasTwoLines && !isStacked && texts.length > 0 ? textY + sizes.kept * 0.6 : line;
   // The first card names this half, until its room is needed.
-  const isNamed = box.place === 0 && row.form === 'wide' && box.width > 180 && cells.width + marks.width === 0;
+  const isFree = cells.width + marks.width === 0 && room - taken > 2 * sizes.kept;
+  const isNamed = box.place === 0 && row.form === 'wide' && box.width > 180 && isFree;
   return (
     <>
       {isNamed && place.kept !== null && (

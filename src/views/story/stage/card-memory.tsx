@@ -118,8 +118,8 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
         {name}
       </text>
       {(line.pieces.length === 0 || marks.length > 0) && <RoleAbove {...{ box, sizes, place, words, top }} />}
-      {/* Without its crown, the real leader would look less important than a stale one. */}
-      {sign !== null && (
+      {/* Without its crown, the real leader would look less important than a stale one. On the narrowest cards, a padlock would cover the name. */}
+      {sign !== null && !(hasLine && box.width < 50) && (
         <Sign
           d={sign}
           {...(isWriting || hasLine ? { x: box.x + box.width - 10, y: top + 11, size: 14 } : { x, y, size: 24 })}
