@@ -138,6 +138,10 @@ test('the search answers a question about the current run, and knows what the pa
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
   await expect(page.getByTestId('asked')).toContainText('not committed');
+  await page.keyboard.type('/heal the network');
+  await expect(page.getByRole('option').first()).toHaveText(/^Do it now: heal/);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
   await page.keyboard.type('/handout');
   await expect(page.getByRole('option').first()).toHaveText('Do it now: save a handout, a picture or a file e');
   await page.keyboard.press('Enter');

@@ -6,6 +6,7 @@ import type { ProtocolTypes } from '../../../kernel/protocol';
 import { stepAt } from '../../../kernel/run';
 import { type Claim, isWhatIf, type Tally } from '../../../kernel/story';
 import { at, toArray } from '../../../kernel/vector';
+import { hasCutLink } from '../../../kernel/world';
 import type { AnyTrace, AnyWorld } from '../../../player/contract';
 import { currentTrace, worldAtPlayhead } from '../../../player/selectors';
 import { currentScene, toldRun } from '../../../player/told-run';
@@ -68,11 +69,18 @@ export function useAskThere(): (query: string) => void {
   };
 }
 
+/** A cut can always heal, whatever the page offers. */
+const healing = { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
+
 /** The commands behind the what-if that the page offers now, if the user asks the same: "What if the network heals?" */
 export function useOffered(query: string): readonly string[] {
   const t = useWords();
   const next = usePlayer(currentScene)?.claim.next ?? null;
-  return useMemo(() => offeredBy(next, t)(query), [next, t, query]);
+  const isCut = hasCutLink(usePlayer(worldAtPlayhead));
+  return useMemo(
+    () => [next, isCut ? healing : null].flatMap((each) => offeredBy(each, t)(query)),
+    [next, isCut, t, query],
+  );
 }
 
 export function offeredBy(next: Claim['next'], t: Translate): (query: string) => readonly string[] {
