@@ -14,7 +14,7 @@ import { contentSecurityPolicy } from './content-security-policy.mjs';
 export const largest = { whole: 571_000, first: 200_000 };
 
 /** Chunks with texts: the protocol, the language, and whether the first picture needs them. */
-const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later)-[\w-]{8}\.js$/;
+const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later|all)-[\w-]{8}\.js$/;
 
 /**
  * The size of each file that a visit can load, largest first. It excludes schemas and the files of the installed page.

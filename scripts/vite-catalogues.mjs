@@ -5,7 +5,7 @@ import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
  * all rules, so it needs no text about a broken one, or about a server that fails to join.
  */
 const firstTexts = /^(?:name|story(?!\.(?:claim\.)?(?:broken|off|join)\.))\./;
-const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later))?$/;
+const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later|all))?$/;
 
 /**
  * Compiles all texts, so that the page does not need a parser for ICU MessageFormat.
@@ -20,7 +20,7 @@ export function compiledCatalogues() {
       if (found === null) return null;
       const part = found[1];
       if (part === undefined) return { code: compiled(code), map: null };
-      const texts = compiled(code, (key) => firstTexts.test(key) === (part === 'first'));
+      const texts = compiled(code, (key) => part === 'all' || firstTexts.test(key) === (part === 'first'));
       return { code: `export default ${texts};`, map: null, moduleType: 'js' };
     },
   };

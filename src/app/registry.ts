@@ -79,7 +79,7 @@ function textsOf(name: string, { firstTexts, laterTexts }: ProtocolFiles): TextS
   };
   const sources = languages.map((language) => [
     language,
-    { first: loadFrom(firstTexts(), language), later: loadFrom(laterTexts(), language) },
+    { first: loadFrom(firstTexts(), language), later: loadFrom(laterTexts?.() ?? {}, language) },
   ]);
   return Object.fromEntries(sources);
 }

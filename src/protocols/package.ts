@@ -37,9 +37,9 @@ export interface ProtocolPackage {
 
 /** The paths end in the name of a language or a scenario. */
 export interface ProtocolFiles {
-  /** Texts for the stage, and all other texts. */
+  /** Texts for the stage, and all other texts. Only the first visit gains from two parts. Others are smaller in one (`?all`). */
   readonly firstTexts: () => TextFiles;
-  readonly laterTexts: () => TextFiles;
+  readonly laterTexts?: () => TextFiles;
   readonly firstScenario: () => Promise<{ readonly parts: Parts; readonly recording: Recording }>;
   readonly scenarios: () => Promise<{
     readonly scenarios: Readonly<Record<string, Parts>>;

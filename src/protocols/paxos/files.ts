@@ -2,7 +2,6 @@ import type { ProtocolFiles, Texts } from '../package';
 
 export const files: ProtocolFiles = {
   firstScenario: () => import('./scenarios/paxos-one-value.txt?recording'),
-  firstTexts: () => import.meta.glob<Texts>('./words/*.json', { query: '?first', import: 'default' }),
-  laterTexts: () => import.meta.glob<Texts>('./words/*.json', { query: '?later', import: 'default' }),
+  firstTexts: () => import.meta.glob<Texts>('./words/*.json', { query: '?all', import: 'default' }),
   scenarios: () => import('./scenarios'),
 };
