@@ -1,9 +1,10 @@
 import type { Explainer, Finding, Portrait, Question } from '../../../kernel/describe';
 import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Story } from '../../../kernel/story';
+import type { Story, Tally } from '../../../kernel/story';
 import { nameIn, type Process, processOf, type World } from '../../../kernel/world';
 import { brief, counted } from '../../shared/answer';
 import { otherwiseIn } from '../../shared/portrait';
+import { reachedBy } from './reached-by';
 
 interface Explained<P extends ProtocolTypes> {
   readonly portrait: Portrait<P>;
@@ -19,7 +20,24 @@ export const countedIn =
   (world, { about }) =>
     tallies(world)
       .filter(({ by }) => by === 'nobody' || (about.type === 'process' && by === about.id))
-      .flatMap((tally) => counted(tally, world));
+      .flatMap((tally) => countedAt(tally, world));
+
+/** What a process counts. If it reaches too few acceptors, the answers on their way do not matter. */
+export function countedAt<P extends ProtocolTypes>(tally: Tally, world: World<P>): readonly Finding[] {
+  const findings = counted(tally, world);
+  const [quorum, other] = tally.quorums;
+  if (tally.by === 'nobody' || quorum === undefined || other !== undefined) return findings;
+  const { have, missing, need } = quorum;
+  const reached = reachedBy(world, tally.by).map(({ id }) => id);
+  const lost = missing.filter(({ id }) => !reached.includes(id)).length;
+  const of = have.length + missing.length;
+  if (lost === 0 || of - lost >= need) return findings;
+  const sentence = { id: 'paxos.answer.tooFew', values: { need, of, lost } };
+  return [
+    { sentence, holds: false, count: null, step: null },
+    ...findings.filter((each) => each.sentence.id !== 'why.coming'),
+  ];
+}
 
 /** Answers why a process has not finished. */
 export const explainerOf = <P extends ProtocolTypes>({ portrait, reasons, waits }: Explained<P>): Explainer<P> => ({

@@ -83,7 +83,8 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       const waiting = past.setup.config.participants.filter((id) => isWaiting(world, id));
       if (isTwoPhase(past) && !isRunning(processOf(world, facts.to as ProcessId)) && waiting.length > 0)
         return claimOf('stillBlocked', process, { ...listOf(past, waiting), to }, { about: about(...waiting) });
-      const kind = isTwoPhase(past) ? 'twoPhase' : leftIn(past) < neededIn(past) ? 'tooFew' : 'paxos';
+      const hope = leftIn(past) < neededIn(past) ? 'tooFew' : hasCutLink(world) ? 'cut' : 'paxos';
+      const kind = isTwoPhase(past) ? 'twoPhase' : hope;
       return claimOf('asksToFinish', process, { ...values, to, kind });
     }
     case 'prepared':

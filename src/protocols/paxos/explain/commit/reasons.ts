@@ -1,9 +1,9 @@
 import type { Finding, Question } from '../../../../kernel/describe';
 import type { Facts } from '../../../../kernel/protocol';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
-import { counted } from '../../../shared/answer';
 import type { PaxosCommit } from '../../model/commit/state';
 import { neededOf } from '../../model/commit/votes';
+import { countedAt } from '../explainer';
 import { say } from '../story/parts';
 import { isInDoubt, type Member, placeOf } from './group';
 import { countVotes, promisesIn } from './tallies';
@@ -21,7 +21,7 @@ export function waits(member: Member | undefined): { readonly kind: string; read
 export function reasons(world: World<PaxosCommit>, { about, kind }: Question): readonly Finding[] {
   if (kind === 'preparing') {
     const own = promisesIn(world).filter(({ by }) => about.type === 'process' && by === about.id);
-    return own.length > 0 ? own.flatMap((tally) => counted(tally, world)) : [because('overtaken')];
+    return own.length > 0 ? own.flatMap((tally) => countedAt(tally, world)) : [because('overtaken')];
   }
   const { config, rulesOff } = world.setup;
   const need = neededOf(config, rulesOff);

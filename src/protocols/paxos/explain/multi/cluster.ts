@@ -3,6 +3,7 @@ import { isRunning, type Process, type World } from '../../../../kernel/world';
 import { isEnough } from '../../model/multi/is-enough';
 import { type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';
+import { reachedBy } from '../reached-by';
 
 export type Server = Process<MultiPaxos>;
 
@@ -15,14 +16,6 @@ export const stateOf = (server: Server | undefined): string => (isRunning(server
 export function isReplaced({ processes, setup }: World<MultiPaxos>, ballot: number): boolean {
   const left = processes.filter(({ disk }) => disk.stable.promised > ballot).map(({ id }) => id);
   return isEnough(setup.config, 'promise', left);
-}
-
-/** The servers that can exchange messages with this one, itself included. */
-export function reachedBy({ processes, links }: World<MultiPaxos>, id: ProcessId): readonly Server[] {
-  const own = processes.findIndex((server) => server.id === id);
-  const isOpen = (i: number): boolean =>
-    i === own || (links[own]?.[i]?.cut === false && links[i]?.[own]?.cut === false);
-  return processes.filter(({ status }, i) => status === 'up' && isOpen(i));
 }
 
 /** Whether a leader can still get a value chosen. */

@@ -8,7 +8,8 @@ import { atEnd, fail, helpIn, meant, same, type Words } from '../../../shared/wo
 import { slotsFrom, voteIn } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { readRequest, writeRequest } from '../dialect/request-words';
-import { chosenValue, contextOf, leaderOf, reachedBy, type Server, stableOf, stateOf } from './cluster';
+import { reachedBy } from '../reached-by';
+import { chosenValue, contextOf, leaderOf, type Server, stableOf, stateOf } from './cluster';
 import { acceptedOn, readSetup, writeSetup } from './setup';
 
 type MultiTrace = Trace<MultiPaxos>;

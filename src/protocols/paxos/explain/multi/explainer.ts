@@ -1,9 +1,9 @@
 import type { Explainer, Finding } from '../../../../kernel/describe';
 import type { Facts } from '../../../../kernel/protocol';
 import { nameIn, type World } from '../../../../kernel/world';
-import { brief, counted } from '../../../shared/answer';
+import { brief } from '../../../shared/answer';
 import type { MultiPaxos } from '../../model/multi/state';
-import { countedIn, explainerOf } from '../explainer';
+import { countedAt, countedIn, explainerOf } from '../explainer';
 import { leaderOf, reachesQuorum, stateOf } from './cluster';
 import { portrait } from './portrait';
 import { story } from './story';
@@ -35,7 +35,7 @@ function whyNoLeader(world: World<MultiPaxos>): readonly Finding[] {
   const leader = leaderOf(world);
   if (reachesQuorum(world, leader)) return [];
   const asking = story.tallies(world).filter(({ slot }) => slot === null);
-  if (asking.length > 0) return [finding('needsPromises'), ...asking.flatMap((tally) => counted(tally, world))];
+  if (asking.length > 0) return [finding('needsPromises'), ...asking.flatMap((tally) => countedAt(tally, world))];
   if (leader === null) return [finding('nobodyAsks'), finding('needsPromises')];
   return [finding('cutOff', { name: nameIn(world, leader) }), finding('cutOff.because')];
 }

@@ -18,6 +18,7 @@ import { nothing } from '../../model/multi/server';
 import { slotsFrom, voteIn, votesFrom } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { writeRequest } from '../dialect/request-words';
+import { reachedBy } from '../reached-by';
 import { withBallotColours } from '../story/ballot-colours';
 import {
   ballotToken,
@@ -30,16 +31,7 @@ import {
   tallyOf,
   token,
 } from '../story/parts';
-import {
-  chosenValue,
-  contextOf,
-  isReplaced,
-  leaderOf,
-  reachedBy,
-  reachesQuorum,
-  type Server,
-  stableOf,
-} from './cluster';
+import { chosenValue, contextOf, isReplaced, leaderOf, reachesQuorum, type Server, stableOf } from './cluster';
 
 type MultiPast = Past<MultiPaxos>;
 const shownCells = 8;
