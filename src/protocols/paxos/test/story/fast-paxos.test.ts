@@ -5,6 +5,7 @@ import { fastPaxosEntry } from '../../entries';
 import { story } from '../../explain/fast/story';
 import { disturbed, drawn, type FastTrace } from '../fast-fixture';
 import { firstTruths, lastingTruths } from './fast-truths';
+import { told } from './told';
 import { itTellsTheTruth, shippedRuns } from './true-story';
 
 /** Cards and tallies must not contradict what is chosen. */
@@ -29,6 +30,16 @@ function wrongCards(past: FastTrace): readonly string[] {
 describe('the story of Fast Paxos', () => {
   itTellsTheTruth(fastPaxosEntry, {
     ...{ drawn, disturbed, wrongCards, lasting: lastingTruths, first: firstTruths, leastClaims: 9 },
+  });
+
+  it('does not name a winner if the proposer has heard a tie', () => {
+    const late = (from: string, ...to: readonly string[]) => to.map((id) => `delay Propose ${from} -> ${id} by 3ms`);
+    const { said } = told(
+      'protocol: fast-paxos\nproposers: 3\ntiming: {latency: 5ms, disk: 1ms}',
+      ...['run settled', 'P1 propose x', ...late('P1', 'A2', 'A3', 'A4'), 'P2 propose y', ...late('P2', 'A3', 'A4')],
+      ...['P3 propose z', 'run until proposed'],
+    );
+    expect(said.at(-1)).toBe('No value can have been chosen there, so any value is safe.');
   });
 
   it('counts each value of a fast ballot for itself', () => {
