@@ -1,13 +1,16 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { actorOf } from '../../../../kernel/run';
+import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
+import { actorOf, worldAt } from '../../../../kernel/run';
 import type { Claim, Past, WhatIf } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
+import { newestOf } from '../../model/ballots';
+import { isQuorum, needed } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf, phaseOf } from '../group';
+import { reachedBy } from '../reached-by';
 import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say } from './parts';
 
 type PaxosPast = Past<Paxos>;
@@ -22,7 +25,7 @@ export function claims(past: PaxosPast): readonly Claim[] {
           (act) => tellAct(past, act),
           writeRequest,
         );
-  return [...brokenClaims(past), latest ?? opening(past), ...refusals(past)];
+  return [...brokenClaims(past), latest === null ? opening(past) : endOfDuel(past, latest), ...refusals(past)];
 }
 
 /** The first refusal of each ballot that a proposer still uses. */
@@ -45,8 +48,9 @@ export function refusals(past: PaxosPast): readonly Claim[] {
 
 export const opening = ({ setup }: PaxosPast): Claim =>
   claim(say('claim.opening', { count: setup.config.acceptors.length }), news, {
-    ...{ because: say('because.opening'), chapter: say('chapter.opening'), about: about(...setup.config.acceptors) },
-    terms: [say('term.roles')],
+    because: say(setup.rulesOff.length === 0 ? 'because.opening' : 'because.unsafe'),
+    ...{ chapter: say('chapter.opening'), about: about(...setup.config.acceptors) },
+    terms: [say(setup.processes[0]?.kind === 'server' ? 'term.servers' : 'term.roles')],
   });
 
 /** A paused proposer is one that waits, which ends a duel. With a main proposer, the others give their values to it. */
@@ -76,34 +80,11 @@ const isAsked = (past: PaxosPast, main: ProcessId): boolean =>
 function tell(past: PaxosPast, reached: Milestone): Claim | null {
   const { process, milestone, facts, step } = reached;
   const values = { ...facts, name: nameIn(past, process) };
-  const member = processOf(past.head.world, process);
-  const proposer = contextOf(member)?.proposer;
   switch (milestone) {
-    case 'prepared': {
-      if (proposer?.ballot !== facts.ballot || phaseOf(member, 'proposer') !== 'preparing') return null;
-      const rival = rivalOf(past, reached);
-      if (rival !== null) {
-        const duel = { ...values, rival: nameIn(past, rival) };
-        return claimOf('duel', process, duel, { chapter: say('chapter.duel'), next: waits(past, rival) });
-      }
-      const isFirst = Number(facts.ballot) <= past.setup.config.proposers.length;
-      const terms = [say('term.ballot')];
-      if (!isFirst) return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
-      const chapter = say('chapter.proposer', values);
-      return claimOf('prepares', process, values, { chapter, terms, ...onlyFirst(past, reached) });
-    }
-    case 'proposed': {
-      if (facts.value === facts.wanted) {
-        if (chosenIn(past) !== null) return null;
-        const newer = newerPromise(past, reached);
-        const because = newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) });
-        return claimOf('proposes', process, values, because === null ? {} : { because });
-      }
-      const heard = proposer?.promises.find(({ accepted }) => accepted?.value === facts.value);
-      return heard === undefined
-        ? claimOf('proposes', process, values)
-        : claimOf('mustPropose', process, { ...values, from: nameIn(past, heard.from) });
-    }
+    case 'prepared':
+      return prepares(past, reached, values);
+    case 'proposed':
+      return proposes(past, reached, values);
     case 'accepted': {
       const chosen = chosenIn(past);
       if (chosen?.step !== step) return null;
@@ -119,6 +100,49 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
     default:
       return null;
   }
+}
+
+/** This stays the latest claim after a refusal too. Otherwise the page would repeat an older one. */
+function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
+  const { process, facts } = reached;
+  const { proposers, acceptors, quorums } = past.setup.config;
+  const [, rival] = duelIn(past, past.head.world);
+  if (rival !== undefined) {
+    const duel = { ...values, rival: nameIn(past, rival) };
+    return claimOf('duel', process, duel, { chapter: say('chapter.duel'), next: waits(past, rival) });
+  }
+  const terms = [say('term.ballot')];
+  if (Number(facts.ballot) > proposers.length)
+    return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
+  const have = contextOf(processOf(past.head.world, process))?.proposer.promises.length ?? 0;
+  const later = onlyFirst(past, reached);
+  // The last promise and the proposal are one step. So the first attempt of a run stops at the promises before.
+  if (have > 0 && later.because === undefined)
+    return claimOf('counts', process, {
+      ...values,
+      have,
+      need: needed(quorums, acceptors, 'promise'),
+      of: acceptors.length,
+    });
+  return claimOf('prepares', process, values, { chapter: say('chapter.proposer', values), terms, ...later });
+}
+
+/** A reported value binds the proposer, even if it is its own. */
+function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
+  const { process, facts } = reached;
+  const promises = contextOf(processOf(past.head.world, process))?.proposer.promises ?? [];
+  const heard = newestOf(promises.flatMap(({ from, accepted }) => (accepted === null ? [] : { ...accepted, from })));
+  const rule = 'takes-newest-value';
+  if (heard === null) {
+    const newer = newerPromise(past, reached);
+    const because = newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) });
+    return claimOf('proposes', process, values, because === null ? {} : { because });
+  }
+  if (past.setup.rulesOff.includes(rule))
+    return claimOf('proposes', process, values, { because: say('because.ruleOff', { rule }) });
+  const because = say('because.mustPropose', { ...values, from: nameIn(past, heard.from) });
+  const isOther = facts.wanted !== null && facts.wanted !== facts.value;
+  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { because });
 }
 
 /** Only the first event of a kind needs its reason. */
@@ -153,13 +177,45 @@ export function whyAgain<P extends ProtocolTypes>(
   return isRefused ? 'refused' : 'silent';
 }
 
-/** Somebody who has stopped this proposer, after it had stopped the other one. */
-function rivalOf(past: PaxosPast, { process, step }: Milestone): ProcessId | null {
-  if (chosenIn(past) !== null) return null;
-  const tries = [...slice(past.milestones)].filter((each) => each.milestone === 'prepared' && each.step <= step);
-  const [first, before, rival, own] = [-4, -3, -2, -1].map((i) => tries.at(i)?.process);
-  const isDuel = own === process && before === process && rival !== process && first === rival;
-  return isDuel && rival !== undefined ? rival : null;
+/**
+ * The two proposers that have tried in turn because acceptors refused them, the latest first. Empty if there is no duel. If one of
+ * them reaches too few acceptors in `world`, its rival is not to blame.
+ */
+function duelIn(past: PaxosPast, world: World<Paxos> | null): readonly ProcessId[] {
+  const { quorums, acceptors } = past.setup.config;
+  const tries = [...slice(past.milestones)].filter((each) => each.milestone === 'prepared');
+  const [first, before, rival, own] = [-4, -3, -2, -1].map((i) => tries.at(i));
+  if (own === undefined || rival === undefined || chosenIn(past) !== null) return [];
+  const couldWin = (attempt: Milestone): boolean => {
+    const reached = world === null ? acceptors : acceptorsReached(world, attempt.process);
+    return (
+      (['promise', 'accept'] as const).every((phase) => isQuorum(quorums, acceptors, phase, reached)) &&
+      whyAgain(past, attempt) === 'refused'
+    );
+  };
+  const isInTurn = own.process === before?.process && rival.process === first?.process && own.process !== rival.process;
+  return isInTurn && couldWin(own) && couldWin(rival) ? [own.process, rival.process] : [];
+}
+
+const acceptorsReached = (world: World<Paxos>, proposer: ProcessId): readonly ProcessId[] =>
+  processOf(world, proposer)?.status === 'up'
+    ? reachedBy(world, proposer).flatMap(({ id }) => (world.setup.config.acceptors.includes(id) ? id : []))
+    : [];
+
+/** Says that the last act has taken one of two proposers out of their duel. */
+function endOfDuel(past: PaxosPast, latest: Claim): Claim {
+  const { world } = past.head;
+  const step = last(past.interventions)?.step;
+  if (step === undefined || latest.step !== step) return latest;
+  const duel = duelIn(past, null);
+  const [out, other] = duel.filter((id) => acceptorsReached(world, id).length === 0);
+  const rival = duel.find((id) => id !== out);
+  if (out === undefined || other !== undefined || rival === undefined) return latest;
+  if (duelIn(past, worldAt(past, step - 1)).length === 0) return latest;
+  const kind = processOf(world, out)?.status ?? null;
+  const values = { name: nameIn(past, out), rival: nameIn(past, rival), kind };
+  const because = say(kind === 'paused' ? 'because.waits' : 'because.duelEnds', values);
+  return claimOf('duelEnds', out, values, { because, step, chapter: say('chapter.duelEnds') });
 }
 
 const waits = (past: PaxosPast, id: ProcessId): WhatIf | null => {

@@ -74,9 +74,10 @@ export function firstToLearn<P extends ProtocolTypes>(
   return claimOf('learned', process, { ...facts, name: nameIn(past, process) }, { because, ...more });
 }
 
-/** The first broken property. */
+/** The first broken property. Two chosen values matter most, so they replace the warning that came before. */
 export function brokenClaims<P extends ProtocolTypes>(past: Past<P>): readonly Claim[] {
-  const [found] = newlyBroken(past);
+  const broken = newlyBroken(past);
+  const found = broken.find(({ invariant }) => invariant === 'one-value-chosen') ?? broken[0];
   if (found === undefined) return [];
   const [rule, ...others] = past.setup.rulesOff;
   const process = found.facts.process as ProcessId;

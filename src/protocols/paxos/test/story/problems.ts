@@ -31,6 +31,7 @@ export interface Told<P extends ProtocolTypes> {
 export function problemsIn<P extends ProtocolTypes>(run: Trace<P>, told: Told<P>): readonly string[] {
   const { story, wrongCards } = told;
   const problems: string[] = [];
+  const acts = new Set<string>();
   let speech = silence;
   let world = worldAt(run, -1);
   for (const step of slice(run.steps)) {
@@ -48,6 +49,11 @@ export function problemsIn<P extends ProtocolTypes>(run: Trace<P>, told: Told<P>
       ...(isNew ? [...tooLong(next), ...impossibleIn(world, next)] : []),
       ...wrongCards(past),
     ];
+    if (isNew && next.says.id.startsWith('story.act.')) {
+      const act = `${next.says.id} of step ${next.step}`;
+      if (acts.has(act) && said?.step !== next.step) found.push(`told twice: ${act}`);
+      acts.add(act);
+    }
     problems.push(...found.map((what) => `step ${step.index}: ${what}`));
   }
   return problems;

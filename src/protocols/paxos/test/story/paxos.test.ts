@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { story } from '../../explain/story/story';
+import type { Paxos } from '../../model/state';
+import { chaos } from '../setup-fixture';
+import { knownBy, processNamed, reached } from './evidence';
+import { problemsIn, type Told, type Truth } from './problems';
+import { told } from './told';
+
+const reports = (past: Parameters<Truth<Paxos>>[0], name: unknown) =>
+  knownBy(past, String(name))?.proposer.promises.flatMap(({ accepted }) => accepted ?? []) ?? [];
+
+const truths: Told<Paxos> = {
+  ...{ story, wrongCards: () => [] },
+  lasting: {
+    'claim.duel': (past, { name, rival }) => [name, rival].every((each) => processNamed(past, each)?.status === 'up'),
+    'because.opening': ({ setup }) => setup.rulesOff.length === 0,
+  },
+  first: {
+    'because.proposes': (past, { name }) => reports(past, name).length === 0,
+    'because.mustPropose': (past, { name, value }) => reports(past, name).some((each) => each.value === value),
+    'claim.chosen': (past) => reached(past, 'learned').length === 0,
+    'claim.counts': (past, { name, have }) => knownBy(past, name)?.proposer.promises.length === have,
+  },
+};
+
+it('tells the truth about random runs of Paxos', () => {
+  for (let seed = 1; seed <= 80; seed++) {
+    const problems = problemsIn(chaos(seed, seed % 5 === 0 ? ['takes-newest-value'] : []), truths);
+    expect({ seed, problems }).toEqual({ seed, problems: [] });
+  }
+});
+
+describe('a proposer', () => {
+  it('is not free if an acceptor reports its own value', () => {
+    const lost = ['run until proposed', 'drop all Accept P1 -> A2', 'drop all Accept P1 -> A3', 'crash A3'];
+    const { said } = told('protocol: paxos', 'run 1ms', 'P1 propose x', ...lost, 'run until proposed');
+    expect(said.slice(-2)).toEqual([
+      'Phase 2, Accept: P1 must propose x.',
+      'A1 had accepted x, and x may already be chosen.',
+    ]);
+  });
+
+  it('counts its promises before it proposes', () => {
+    const { said } = told('protocol: paxos', 'run 1ms', 'P1 propose x', 'run until proposed');
+    expect(said.slice(-4, -2)).toEqual([
+      'P1 counts the promises: one so far.',
+      'It needs at least two of three before it may propose.',
+    ]);
+  });
+});
+
+describe('a duel', () => {
+  const setup = 'protocol: paxos\ntiming: {latency: 5ms, disk: 1ms}\nconfig: {patience: none}';
+  const slow = ['run 1ms', 'slow disk A1 10x', 'slow disk A2 10x', 'slow disk A3 10x'];
+  const duel = [...slow, 'P1 propose x', 'run 15ms', 'P2 propose y', 'run 38ms'];
+  const isDuel = (text: string): boolean => text.includes('stop each other');
+
+  it.each([
+    ['crash P2', 'P2 dies, so the duel is over.'],
+    ['pause P2', 'P2 waits, so the duel is over.'],
+    ['isolate P2', 'P2 is cut off, so the duel is over.'],
+  ])('ends after %s', (command, end) => {
+    const { said } = told(setup, ...duel, command, 'run until P1 done');
+    expect(said).toContain(end);
+    expect(said.slice(said.indexOf(end)).filter(isDuel)).toEqual([]);
+  });
+
+  it('is not to blame if too few acceptors are left', () => {
+    const flexible = 'protocol: paxos\nacceptors: 5\nquorums: {promise: 2, accept: 4}';
+    const { said } = told(flexible, 'run 1ms', 'crash A1 A2', 'P1 propose x', 'run 150ms', 'P2 propose y', 'run 600ms');
+    expect(said.filter(isDuel)).toEqual([]);
+  });
+});
+
+it('says that two values are chosen if the quorums do not meet', () => {
+  const setup = 'protocol: paxos\nacceptors: 4\nquorums: small\nrules: {quorums-meet: off}';
+  const split = ['run 1ms', 'partition P1 A1 A2 L1 / P2 A3 A4'];
+  const { said } = told(setup, ...split, 'P1 propose x', 'run 50ms', 'P2 propose y', 'run 50ms');
+  expect(said.at(-2)).toBe('y is chosen too, next to x.');
+  expect(said[1]).not.toContain('only one value');
+});
+
+it('explains the letter S if each server has all roles', () => {
+  const { trace, story } = told('protocol: paxos\nservers: 3', 'run 1ms');
+  expect(story.claims(trace)[0]?.terms.map(({ id }) => id)).toEqual(['paxos.story.term.servers']);
+});
