@@ -1,23 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { entries } from '../../../cli/entries';
-import { createTranslator } from '../../../i18n/translator';
 import { toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { tell } from '../../../story/telling';
-import { scriptOf } from '../../shared/test/script';
-
-const translate = createTranslator('en');
-
-/** Runs commands, and returns the trace and everything that the page says about it. */
-function told(setup: string, ...commands: readonly string[]) {
-  const script = scriptOf(['---', setup, '---', ...commands].join('\n'), entries);
-  const { trace } = perform(script);
-  const { story } = script.entry;
-  const said = toArray(tell(trace, story).scenes).flatMap(({ claim: { says, because } }) =>
-    [says, because].flatMap((each) => (each === null ? [] : [translate(each.id, each.values)])),
-  );
-  return { trace, said, story };
-}
+import { told } from './story/told';
 
 describe('the story of Paxos', () => {
   it('gives the true reason for a new ballot', () => {
@@ -51,12 +34,12 @@ describe('the story of Paxos', () => {
       ]);
     });
 
-    it('shows the new promise in memory until the disk has it', () => {
+    it('shows the new promise next to the old one until the disk has it', () => {
       const { trace, story } = told(setup, ...duel, 'run 8ms');
       const acceptor = trace.head.world.processes.find(({ kind }) => kind === 'acceptor');
       expect(acceptor && story.place(acceptor, trace.head.world)).toMatchObject({
         stance: [{ id: 'paxos.story.stance.promises', values: { ballot: 2 } }],
-        kept: [{ id: 'paxos.story.kept.promisedBallot', values: { ballot: 1 } }, {}],
+        kept: [{ id: 'paxos.story.kept.promising', values: { ballot: 1, newest: 2 } }, {}],
       });
     });
 

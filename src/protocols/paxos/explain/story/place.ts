@@ -62,16 +62,18 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const isAcceptor = hasRole(member, 'acceptor');
   // The cards of a larger group have no room for it.
   const nothing = accepted === null && world.processes.length < 7 ? [say('kept.nothingAccepted')] : [];
-  const kept = isAcceptor ? [keptPromise(promised), ...nothing] : null;
+  const context = contextOf(member);
+  const newest = context?.stable.promised ?? 0;
+  // The disk is still writing this promise, but the acceptor already refuses older ballots. Few cards have room for the stance.
+  const isSaving = newest > promised;
+  const stance = isSaving ? [say('stance.promises', { ballot: newest })] : [];
+  const promise = isSaving ? say('kept.promising', { ballot: promised, newest }) : keptPromise(promised);
+  const kept = isAcceptor ? [promise, ...nothing] : null;
   const cell = (vote: Proposal): Cell => ({
     ...{ slot: 0, label: textOf(vote), era: vote.ballot, where: 'disk', committed: isChosen(vote, world) },
   });
   const cells = isAcceptor && accepted !== null ? [cell(accepted)] : [];
   const group = isAcceptor ? '' : member.kind;
-  const context = contextOf(member);
-  const newest = context?.stable.promised ?? 0;
-  // The disk is still writing this promise, but the acceptor already refuses older ballots.
-  const stance = newest > promised ? [say('stance.promises', { ballot: newest })] : [];
   const own: Place = {
     ...{ ...plainPlace, life, group, kept, cells, stance },
     era: isAcceptor && promised > 0 ? promised : 'none',
