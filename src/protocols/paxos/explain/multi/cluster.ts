@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import { isRunning, type Process, type World } from '../../../../kernel/world';
+import { isRunning, type Process, type Reached, type World } from '../../../../kernel/world';
 import { isEnough } from '../../model/multi/is-enough';
 import { type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';
@@ -31,11 +31,18 @@ export function leaderOf(world: World<MultiPaxos>): ProcessId | null {
   return leading.toSorted((a, b) => ballotOf(b) - ballotOf(a))[0]?.id ?? null;
 }
 
-/** The chosen value of a slot, even if nobody knows it yet. */
-export function chosenValue({ processes, setup }: World<MultiPaxos>, slot: number): string | null {
+/** The chosen value of a slot, even if nobody knows it yet. `without` names votes that must not count. */
+export function chosenValue(
+  { processes, setup }: World<MultiPaxos>,
+  slot: number,
+  without: readonly Pick<Reached, 'process' | 'facts'>[] = [],
+): string | null {
   const votes = processes.flatMap(({ id, disk }) => {
     const vote = voteIn(disk.stable.slots, slot);
-    return vote === null ? [] : [vote.ballot, ...(vote.earlier ?? [])].map((ballot) => ({ ...vote, id, ballot }));
+    if (vote === null) return [];
+    return [vote.ballot, ...(vote.earlier ?? [])]
+      .filter((ballot) => !without.some(({ process, facts }) => process === id && facts.ballot === ballot))
+      .map((ballot) => ({ ...vote, id, ballot }));
   });
   const isChosen = ({ ballot, value }: Vote): boolean => {
     const by = votes.filter((vote) => vote.ballot === ballot && vote.value === value).map(({ id }) => id);

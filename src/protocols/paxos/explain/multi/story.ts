@@ -202,27 +202,36 @@ function refused(past: MultiPast, act: Claim): Claim {
   };
 }
 
-function tell(past: MultiPast, { process, milestone, facts, step }: Milestone): Claim | null {
-  const name = nameIn(past, process);
-  const values = { ...facts, name };
+function tell(past: MultiPast, reached: Milestone): Claim | null {
+  const { process, milestone, facts, step } = reached;
+  const values = { ...facts, name: nameIn(past, process), quorums: past.setup.config.quorums.type };
   const context = contextOf(processOf(past.head.world, process));
-  if (context === null) return null;
+  if (context === null || facts.value === nothing || milestone === 'steppedDown') return null;
+  if (milestone === 'accepted') return isChoice(past, reached) ? claimOf('slotChosen', process, values) : null;
   const dies = ifDies(past.head.world, process);
+  if (milestone === 'chosen') return claimOf('slotKnown', process, values, { next: dies });
+  // Without this claim, the page would repeat an older one.
+  if (context.lead === null) return claimOf('givesUp', process, values);
   if (milestone === 'prepared')
-    return context.lead?.ballot === facts.ballot && context.leader !== process
-      ? claimOf('wantsToLead', process, values, { chapter: say('chapter.prepares', values) })
-      : null;
-  if (context.leader !== process) return null;
-  if (milestone === 'leads') {
-    // What the leader finds in the promises, it must finish.
-    const found = at(past.steps, step)?.effects.find(
-      (effect) => effect.type === 'because' && effect.rule === 'finishes-votes',
-    );
-    const chapter = say('chapter.leads', values);
-    if (found?.type === 'because' && found.facts.value !== nothing)
-      return claimOf('finishes', process, { ...values, ...found.facts }, { chapter });
-    return claimOf('leadsAll', process, values, { chapter, next: dies });
+    return claimOf('wantsToLead', process, values, { chapter: say('chapter.prepares', values) });
+  // What the leader finds in the promises, it must finish.
+  const found = at(past.steps, step)?.effects.find(
+    (effect) => effect.type === 'because' && effect.rule === 'finishes-votes',
+  );
+  const chapter = say('chapter.leads', values);
+  if (found?.type === 'because' && found.facts.value !== nothing)
+    return claimOf('finishes', process, { ...values, ...found.facts }, { chapter });
+  return claimOf('leadsAll', process, values, { chapter, next: dies });
+}
+
+/** Whether this vote was the one that completed the first quorum of its slot. */
+function isChoice({ milestones, head: { world } }: MultiPast, vote: Milestone): boolean {
+  const slot = Number(vote.facts.slot);
+  const later: Milestone[] = [];
+  for (let i = milestones.length - 1; ; i--) {
+    const each = at(milestones, i);
+    if (each === undefined || each.step <= vote.step) break;
+    if (each.milestone === 'accepted' && each.facts.slot === slot) later.push(each);
   }
-  if (milestone !== 'chosen' || facts.value === nothing) return null;
-  return claimOf('slotChosen', process, { ...values, quorums: past.setup.config.quorums.type }, { next: dies });
+  return chosenValue(world, slot, later) === vote.facts.value && chosenValue(world, slot, [...later, vote]) === null;
 }

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { chosenValue } from '../../explain/multi/cluster';
+import { story } from '../../explain/multi/story';
+import type { MultiPaxos } from '../../model/multi/state';
+import { chaos } from '../multi-fixture';
+import { reached } from './evidence';
+import { problemsIn, type Told } from './problems';
+import { told } from './told';
+
+const truths: Told<MultiPaxos> = {
+  ...{ story, wrongCards: () => [], lasting: {} },
+  first: {
+    'claim.slotChosen': (past, { slot, value }) =>
+      chosenValue(past.head.world, Number(slot)) === value &&
+      reached(past, 'chosen').every(({ facts }) => facts.slot !== slot),
+  },
+};
+
+it('tells the truth about random runs of Multi-Paxos', () => {
+  for (let seed = 1; seed <= 25; seed++)
+    expect({ seed, problems: problemsIn(chaos(seed), truths) }).toEqual({ seed, problems: [] });
+});
+
+it('tells when a value is chosen, and when the leader knows it', () => {
+  const { said } = told('protocol: multi-paxos', 'run settled', 'leader propose x', 'run settled');
+  expect(said.filter((text) => text.includes('x is chosen'))).toEqual([
+    'Slot 1: x is chosen, and nobody knows it yet.',
+    expect.stringMatching(/^S\d knows that x is chosen in slot 1.$/),
+  ]);
+});
+
+it('does not repeat a crash when a server gives up its ballot', () => {
+  const setup = 'protocol: multi-paxos\ndisks: {S2: {promised: 2}}';
+  const { said } = told(setup, 'run 1ms', 'crash S3', 'timer S1 silence in 0ms', 'run 50ms');
+  expect(said.filter((text) => text === 'S3 dies.')).toHaveLength(1);
+  expect(said.at(-2)).toBe('S1 gives up ballot 1.');
+});
