@@ -14,7 +14,9 @@ export const looks = {
 };
 export const portrait = portraitOf<Paxos>({
   ...looks,
-  chart: (kind) => drawChart(mainRole(kind), definitions[mainRole(kind)]),
+  // Without a main proposer, the chart has only the two phases of the paper and the way back.
+  chart: (kind, { config }) =>
+    drawChart(mainRole(kind), definitions[mainRole(kind)], config.main === null ? ['asking', 'leading'] : []),
 });
 
 /** A process with all roles shows what it does as a proposer. */

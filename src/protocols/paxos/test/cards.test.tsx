@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { isToken } from '../../../kernel/story';
 import { handout } from '../../../pictures/handout';
 import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { installPlayer } from '../../../player/player';
@@ -8,6 +9,8 @@ import { compactMeasures, measure } from '../../../views/story/measures';
 import { StoryStage } from '../../../views/story/stage/story-stage';
 import { MeasuresContext } from '../../../views/story/use-story';
 import { entries } from '../entries';
+import { portrait } from '../explain/portrait';
+import { told } from './story/told';
 
 it('shows an audience the promises, also if the card has no room for more', () => {
   const [paxos] = entries;
@@ -60,4 +63,18 @@ it('names the disk only on a card that has room for the word', () => {
   );
   expect(markup).toContain('nothing promised, nothing accepted');
   expect(markup).not.toContain('>disk<');
+});
+
+it('shows the outcome and the saved votes on the narrowest cards', () => {
+  const { trace, story } = told('protocol: paxos-commit', 'run settled', 'P1 transfer 10', 'run settled');
+  const { world } = trace.head;
+  const [, payer, , , acceptor] = world.processes.map((process) => story.place(process, world));
+  expect(payer?.stance.filter(isToken)).toMatchObject([{ form: 'yes' }]);
+  expect(acceptor?.kept?.[0]).toEqual({ id: 'paxos.story.kept.yes', values: { yes: 3 } });
+});
+
+it('leaves out the states that a proposer cannot enter', () => {
+  const { setup } = told('protocol: paxos', 'run 1ms').trace;
+  const { children } = portrait.chart('proposer', setup as never);
+  expect(children.map(({ key }) => key)).toEqual(['idle', 'preparing', 'proposing', 'waiting', 'done']);
 });

@@ -16,26 +16,31 @@ export const decisionToken = (decision: Decision) => token('entry', decision, 'n
 const voteLabel = (name: string, value: Value): string => (value === 'prepared' ? name : `${name} ✗`);
 
 export function place(member: Member, world: CommitWorld): Place {
-  if (member.kind === 'participant') return cached(member, '', () => participantPlace(member));
+  if (member.kind === 'participant') return cached(member, '', () => participantPlace(member, world));
   const { config, rulesOff } = world.setup;
   const chosen = chosenFrom(savedVotes(world), config.participants.length, neededOf(config, rulesOff));
   const outside = `${chosen} ${isOvertaken(member, world)}`;
   return cached(member, outside, () => leaderPlace(member, world, chosen));
 }
 
-function participantPlace(member: Member): Place {
+function participantPlace(member: Member, world: CommitWorld): Place {
   const { balance, redo, vote, outcome } = member.disk.stable;
   const state = placeOf(member, 'participant');
   const kept =
     vote === 'prepared' && outcome === null
       ? [say('kept.undoRedo', { undo: balance, redo }), token('entry', 'prepared', 'none')]
       : [say('kept.balance', { balance }), ...(outcome === null ? [] : [decisionToken(outcome)])];
+  const words = state === null || state === 'working' ? [] : [say(`stance.${state === 'prepared' ? 'locked' : state}`)];
+  const hasMark = isCrowded(world) && (state === 'committed' || state === 'aborted');
   return {
     ...{ ...plainPlace, group: member.kind, life: lifeOf(member), kept },
     role: state === 'prepared' ? 'locked' : 'plain',
-    stance: state === null || state === 'working' ? [] : [say(`stance.${state === 'prepared' ? 'locked' : state}`)],
+    stance: hasMark ? [...words, token(state === 'committed' ? 'yes' : 'no', '', 'none', true)] : words,
   };
 }
+
+/** On a phone or in half a window, the cards of such a group have no room for a long word or for several votes. */
+const isCrowded = ({ processes }: CommitWorld): boolean => processes.length > 5;
 
 /** Whether so many acceptors have promised a newer ballot that this one can no longer be accepted. */
 export function isOvertaken(member: Member, { processes, setup }: CommitWorld): boolean {
@@ -56,9 +61,14 @@ function leaderPlace(member: Member, world: CommitWorld, chosen: readonly (Value
     return [{ slot, label: voteLabel(name, vote.value), era: eraOf(vote.ballot), where: 'disk', committed }];
   });
   const isEmpty = promised === 0 && cells.length === 0;
+  const yes = votes.filter((vote) => vote?.value === 'prepared').length;
+  const kept = [
+    ...(yes > 0 && isCrowded(world) ? [say('kept.yes', { yes })] : []),
+    ...(promised === 0 ? [] : [keptPromise(promised)]),
+  ];
   const own: Place = {
     ...{ ...plainPlace, group: member.kind, life: lifeOf(member), era: eraOf(promised), cells },
-    kept: !isAcceptor ? [] : isEmpty ? [say('kept.nothingAccepted')] : promised === 0 ? [] : [keptPromise(promised)],
+    kept: !isAcceptor ? [] : isEmpty ? [say('kept.nothingAccepted')] : kept,
   };
   return isRunning(member) ? { ...own, ...standing(member, world) } : own;
 }
