@@ -24,6 +24,15 @@ describe('the disks at the start', () => {
     expect(facts.chosen).toMatchObject({ ballot: 3, value: 'x' });
   });
 
+  it.each(['paxos', 'multi-paxos', 'fast-paxos'])('cannot have two values in one classic ballot: %s', (protocol) => {
+    const setup = `acceptors: 3\ndisks: {A1: ${vote(3, 'x')}, A2: ${vote(3, 'y')}}`;
+    expect(() => factsOf(protocol, setup)).toThrow('oneValue');
+  });
+
+  it('can have two values in a fast ballot', () => {
+    factsOf('fast-paxos', `disks: {A1: ${vote(1, 'x')}, A2: ${vote(1, 'y')}}`);
+  });
+
   it('count for the invariants', () => {
     const setup = `disks: {A1: ${vote(1, 'x')}, A2: ${vote(1, 'x')}}\nrules: {takes-newest-value: off}`;
     const broken = ['one-value-chosen', 'later-ballots-agree'].map((id) => `expect invariant ${id} broken`);
@@ -76,6 +85,16 @@ describe('multi-paxos', () => {
   it('counts the votes on the disks for the invariants', () => {
     const setup = `disks: {S1: ${vote(1, 'x')}, S2: ${vote(1, 'x')}}\nrules: {finishes-votes: off}`;
     factsOf('multi-paxos', setup, 'run settled', 'expect invariant one-value-a-slot broken');
+  });
+
+  it('takes separate roles from the form only if it has proposers', () => {
+    const answers = 'servers: 3\nacceptors: 3\nlearners: 1\nproposers:';
+    expect(factsOf('multi-paxos', `${answers} 0`).servers).toHaveLength(3);
+    expect(factsOf('multi-paxos', `${answers} 2`).servers).toHaveLength(6);
+  });
+
+  it('shows quorums that do not meet as the user wrote them', () => {
+    expect(() => factsOf('multi-paxos', 'quorums: {promise: 2, accept: 1}')).toThrow('{promise: 2, accept: 1}');
   });
 
   it('has flexible quorums, and refuses those that do not meet', () => {

@@ -1,22 +1,23 @@
-import type { FieldGroup, SetupForm } from '../../../../kernel/setup-form';
+import type { FieldGroup, FormField, SetupForm } from '../../../../kernel/setup-form';
 import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/rules';
 import { defaults, most, quorumNames } from './setup-reader';
+
+/** How many processes have each role. */
+export const roleFields = (initial: typeof defaults): readonly FormField[] =>
+  (['proposers', 'acceptors', 'learners'] as const).map((key) =>
+    numberField(
+      [key],
+      { label: `paxos.form.${key}`, hint: null },
+      { from: key === 'learners' ? 0 : Math.min(1, initial[key]), to: most[key], initial: initial[key] },
+    ),
+  );
 
 /** The first groups of all variants for one value. */
 export const groupsWith = (initial: typeof defaults): readonly FieldGroup[] => [
   {
     ...{ label: 'paxos.form.group', hint: null, isFolded: false },
-    fields: [
-      ...(['proposers', 'acceptors', 'learners'] as const).map((key) =>
-        numberField(
-          [key],
-          { label: `paxos.form.${key}`, hint: null },
-          { from: key === 'learners' ? 0 : 1, to: most[key], initial: initial[key] },
-        ),
-      ),
-      startField,
-    ],
+    fields: [...roleFields(initial), startField],
   },
   chanceGroup(initial),
 ];

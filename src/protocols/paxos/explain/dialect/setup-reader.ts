@@ -32,7 +32,8 @@ const keys = [
 ];
 
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<Paxos>> {
-  const { root, field, setup, group } = readGroup(fields, defaults, rules);
+  const { root, field, setup, group, votes } = readGroup(fields, defaults, rules);
+  checkVotes(votes, setup.rulesOff);
   checkKeys(field, ['told', 'patience', 'main', 'ahead', 'timeout']);
   const quorums = readQuorums(fieldOf(root, 'quorums'), group.acceptors, setup.rulesOff);
   const proposers = setup.processes.filter(({ id }) => group.proposers.includes(id));
@@ -59,12 +60,11 @@ export function readGroup(
   const root: Field = { value: fields, path: [], problems: [] };
   const { members, roles, disks } = readRoles(root, initial);
   const field = fieldOf(root, 'config');
+  const common = readCommon(root, initial, ownRules);
+  const votes: ReadVote[] = [];
+  const processes = members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name), votes) }));
   return {
-    ...{ root, field },
-    setup: {
-      ...readCommon(root, initial, ownRules),
-      processes: members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name)) })),
-    },
+    ...{ root, field, votes, setup: { ...common, processes } },
     group: {
       ...roles,
       patience: oneOf(fieldOf(field, 'patience'), ['random', 'none'], 'random'),
@@ -109,8 +109,30 @@ function readMembers(root: Field, initial: Counts): readonly Named[] {
 /** Reads quorums, and checks that they meet. */
 export function readQuorums(field: Field, acceptors: readonly ProcessId[], rulesOff: readonly RuleId[]): Quorums {
   const quorums = readSizes(field, acceptors.length);
-  if (!doMeet(quorums, acceptors) && !rulesOff.includes('quorums-meet')) refuse(field, 'paxos.scenario.quorumsMeet');
+  if (!doMeet(quorums, acceptors) && !rulesOff.includes('quorums-meet')) refuseQuorums(field, 'quorumsMeet');
   return quorums;
+}
+
+/** Shows sizes as the front matter has them, not as JSON. */
+export function refuseQuorums(field: Field, expected: string): void {
+  const sizes = isRecord(field.value) ? Object.entries(field.value).map((entry) => entry.join(': ')) : null;
+  refuse(sizes === null ? field : { ...field, value: `{${sizes.join(', ')}}` }, `paxos.scenario.${expected}`);
+}
+
+/** A vote on a disk, and its place in the front matter. */
+export interface ReadVote extends Proposal {
+  readonly slot: number;
+  readonly field: Field;
+}
+
+/** No run can leave two values in one ballot on the disks, unless the ballot is fast. */
+export function checkVotes(votes: readonly ReadVote[], rulesOff: readonly RuleId[]): void {
+  if (rulesOff.includes('one-value-a-ballot')) return;
+  for (const { slot, ballot, value, field } of votes) {
+    const first = votes.find((each) => each.slot === slot && each.ballot === ballot);
+    if (first !== undefined && first.value !== value)
+      refuse(fieldOf(field, 'value'), `paxos.scenario.oneValue ${first.value}`);
+  }
 }
 
 export const quorumNames = ['majority', 'flexible', 'grid', 'small'] as const;
@@ -126,9 +148,11 @@ function readSizes(field: Field, acceptors: number): Quorums {
     : { type: 'grid', columns: size('columns') };
 }
 
-/** A disk such as `{promised: 5, accepted: {ballot: 3, value: x}}`. */
-function readDisk(field: Field): Stable {
-  const accepted = readProposal(fieldOf(field, 'accepted'));
+/** A disk such as `{promised: 5, accepted: {ballot: 3, value: x}}`. Adds its vote to `votes`. */
+function readDisk(field: Field, votes: ReadVote[]): Stable {
+  const own = fieldOf(field, 'accepted');
+  const accepted = readProposal(own);
+  if (accepted !== null) votes.push({ ...accepted, slot: 1, field: own });
   return { ...readBallots(field, accepted?.ballot ?? 0), accepted, earlier: [] };
 }
 

@@ -1,20 +1,20 @@
 import type { Dialect, Read } from '../../../../kernel/dialect';
 import type { Setup } from '../../../../kernel/world';
-import { checkKeys, type Field, fieldOf, isRecord, oneOf, refuse, wholeNumber } from '../../../shared/fields';
+import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
 import { definitions } from '../../model/fast/charts';
 import { doFastMeet, namedSizes } from '../../model/fast/quorums';
 import { rules } from '../../model/fast/rules';
 import { type FastConfig, type FastPaxos, recoveries } from '../../model/fast/state';
 import { doMeet, type FastQuorums } from '../../model/quorums';
 import { dialectOf } from '../dialect/dialect';
-import { defaults as paxosDefaults, readFrom, readGroup } from '../dialect/setup-reader';
+import { checkVotes, defaults as paxosDefaults, readFrom, readGroup, refuseQuorums } from '../dialect/setup-reader';
 import { writeGroup } from '../dialect/setup-writer';
 
 export const defaults = { ...paxosDefaults, acceptors: 4 };
 export const mostFast = 9;
 
 function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<FastPaxos>> {
-  const { root, field, setup, group } = readGroup(fields, defaults, rules);
+  const { root, field, setup, group, votes } = readGroup(fields, defaults, rules);
   checkKeys(field, ['fast', 'recovery', 'patience', 'timeout']);
   const { proposers, acceptors } = group;
   const recovery = oneOf(fieldOf(field, 'recovery'), recoveries, 'coordinated');
@@ -24,6 +24,10 @@ function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<FastPa
   const sizes = readSizes(fieldOf(root, 'quorums'), acceptors.length);
   const quorums = { type: 'fast', ...sizes, ballots: Math.max(least, ballots) } as const;
   checkQuorums(fieldOf(root, 'quorums'), quorums, { acceptors, rulesOff: setup.rulesOff });
+  checkVotes(
+    votes.filter(({ ballot }) => ballot > quorums.ballots),
+    setup.rulesOff,
+  );
   const learners = new Set([...group.learners, ...proposers, ...(recovery === 'uncoordinated' ? acceptors : [])]);
   const config: FastConfig = {
     ...{ ...group, quorums, recovery, learners: [...learners], told: learners.size },
@@ -50,9 +54,9 @@ function checkQuorums(
   quorums: FastQuorums,
   { acceptors, rulesOff }: Pick<FastConfig, 'acceptors'> & Pick<Setup<FastPaxos>, 'rulesOff'>,
 ): void {
-  if (!doMeet(quorums, acceptors) && !rulesOff.includes('quorums-meet')) refuse(field, 'paxos.scenario.quorumsMeet');
+  if (!doMeet(quorums, acceptors) && !rulesOff.includes('quorums-meet')) refuseQuorums(field, 'quorumsMeet');
   if (!doFastMeet(quorums, acceptors.length) && !rulesOff.includes('fast-quorums-meet'))
-    refuse(field, 'paxos.scenario.fastQuorumsMeet');
+    refuseQuorums(field, 'fastQuorumsMeet');
 }
 
 function writeSetup(setup: Setup<FastPaxos>) {

@@ -1,7 +1,7 @@
 import type { SetupForm } from '../../../../kernel/setup-form';
 import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/multi/rules';
-import { quorumsField } from '../dialect/form';
+import { quorumsField, roleFields, title } from '../dialect/form';
 import { most } from '../dialect/setup-reader';
 import { defaults } from './setup';
 
@@ -18,6 +18,10 @@ export const form: SetupForm = {
         startField,
       ],
     },
+    {
+      ...{ label: 'paxos.form.roles', hint: 'paxos.form.roles.hint', isFolded: true },
+      fields: roleFields({ ...defaults, proposers: 0 }),
+    },
     chanceGroup(defaults),
     configGroup([
       quorumsField,
@@ -29,5 +33,8 @@ export const form: SetupForm = {
     ]),
     rulesGroup('paxos', rules),
   ],
-  title: ({ servers = '' }) => ({ id: 'paxos.form.multiTitle', values: { servers: Number(servers) } }),
+  title: (answers) =>
+    Number(answers.proposers) > 0
+      ? title(answers)
+      : { id: 'paxos.form.multiTitle', values: { servers: Number(answers.servers) } },
 };

@@ -4,17 +4,28 @@ import { checkKeys, type Field, fieldOf, isRecord, readCommon, wholeNumber } fro
 import { rules } from '../../model/multi/rules';
 import { noSlots, slotsFrom, withVote } from '../../model/multi/slots';
 import type { MultiConfig, MultiPaxos, MultiStable } from '../../model/multi/state';
-import { defaults, readBallots, readFrom, readProposal, readQuorums, readRoles } from '../dialect/setup-reader';
+import {
+  checkVotes,
+  defaults,
+  type ReadVote,
+  readBallots,
+  readFrom,
+  readProposal,
+  readQuorums,
+  readRoles,
+} from '../dialect/setup-reader';
 import { writeQuorums, writeRoles } from '../dialect/setup-writer';
 
 export { defaults };
 
 const mostSlots = 1000;
 
-/** Unless the front matter names a role, there are three servers with all roles. */
+/** Unless the front matter names a role, there are three servers with all roles. The form has all keys, and `proposers: 0` for that. */
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<MultiPaxos>> {
-  const hasRoles = ['proposers', 'acceptors', 'learners'].some((key) => key in fields);
-  const root: Field = { value: hasRoles ? fields : { servers: '3', ...fields }, path: [], problems: [] };
+  const { servers = '3', ...others } = fields;
+  const hasRoles =
+    String(fields.proposers) !== '0' && ['proposers', 'acceptors', 'learners'].some((key) => key in fields);
+  const root: Field = { value: hasRoles ? others : { servers, ...others }, path: [], problems: [] };
   const { members, roles, disks } = readRoles(root, defaults);
   const { proposers, acceptors } = roles;
   const common = readCommon(root, defaults, rules);
@@ -26,12 +37,14 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
     ...{ servers: members.map(({ id }) => id), proposers, acceptors, heartbeat, patience: [patience, 2 * patience] },
     quorums: readQuorums(fieldOf(root, 'quorums'), acceptors, common.rulesOff),
   };
-  const processes = members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name)) }));
+  const votes: ReadVote[] = [];
+  const processes = members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name), votes) }));
+  checkVotes(votes, common.rulesOff);
   return readFrom(root, { protocol: 'multi-paxos', config, ...common, processes });
 }
 
-/** A disk such as `{promised: 5, accepted: {7: {ballot: 3, value: x}}}`. A vote without a slot is in slot 1. */
-function readDisk(field: Field): MultiStable {
+/** A disk such as `{promised: 5, accepted: {7: {ballot: 3, value: x}}}`. A vote without a slot is in slot 1. Adds its votes to `votes`. */
+function readDisk(field: Field, votes: ReadVote[]): MultiStable {
   const accepted = fieldOf(field, 'accepted');
   const hasSlots = isRecord(accepted.value) && !('value' in accepted.value);
   let [slots, newest] = [noSlots, 0];
@@ -40,6 +53,7 @@ function readDisk(field: Field): MultiStable {
     const slot = wholeNumber({ ...own, value: key }, { from: 1, to: mostSlots, otherwise: 1 });
     const vote = readProposal(own);
     if (vote === null) continue;
+    votes.push({ ...vote, slot, field: own });
     slots = withVote(slots, slot, { ...vote, chosen: false });
     newest = Math.max(newest, vote.ballot);
   }
