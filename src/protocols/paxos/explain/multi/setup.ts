@@ -23,8 +23,8 @@ const mostSlots = 1000;
 /** Unless the front matter names a role, there are three servers with all roles. The form has all keys, and `proposers: 0` for that. */
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<MultiPaxos>> {
   const { servers = '3', ...others } = fields;
-  const hasRoles =
-    String(fields.proposers) !== '0' && ['proposers', 'acceptors', 'learners'].some((key) => key in fields);
+  const keys = 'servers' in fields ? ['proposers'] : ['proposers', 'acceptors', 'learners'];
+  const hasRoles = Number(fields.proposers) !== 0 && keys.some((key) => key in fields);
   const root: Field = { value: hasRoles ? others : { servers, ...others }, path: [], problems: [] };
   const { members, roles, disks } = readRoles(root, defaults);
   const { proposers, acceptors } = roles;
