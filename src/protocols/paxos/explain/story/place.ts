@@ -68,7 +68,7 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const isSaving = newest > promised;
   const stance = isSaving ? [say('stance.promises', { ballot: newest })] : [];
   const promise = isSaving ? say('kept.promising', { ballot: promised, newest }) : keptPromise(promised);
-  const kept = isAcceptor ? [promise, ...nothing] : null;
+  const kept = isAcceptor ? [promise, ...(isSaving ? [] : nothing)] : null;
   const cell = (vote: Proposal): Cell => ({
     ...{ slot: 0, label: textOf(vote), era: vote.ballot, where: 'disk', committed: isChosen(vote, world) },
   });
