@@ -19,7 +19,7 @@ export const form: SetupForm = {
       ],
     },
     {
-      ...{ label: 'paxos.form.roles', hint: 'paxos.form.roles.hint', isFolded: true },
+      ...{ label: 'paxos.form.roles', hint: 'paxos.form.roles.hint', isFolded: false },
       fields: roleFields({ ...defaults, proposers: 0 }),
     },
     chanceGroup(defaults),
