@@ -144,7 +144,11 @@ export function search(index: SearchIndex, typed: string, options: Options = {})
  * The Chinese word for that also serves English queries, because each run is indexed in both languages.
  */
 function spelledOut(index: SearchIndex, typed: string): string {
-  const query = typed.replace(/啥/g, '什么').replace(/咋/g, '怎么');
+  const query = typed
+    .replace(/啥/g, '什么')
+    .replace(/咋/g, '怎么')
+    // The two phases of a named protocol are not two-phase commit.
+    .replace(/(?<=[a-z]\s*的?)[两二]阶段(?!提交)/i, '两个阶段');
   const names = namesIn(query, protocolsIn(index));
   const name = query.replace(asksMeaning, ' ');
   return name !== query && names.length === 1 && hasOnlyNames(name, names) ? `${name} 原理` : query;

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { searchWith } from '../../../views/story/find/search-fixture';
 import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/test/find';
 import { explanations } from '../explain';
 
@@ -59,6 +60,16 @@ describeSearch([
     'Multi-Paxos 和 Raft 的区别',
   ].map((query) => [query, 'raft-or-multi-paxos'] as const),
 ]);
+
+// The table of costs names both Paxos and two-phase commit.
+const costs = {
+  ...({ id: 'overview-costs', group: null, labelId: 'costs.show', aboutId: 'costs.about' } as const),
+  nameIds: ['paxos.name.paxos', 'atomic-commit.name.two-phase-commit'],
+} as const;
+describeSearch(
+  ['Paxos 两阶段', 'Paxos 的二阶段'].map((query) => [query, 'paxos-one-value'] as const),
+  searchWith([costs]),
+);
 
 it('offers at most three results for a comparison', () => {
   expect(searchRuns('compare two-phase commit and Paxos Commit').ids[0]).toBe('paxos-commit-same-crash');
