@@ -35,7 +35,9 @@ export const Inspector = memo(function Inspector({ panels }: { readonly panels: 
   const figureBefore = useFigure(process?.id, before);
   if (process === null || figure === null) return null;
   const tabs = [...panels, ...ownTabs.filter(({ id }) => panels.every((panel) => panel.id !== id))];
-  const tab = (tabs.find(({ id }) => id === chosen) ?? tabs[0])?.id ?? '';
+  // Some processes never have a log.
+  const usual = panels.length === 0 && figure.log.length + figure.earlier === 0 ? tabs.at(-1) : tabs[0];
+  const tab = (tabs.find(({ id }) => id === chosen) ?? usual)?.id ?? '';
   const Panel = panels.find(({ id }) => id === tab)?.component;
   const phase = figure.phase === null ? [] : [ownName(t, portrait, `phase.${figure.phase}`)];
   const life = lifeOf(process);

@@ -8,6 +8,8 @@ import { exitsOf, innerStates, nodeAt } from './states';
 
 /** The height of a state, and where the line through them is. */
 const [pitch, lineAt] = [24, 26];
+/** A small chart shows all its arrows, like the figure in a paper. In a larger one, they would merge. */
+const mostForAll = 6;
 
 interface StateChartProps {
   readonly process: ProcessId;
@@ -33,10 +35,15 @@ export function StateChart({ process, figure, figureBefore }: StateChartProps): 
   const exits = shown.length === 0 ? [] : exitsOf(chart, shown);
   const rowOf = (path: string): number => states.findIndex((state) => state.path === path);
   const wayTo = ({ path }: ChartNode): string => wayBetween(rowOf(shown.join('.')), rowOf(path));
+  const waysFrom = ({ path }: ChartNode, row: number): string =>
+    exitsOf(chart, path.split('.'))
+      .map(({ to }) => wayBetween(row, rowOf(to.path)))
+      .join('');
   return (
     <div className="chart" data-testid="chart">
       <svg className="chart-ways" viewBox={`0 0 34 ${states.length * pitch}`} aria-hidden="true">
         <path d={`M${lineAt} ${pitch / 2}V${(states.length - 0.5) * pitch}`} />
+        {states.length <= mostForAll && <path className="chart-others" d={states.map(waysFrom).join('')} />}
         {exits.map(({ name, to }) => (
           <path key={name} className="chart-way" d={wayTo(to)} />
         ))}
