@@ -54,6 +54,18 @@ it('keeps two rows of text below the line of a card in a handout', async () => {
   expect(Number(baseline) - 0.75 * Number(size)).toBeGreaterThanOrEqual(Number(line));
 });
 
+it('shows the ballot and the wish of a proposer', () => {
+  const player = playerOf('---\n---\nrun settled\nP1 propose x\nrun 1ms\n', stillClock(), entries[0]);
+  player.getState().toEnd();
+  installPlayer(player);
+  const markup = renderToStaticMarkup(
+    <MeasuresContext value={measure({ width: 1280, height: 720 }, true)}>
+      <StoryStage />
+    </MeasuresContext>,
+  );
+  for (const text of ['ballot 1', 'wants x']) expect(markup).toContain(`>${text}<`);
+});
+
 it('names the disk only on a card that has room for the word', () => {
   installPlayer(playerOf('---\nservers: 3\n---\nrun 1ms\n', stillClock(), entries[0]));
   const markup = renderToStaticMarkup(

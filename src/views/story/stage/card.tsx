@@ -22,18 +22,19 @@ export interface CardProps {
 
 /** A process: memory above the line, the disk below it. */
 export const Card = memo(function Card(props: CardProps): JSX.Element {
-  const { box, row, place } = props;
+  const { box, place } = props;
+  const hasDisk = place.kept !== null;
+  const row = hasDisk ? props.row : { ...props.row, line: props.row.foot };
   // Seven cards in half a window need the room for text.
   const sizes = { ...props.sizes, pad: Math.min(props.sizes.pad, box.width * 0.08) };
   const top = row.top - stepOf(place, sizes);
-  const hasDisk = place.kept !== null;
   const isStale = place.role === 'stale' && place.life === 'up';
   return (
     <g className={`${cardClass(place)} ${eraClass(place.era)}`}>
       {hasDisk && <path className="card-disk" d={lowerHalf(box, row)} />}
       <path className="card-memory" d={upperHalf(box, top, row.line, !hasDisk)} />
       {isStale && <path className="card-hatch" d={hatching(box, top, row.line)} />}
-      <Memory {...props} sizes={sizes} top={top} />
+      <Memory {...props} {...{ row, sizes, top }} />
       {hasDisk && <Disk {...props} sizes={sizes} />}
     </g>
   );

@@ -89,10 +89,10 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   );
 }
 
-/** A leader stands higher than the others, and a process without a disk ends at the line. */
-const edgesOf = (place: Place, { top, line, bottom }: Row, sizes: Sizes) => ({
+/** A leader stands higher than the others, and a process without a disk ends sooner. */
+const edgesOf = (place: Place, { top, foot, bottom }: Row, sizes: Sizes) => ({
   top: top - stepOf(place, sizes),
-  bottom: place.kept === null ? line : bottom,
+  bottom: place.kept === null ? foot : bottom,
 });
 
 interface OutlineProps {

@@ -33,6 +33,8 @@ export interface Row {
   /** Memory is above this line, the disk below it. */
   readonly line: number;
   readonly bottom: number;
+  /** Where a card without a disk ends. It keeps its height if the others need more room for their disks. */
+  readonly foot: number;
   /** The parts of the line: one for each group with disks. */
   readonly lines: readonly { readonly from: number; readonly to: number }[];
   /** Where a cut runs through the sky. */
@@ -85,7 +87,8 @@ export function rowOf(seats: readonly Seat[], measures: Measures, isFull: boolea
     const box = standing[i] as Box;
     return inRow[i]?.side === inRow[i + 1]?.side ? [] : [box.x + width + gap / 2];
   });
-  return { form, boxes, top, line: top + memory, bottom: top + memory + disk, lines: linesOf(inRow, standing), cuts };
+  const edges = { top, line: top + memory, bottom: top + memory + disk, foot: top + measures.card.memory };
+  return { form, boxes, ...edges, lines: linesOf(inRow, standing), cuts };
 }
 
 function linesOf(seats: readonly Seat[], boxes: readonly Box[]): Row['lines'] {

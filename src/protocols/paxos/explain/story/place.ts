@@ -89,12 +89,14 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   }
   if (phase === null || phase === 'idle') return own;
   const wish = wanted === null ? [] : [say('stance.wants', { value: wanted })];
-  const plan =
-    proposal === null
-      ? [...(ballot === 0 ? [] : [say('stance.ballot', { ballot })]), ...wish]
-      : [say('stance.proposes'), proposalToken(proposal)];
+  const stanceNow = proposal === null ? wish : [say('stance.proposes'), proposalToken(proposal)];
+  const named = ballot === 0 ? [] : [say('stance.ballot', { ballot })];
+  // A card without a disk has two lines.
+  const plan = isAcceptor
+    ? { stance: proposal === null ? [...named, ...wish] : stanceNow }
+    : { called: named[0] ?? null, stance: stanceNow };
   // Somebody else may repair the fast ballot that it counts.
   if (phase === 'counting' && (ballot === 0 || isOvertaken(member, world))) return { ...own, stance: wish };
-  if (!leading.includes(phase)) return { ...own, stance: plan, role: 'looking', era: 'vacant' };
-  return { ...own, stance: plan, role: isOvertaken(member, world) ? 'stale' : 'proposes', era: ballot };
+  if (!leading.includes(phase)) return { ...own, ...plan, role: 'looking', era: 'vacant' };
+  return { ...own, ...plan, role: isOvertaken(member, world) ? 'stale' : 'proposes', era: ballot };
 }
