@@ -105,10 +105,17 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
   const isNeeded = others.length < given.length && !areEnough(members, [candidate, ...others]);
   if (!isNeeded || !areEnough(members, [...given, ...willing])) return null;
   const names = given.map((id) => nameIn(world, id));
-  const values = { others: names.slice(0, -1), last: names.at(-1) ?? '', count: names.length };
-  const missing = majority(members.voters.length) - 1 - given.length;
-  return claim(say('claim.votes', { ...values, name: nameIn(world, candidate), term }), news, {
-    because: members.outgoing.length > 0 ? say('because.joint') : unlessOff(world, 'votes', { missing }),
+  const need = majority(members.voters.length);
+  // Later votes are no news, but they can arrive first. So the names of a majority could differ from those in the tally.
+  const [id, voters, count] = areEnough(members, [candidate, ...given])
+    ? ['enoughVotes', {}, { need }]
+    : [
+        'votes',
+        { others: names.slice(0, -1), last: names.at(-1) ?? '', count: names.length },
+        { missing: need - 1 - given.length },
+      ];
+  return claim(say(`claim.${id}`, { ...voters, name: nameIn(world, candidate), term }), news, {
+    because: members.outgoing.length > 0 ? say('because.joint') : unlessOff(world, id, count),
     about: about(candidate, ...given),
   });
 }
@@ -143,6 +150,8 @@ export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId |
 export function refusedVote({ step: { occurrence }, world, actor }: Event, facts: Facts): Claim | null {
   // A repeated request can come after the vote.
   if (facts.votedFor === facts.from) return null;
+  // A late one can come after the entries that its sender has written as the leader.
+  if (stateOf(processOf(world, Number(facts.from) as ProcessId)) === 'leader') return null;
   const event = occurrence.type === 'event' ? occurrence.event : null;
   const asks = event?.kind === 'message' && event.message.type === 'PreVote' ? 'first' : 'now';
   const values = { ...facts, asks, voter: nameIn(world, actor), name: nameIn(world, Number(facts.from) as ProcessId) };

@@ -3,9 +3,10 @@ import { type Command, type Write, writeIn } from '../../model/commands';
 import type { RaftRequest } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 
-/** The longest request in a claim. */
-const longest = 12;
-export const shortened = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1)}…` : text);
+/** The longest request in a claim, and the longest write. That one needs room for its index. */
+const longest = { request: 12, write: 10 };
+export const shortened = (text: string, most = longest.request): string =>
+  text.length > most ? `${text.slice(0, most - 1)}…` : text;
 
 /** Without its number, which the reason says. */
 export const shortRequest = (request: RaftRequest): string => shortened(writeRequest(writeIn(request) ?? request));
@@ -16,6 +17,6 @@ export const writeText = (write: Write): string =>
 /** Claims and tallies name a write by its value, and any other entry by its term, like the boxes. */
 export function entryName(command: Command | RaftRequest | undefined, term: number): Facts {
   const write = writeIn(command);
-  const entry = write === null ? '' : shortened(writeText(write));
+  const entry = write === null ? '' : shortened(writeText(write), longest.write);
   return { kind: write !== null ? 'set' : command?.type === 'members' ? 'members' : 'other', entry, term };
 }

@@ -31,6 +31,7 @@ const answerRules: readonly RuleId[] = [
 const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
   campaigns: ['one-vote-a-term', 'vote-on-disk', 'newer-log-wins'],
   votes: ['one-vote-a-term', 'vote-on-disk', 'newer-log-wins'],
+  enoughVotes: ['one-vote-a-term', 'vote-on-disk', 'newer-log-wins'],
   leads: oneLeaderATerm,
   leadsJoint: [],
   rivals: oneLeaderATerm,

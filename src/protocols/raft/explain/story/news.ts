@@ -206,6 +206,7 @@ function isOutdated(world: World<Raft>, { says: { id, values }, because }: Claim
     case 'raft.story.claim.rivals':
     case 'raft.story.claim.removed':
     case 'raft.story.claim.votes':
+    case 'raft.story.claim.enoughVotes':
       return state !== 'candidate' || contextOf(server)?.stable.term !== values.term;
     case 'raft.story.claim.believes':
       return state !== 'leader' && contextOf(server)?.hearsLeader !== true;

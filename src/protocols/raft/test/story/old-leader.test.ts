@@ -21,7 +21,7 @@ describe('a leader that loses its majority', () => {
   it('can still commit a write whose confirmations are on their way', () => {
     const [thinks = '', commits = ''] = said(`---\nrun settled\nS5 set x 1\nrun 5ms\n${cut}\nrun 25ms`).slice(-2);
     expect(thinks).toMatch(/^S5 still thinks it leads, but can commit nothing new\./);
-    expect(commits).toMatch(/^x = 1 is committed\./);
+    expect(commits).toMatch(/^x = 1 is committed at index 2\./);
   });
 
   it('can still answer a read whose confirmations are on their way', () => {
@@ -73,7 +73,7 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
   const votes = all.filter((each) => each.includes('for S5.'));
   expect(votes.map((each) => each.replace(/.*for S5\. /, ''))).toEqual([
     'One more vote makes a majority.',
-    'That is a majority, but not all votes have arrived.',
+    'It has not counted the votes yet. It needs any three, and waits for no more.',
   ]);
   expect(all.at(-1)).toBe(
     'S4 drops two entries that its leader lacks. Only committed entries are safe. The clients learn that two requests are lost.',

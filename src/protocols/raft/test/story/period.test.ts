@@ -14,7 +14,7 @@ it.each(['isolate leader', 'crash leader'])(
     const lost = at(trace.steps, last(trace.interventions)?.step ?? 0);
     const periods = toArray(tell(trace, story).periods);
     expect(periods.map(({ name }) => t(name.id, name.values))).toEqual([
-      ...['cannot commit', 'term 1 (S5)', 'cannot commit', expect.stringMatching(/^term 2 \(S[1-4]\)$/)],
+      ...['cannot write', 'term 1 (S5)', 'cannot write', expect.stringMatching(/^term 2 \(S[1-4]\)$/)],
     ]);
     expect(periods[2]?.at).toBe(lost?.at);
   },

@@ -78,11 +78,11 @@ describe('the story of a Raft run', () => {
   };
 
   it('says who has voted for a candidate that still needs votes', () => {
-    const votes = toldIn('raft-election').filter(({ says }) => says.id === 'raft.story.claim.votes');
+    const votes = toldIn('raft-election').filter(({ says }) => /claim\.(votes|enoughVotes)$/.test(says.id));
     const first = votes.filter(({ says }) => says.values.term === 1).map(({ says }) => says.values);
-    expect(first).toMatchObject([
-      { others: [], last: 'S4', name: 'S5' },
-      { others: ['S2'], last: 'S4', name: 'S5' },
+    expect(first).toEqual([
+      { others: [], last: 'S4', count: 1, name: 'S5', term: 1 },
+      { name: 'S5', term: 1 },
     ]);
   });
 
@@ -134,9 +134,9 @@ describe('the story of a Raft run', () => {
     const alone = 'run settled\nisolate S1\nrun 600ms\nheal\ntimer S2 electionTimeout in 0ms';
     const trace = runOf(`---\nprotocol: raft\nservers: 7\nseed: 3\n---\n${alone}\nrun 13ms\nrun 3ms`);
     const [votes, givesUp] = toArray(tell(trace, story).scenes).slice(-2);
-    expect(votes?.claim.says.values).toMatchObject({ others: ['S4', 'S5'], last: 'S6' });
+    expect(votes?.claim.says).toMatchObject({ id: 'raft.story.claim.enoughVotes', values: { name: 'S2' } });
     expect(givesUp?.claim.because).toEqual({ id: 'raft.story.because.stepsDown.newerTerm', values: { term: 3 } });
-    // The page draws as many voters as are needed, so they must be the ones that it has named.
+    // The page draws as many voters as are needed, so they must be the ones that have voted first.
     const sheet = story.tallies(worldAt(trace, (givesUp?.step ?? 0) - 1)).at(-1);
     const voters = sheet?.quorums[0]?.have.toSorted((a, b) => Number(a.coming) - Number(b.coming)).slice(0, 4);
     expect(voters?.map(({ id }) => id).sort()).toEqual([2, 4, 5, 6]);

@@ -3,7 +3,7 @@ import type { Sentence } from '../../../../kernel/describe';
 import { rewind, worldAfter, worldAt } from '../../../../kernel/run';
 import { type Claim, isEventful, type Past, type Tally } from '../../../../kernel/story';
 import { slice } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import { isRunning, nameIn } from '../../../../kernel/world';
 import { type Speech, silence, speak } from '../../../../story/speech';
 import { impossibleIn } from '../../../shared/test/what-if';
 import { tooFew } from '../../explain/story/situation';
@@ -52,6 +52,7 @@ export function toldRun(run: Past<Raft>, earlier: Told | null = null): Told {
       ...wrongCards(moment, committed),
       ...wrongMarks(moment),
       ...(next === null ? [] : uncounted(world, next)),
+      ...(next === null ? [] : unnamed(world, next)),
       ...uncast(world),
       ...(tooFew(world) === null && !areEnoughUp(world) ? ['does not say that too few servers are up'] : []),
       ...(next === null ? [] : impossibleIn(world, next).map((command) => `offers in vain: ${command}`)),
@@ -110,10 +111,20 @@ const newestLed = ({ processes }: Past<Raft>['head']['world']): number =>
 function uncounted(world: Past<Raft>['head']['world'], { says }: Claim): readonly string[] {
   const [tally] = story.tallies(world);
   const isOver = newestLed(world) >= Number(says.values.term);
-  if (tally?.slot !== null || isOver || !/claim\.(campaigns|again|rivals|votes|asksFirst)$/.test(says.id)) return [];
+  if (tally?.slot !== null || isOver || !/claim\.(campaigns|again|rivals|votes|enoughVotes|asksFirst)$/.test(says.id))
+    return [];
   const { of, note, quorums } = tally;
   const named = [of, note, ...quorums.map(({ name }) => name)].flatMap((each) => each?.values.name ?? []);
   return named.includes(String(says.values.name)) ? [] : [`does not count for ${says.values.name}`];
+}
+
+/** A claim that names voters must name all that the tally shows. A later vote can overtake an earlier one. */
+function unnamed(world: Past<Raft>['head']['world'], { says: { id, values } }: Claim): readonly string[] {
+  if (id !== 'raft.story.claim.votes') return [];
+  const named = [values.name, values.others, values.last].flat();
+  const own = story.tallies(world).find(({ of }) => of.values.name === values.name);
+  const arrived = own?.quorums.flatMap(({ have }) => have.filter(({ coming }) => !coming)) ?? [];
+  return arrived.flatMap(({ id }) => (named.includes(nameIn(world, id)) ? [] : [`does not name the vote of ${id}`]));
 }
 
 /** Every vote that the page counts is on the disk of its voter, unless that voter has gone on to a newer term. */
@@ -173,6 +184,8 @@ const tooLong = ({ says, because }: Claim): readonly string[] =>
     return [
       ...(claim.length > most ? [`too long: ${claim}`] : []),
       ...(reason.length > mostBecause ? [`too long: ${reason}`] : []),
-      ...(/\{|story\.|undefined|null/.test(claim + reason) ? [`unfinished: ${claim} ${reason}`] : []),
+      ...(/\{|story\.|undefined|null|\b[Oo]ne (votes|servers)/.test(claim + reason)
+        ? [`unfinished: ${claim} ${reason}`]
+        : []),
     ];
   });

@@ -92,6 +92,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.again': campaigns,
   'claim.rivals': campaigns,
   'claim.votes': campaigns,
+  'claim.enoughVotes': campaigns,
   'claim.removed': (moment, values) =>
     campaigns(moment, values) &&
     !votersIn(moment.past.head.world).some((id) => id === named(moment.past.head.world, values.name)?.id),
@@ -224,6 +225,16 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
       return vote?.votedFor === named(world, name)?.id && vote?.term === term;
     }),
   ),
+  'claim.enoughVotes': inWorld((world, { name, term }) => {
+    const own = named(world, name)?.id;
+    const voters = world.processes.filter(({ disk: { stable } }) => stable.term === term && stable.votedFor === own);
+    return suffices(
+      world,
+      voters.map(({ id }) => id),
+      own,
+    );
+  }),
+  'because.enoughVotes': inWorld((world, { name, need }) => need === majorityIn(world, named(world, name)?.id)),
   // The candidate votes for itself.
   'because.votes': inWorld((world, { others, missing, name, term }) => {
     const own = named(world, name)?.id;

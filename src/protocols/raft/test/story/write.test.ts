@@ -34,3 +34,13 @@ it('the page says that a run has long timeouts, because others have short ones',
     'The others wait for a heartbeat, in this run unusually long: 10 to 20 seconds.',
   ]);
 });
+
+it('the page says which block a committed write is, because blocks show only their term', () => {
+  const [said] = story.claims(played('---\nprotocol: raft\n---\nrun settled\nleader set x 1\nrun settled'));
+  expect(said && createTranslator('en')(said.says)).toBe('x = 1 is committed at index 2.');
+});
+
+it('the page speaks of a single voter in the singular', () => {
+  const run = 'run settled\nS1 set x 1\nrun settled\ncrash S2';
+  expect(toldRun(played(`---\nprotocol: raft\nservers: 1\nlearners: 1\n---\n${run}`)).problems).toEqual([]);
+});
