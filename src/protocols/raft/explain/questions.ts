@@ -5,11 +5,13 @@ import type { Trace } from '../../../kernel/trace';
 import { at } from '../../../kernel/vector';
 import { type ClientRequest, nameIn, processOf, type World } from '../../../kernel/world';
 import { brief, counted } from '../../shared/answer';
+import { isWrite } from '../model/commands';
 import { agreeAt, isUpToDate, lastPosition, termAt } from '../model/log';
 import { votersOf } from '../model/members';
 import type { Raft } from '../model/state';
 import { clientName } from '../model/state-machine';
 import { contextOf, leaderOf, membersOf, stableOf, stateOf } from './cluster';
+import { entryName } from './story/entry-name';
 import { copyFirst } from './story/newcomer-claims';
 import { areEnough, committedIn, overviewOf, reachedBy, reachesMajority } from './story/overview';
 import { rulingOf } from './story/session-claims';
@@ -32,7 +34,10 @@ export const questions: Explainer<Raft>['questions'] = (trace, world, about) => 
     }
     case 'request': {
       const request = at(world.requests, about.id);
-      if (request?.outcome === null) return ask('noAnswer', { request: about.id + 1 });
+      if (request?.outcome === null) {
+        const write = uncommittedWrite(world, request);
+        return write === null ? ask('noAnswer', { request: about.id + 1 }) : ask('writeWaits', write);
+      }
       return request === undefined || refusalOf(trace, request) === null
         ? []
         : ask('notExecuted', { request: about.id + 1 });
@@ -47,6 +52,14 @@ export const questions: Explainer<Raft>['questions'] = (trace, world, about) => 
       return [];
   }
 };
+
+/** The name of a write that a server has in its log, as long as nobody has committed it. */
+function uncommittedWrite(world: World<Raft>, { id, target, request }: ClientRequest<Raft>): Facts | null {
+  const context = contextOf(processOf(world, target));
+  const taken = context?.waiting.find((each) => each.request === id);
+  if (context?.role.type !== 'leader' || taken === undefined || !isWrite(request)) return null;
+  return taken.index > committedIn(overviewOf(world), context.stable.log) ? entryName(request, taken.term) : null;
+}
 
 /** An old leader that reaches no majority only thinks that it leads. */
 function hasLeader(world: World<Raft>): boolean {
@@ -152,11 +165,12 @@ function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number):
     return [finding('answer.leaderLacks', { name }, false), finding('rule.cuts-only-conflicts')];
   const copies = tallies(world).filter(({ slot }) => slot !== null);
   const isOld = own !== null && own < term;
-  const claim = finding(isOld ? 'rule.commits-own-term' : 'story.because.proposes', { kind: 'set' }, false);
+  const claim = finding(isOld ? 'rule.commits-own-term' : 'answer.tooFewCopies', {}, false);
   return [claim, ...copies.flatMap((tally) => counted(tally, world))];
 }
 
-function whyNoAnswer(world: World<Raft>, { id, target }: ClientRequest<Raft>): readonly Finding[] {
+function whyNoAnswer(world: World<Raft>, request: ClientRequest<Raft>): readonly Finding[] {
+  const { id, target } = request;
   const server = processOf(world, target);
   const context = contextOf(server);
   if (server === undefined || context === null) return [finding('answer.targetDown')];
@@ -171,6 +185,7 @@ function whyNoAnswer(world: World<Raft>, { id, target }: ClientRequest<Raft>): r
         ];
   if (leader?.id !== server.id)
     return [
+      ...(uncommittedWrite(world, request) === null ? [] : [finding('answer.staleLeader', { name }, false)]),
       finding('answer.notLeading', { name }),
       finding('story.because.cutOff', {
         have: reachedBy(world, server.id).length,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../i18n/translator';
-import { processId } from '../../../kernel/ids';
+import { processId, requestId } from '../../../kernel/ids';
 import { explanations } from '../explain';
 import { played } from './played';
 
@@ -22,7 +22,7 @@ it.each([
     'partition S1 S2 S3 S4 S5 / S6 S7\ncrash S1\nS7 set x 1\nrun 100ms',
     { type: 'entry', process: 7, key: '2' },
     [
-      'The write is committed once a majority has it on disk.',
+      'It is not committed, because too few have confirmed it.',
       'The cut stops S2, S3, S4, S5 from answering.',
       'S1 died.',
     ],
@@ -66,4 +66,15 @@ it.each([
   const questions = explainer.questions(trace, trace.head.world, { type: 'process', id: processId(id) });
   const found = questions.flatMap((question) => explainer.answer(trace, trace.head.world, question));
   expect(found.map(({ sentence: { id, values } }) => t(id, values))).toEqual(answer);
+});
+
+it.each([
+  ['run 20ms', 'It is not committed, because too few have confirmed it.'],
+  ['run until leaderElected', 'S7 cannot commit it: a majority has a newer term.'],
+])('begins with why a write of a leader that is cut off is not committed: %s', (wait, first) => {
+  const trace = played(`${setup}isolate S7\nS7 set x 1\n${wait}`);
+  const { explainer } = explanations.raft;
+  const questions = explainer.questions(trace, trace.head.world, { type: 'request', id: requestId(0) });
+  const [found] = questions.flatMap((question) => explainer.answer(trace, trace.head.world, question));
+  expect(found && t(found.sentence)).toBe(first);
 });

@@ -4,7 +4,7 @@ import type { Claim } from '../../../../kernel/story';
 import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
-import { about, claim, ifDies, news } from '../../../shared/story';
+import { about, claim, news } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
@@ -12,7 +12,7 @@ import { contextOf, membersOf, stableOf, stateOf, termOf } from '../cluster';
 import { type Event, unlessOff } from './event';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { say } from './say';
-import { remedy, whyVain } from './situation';
+import { afterSuccess, remedy, whyVain } from './situation';
 import { rivalsIn } from './tallies';
 
 /** The page does not say that a timer has a shorter time left. The next claim says what the server does then. */
@@ -123,7 +123,7 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
 export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
   const { voters, outgoing } = membersOf(world, id);
   const name = nameIn(world, id);
-  const more = { about: about(id), chapter: say('chapter.leads', { name }), next: ifDies(world, id) };
+  const more = { about: about(id), chapter: say('chapter.leads', { name }), next: afterSuccess(world, id) };
   const terms = [say('term.block')];
   if (hasFirstEntry(world, id))
     return claim(say('claim.firstEntry', { name }), news, { ...more, because: say('because.firstEntry'), terms });

@@ -6,7 +6,7 @@ import type { Claim, Past } from '../../../../kernel/story';
 import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
-import { about, claim, ifDies, news } from '../../../shared/story';
+import { about, claim, news } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
 import { entryAt, lastIndex, newestMembership, termAt } from '../../model/log';
 import { votersOf } from '../../model/members';
@@ -19,6 +19,7 @@ import { areEnough, disksWith, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
 import { ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
+import { afterSuccess } from './situation';
 
 /** The first entry of a leader is empty. It is news only if it commits older entries too. */
 export function commitClaim({ past, step, world, actor }: Event, index: number): Claim | null {
@@ -43,7 +44,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   const have = disksWith(world, log, index);
   const { voters, members } = overviewOf(world);
   const values = { index, ...entryName(command, entryTerm) };
-  const more = { about: about(...voters), next: ifDies(world, actor), terms: [say('term.block')] };
+  const more = { about: about(...voters), next: afterSuccess(world, actor), terms: [say('term.block')] };
   if (!areEnough(members, have))
     return claim(say('claim.unsafe', values), news, {
       ...{ ...more, because: ruleOff(world.setup.rulesOff) ?? say('because.unsafe') },

@@ -25,8 +25,6 @@ export interface Overview {
   readonly leader: { readonly id: ProcessId; readonly context: RaftContext } | null;
   /** Leaders that a majority has left for a newer term. They can commit nothing more. */
   readonly stale: readonly ProcessId[];
-  /** Those of them that have a successor, even if it has died since then. */
-  readonly replaced: readonly ProcessId[];
   readonly committed: Committed;
 }
 
@@ -40,13 +38,12 @@ interface Committed {
 
 export const overviewOf = oncePer((world: World<Raft>): Overview => {
   const leading = leaders(world);
-  const replaced = leading.filter((id) => isReplaced(world, id));
-  const stale = leading.filter((id) => replaced.includes(id) || isLeft(world, id));
+  const stale = leading.filter((id) => isReplaced(world, id) || isLeft(world, id));
   const id = leading.find((each) => !stale.includes(each)) ?? null;
   const context = id === null ? null : contextOf(processOf(world, id));
   const members = id === null ? knownMembers(world) : membersOf(world, id);
   return {
-    ...{ members, stale, replaced, committed: findCommitted(world, members, context) },
+    ...{ members, stale, committed: findCommitted(world, members, context) },
     voters: votersOf(members),
     leader: id === null || context === null ? null : { id, context },
   };

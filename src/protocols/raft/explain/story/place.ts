@@ -18,7 +18,7 @@ export function place(server: Server, world: World<Raft>): Place {
   const overview = overviewOf(world);
   const group = isVoter(overview.members, server.id) ? '' : 'others';
   const committed = committedIn(overview, stableOf(server).log);
-  const outside = `${committed} ${stateOfLead(overview, server)} ${group}`;
+  const outside = `${committed} ${overview.stale.includes(server.id)} ${group}`;
   return cached(server, outside, () => ({ ...placeNow(server, world, overview, committed), group }));
 }
 
@@ -37,19 +37,15 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   };
 }
 
-/** An old leader has a successor, or only no majority. */
-const stateOfLead = ({ stale, replaced }: Overview, { id }: Server): 'leads' | 'left' | 'replaced' =>
-  replaced.includes(id) ? 'replaced' : stale.includes(id) ? 'left' : 'leads';
-
-function standing(server: Server, world: World<Raft>, overview: Overview): Pick<Place, 'role' | 'era' | 'stance'> {
+function standing(server: Server, world: World<Raft>, overview: Overview): Partial<Place> {
   const context = contextOf(server);
   const { term } = stableOf(server);
   if (context === null) return { role: 'plain', era: term === 0 ? 'none' : term, stance: [] };
   const { role, leader } = context;
-  if (role.type === 'leader') {
-    const lead = stateOfLead(overview, server);
-    return { role: lead === 'leads' ? lead : 'stale', era: term, stance: [say(`stance.${lead}`)] };
-  }
+  if (role.type === 'leader')
+    return overview.stale.includes(server.id)
+      ? { role: 'stale', era: term, called: say('called.stale'), stance: [say('stance.stale')] }
+      : { role: 'leads', era: term, stance: [say('stance.leads')] };
   if (role.type === 'candidate') {
     const votes = Object.values(role.votes).filter((granted) => granted).length;
     const stance = stateOf(server) === 'preCandidate' ? 'asksFirst' : 'asks';

@@ -176,6 +176,10 @@ function oldEntry(world: World<Raft>): Claim | null {
   );
 }
 
+/** What to try once a leader works: first end a partition, because the old leader or its followers are still behind it. */
+export const afterSuccess = (world: World<Raft>, leader: ProcessId): WhatIf | null =>
+  hasCutLink(world) ? remedy(world) : ifDies(world, leader);
+
 /** What would help: mend the network, or start a server. */
 export function remedy(world: World<Raft>): WhatIf | null {
   if (hasCutLink(world)) return { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };

@@ -23,17 +23,14 @@ export function wrongMarks(moment: Moment): readonly string[] {
     const now = story.place(server, world);
     const old = before.processes[i];
     const was = old === undefined ? now : story.place(old, before);
-    const isReplaced = saysOf(now).some(({ id }) => id === replaced);
     const newer = milestones(moment, 'leaderElected').filter(({ facts }) => Number(facts.term) > Number(now.era));
     return [
       ...(saysOf(now).some(({ values }) => values.leader === name) ? [`${name} follows itself`] : []),
-      ...(saysOf(now).some(({ id }) => id === left) && !isLeft(world, Number(now.era))
-        ? [`no majority has left the term of ${name}`]
+      ...(now.role === 'stale' && newer.length === 0 && !isLeft(world, Number(now.era))
+        ? [`nobody has replaced ${name}, and no majority has left its term`]
         : []),
-      ...(isReplaced && newer.length === 0 ? [`nobody has replaced ${name}`] : []),
-      ...(saysOf(was).some(({ id }) => id === replaced) &&
-      !isReplaced &&
-      isLeader(now) &&
+      ...(was.role === 'stale' &&
+      now.role === 'leads' &&
       !isFollowed(world, server.id) &&
       world.processes.some((each) => lastPosition(knownBy(each).log).term > Number(now.era))
         ? [`${name} is no longer replaced`]
@@ -86,7 +83,4 @@ const isLeft = (world: World<Raft>, term: number): boolean =>
     world.processes.flatMap(({ id, disk }) => (disk.stable.term > term ? [id] : [])),
   );
 
-const replaced = 'raft.story.stance.replaced';
-const left = 'raft.story.stance.left';
-const isLeader = ({ role }: Place): boolean => role === 'leads' || role === 'stale';
 const saysOf = ({ stance }: Place): readonly Sentence[] => stance.filter((part): part is Sentence => !isToken(part));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../i18n/translator';
+import type { Sentence } from '../../../../kernel/describe';
 import { toArray } from '../../../../kernel/vector';
 import { tell } from '../../../../story/telling';
 import { raftEntry } from '../../entries';
@@ -28,6 +29,20 @@ describe('a leader that loses its majority', () => {
     const all = said(`---\nrun settled\nS5 get x\nrun 5ms\n${cut}\nrun 25ms`);
     expect(all.at(-1)).toMatch(/^S5 answers the read/);
     expect(all.join()).not.toContain('does not answer');
+  });
+
+  const split = 'run settled\npartition S1 S2 S3 / S4 S5\nS5 set x 1\nrun until leaderElected';
+
+  it('has the same words on its card as long as it has heard nothing', () => {
+    const { lanes } = tell(played(`---\nprotocol: raft\n---\n${split}\nrun 50ms`), raftEntry.story);
+    const stale = lanes.flatMap(({ spans }) => toArray(spans)).filter(({ place }) => place.role === 'stale');
+    const words = stale.map(({ place }) => [place.called, ...place.stance].map((each) => each && t(each as Sentence)));
+    expect(new Set(words.map(String))).toEqual(new Set(['Ex-leader,thinks it leads']));
+  });
+
+  it.each(['', 'run 50ms', 'run 50ms\nleader set x 2\nrun 50ms'])('is offered a healed network: %s', (more) => {
+    const { scenes } = tell(played(`---\nprotocol: raft\n---\n${split}\n${more}`), raftEntry.story);
+    expect(toArray(scenes).at(-1)?.claim.next).toMatchObject({ commands: ['heal'] });
   });
 
   it('does not answer a read that nobody can confirm', () => {

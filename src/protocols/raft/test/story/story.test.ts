@@ -370,7 +370,8 @@ describe('the story of a Raft run', () => {
   it.each(['en', 'zh-CN'] as const)('says what a server does in words that fit on seven cards (%s)', (language) => {
     const t = createTranslator(language);
     const widthOf = (id: string) => textWidth(t(`raft.${id}`, { leader: 'S7' }), 21);
-    const stances = Object.keys(english).filter((id) => id.startsWith('story.stance.'));
+    // Without room for the stance of a stale leader, its card says what it is called.
+    const stances = Object.keys(english).filter((id) => /^story\.(called\.|stance\.(?!stale))/.test(id));
     expect(stances.filter((id) => widthOf(id) > 90)).toEqual([]);
   });
 
