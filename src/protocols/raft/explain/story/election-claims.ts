@@ -62,6 +62,7 @@ export function toldCampaign(event: Event, term: number): Claim {
     because:
       vain ?? unprotected ?? (isHurried(event) ? say('because.hurried') : unlessOff(world, 'campaigns', { first })),
     next: vain && remedy(world),
+    terms: [say('term.roles')],
   });
 }
 

@@ -55,7 +55,11 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   const because = hasSnapshot
     ? say('because.snapshotTaken', { name: nameIn(world, actor) })
     : unlessOff(world, members.outgoing.length > 0 ? 'committedJoint' : 'committed', { need: majority(voters.length) });
-  return claim(say('claim.committed', values), news, { ...more, because });
+  return claim(say('claim.committed', values), news, {
+    ...more,
+    because,
+    terms: [...more.terms, say('term.commitIndex')],
+  });
 }
 
 /** New members count for a server as soon as it has them in its log. The leader is the first. */

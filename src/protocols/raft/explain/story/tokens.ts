@@ -3,6 +3,7 @@ import type { Token } from '../../../../kernel/story';
 import { nameIn, type World } from '../../../../kernel/world';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
+import { say } from './say';
 
 /** More entries than this become one token with the number of entries. */
 const mostEntries = 3;
@@ -14,8 +15,10 @@ export function tokens(message: RaftMessage, world: World<Raft>): readonly Token
     ...{ form, label, era: term, final: false, wave: `${form} ${term} ${label}` },
     ...more,
   });
+  const named = (id: string): Partial<Token> => ({ caption: { says: say(`token.${id}`), name: message.type } });
   switch (message.type) {
     case 'RequestVote':
+      return [token('ballot', nameIn(world, message.candidate), { era: 'vacant', ...named('vote') })];
     case 'PreVote':
       return [token('ballot', nameIn(world, message.candidate), { era: 'vacant' })];
     case 'Vote':
@@ -23,8 +26,8 @@ export function tokens(message: RaftMessage, world: World<Raft>): readonly Token
       return [token(message.granted ? 'yes' : 'no', '', { era: 'vacant' })];
     case 'AppendEntries': {
       const { entries } = message;
-      if (entries.length > mostEntries) return [token('snapshot', `+${entries.length}`)];
-      return entries.map((entry) => token('entry', String(entry.term), { era: entry.term }));
+      if (entries.length > mostEntries) return [token('snapshot', `+${entries.length}`, named('copy'))];
+      return entries.map((entry) => token('entry', String(entry.term), { era: entry.term, ...named('copy') }));
     }
     case 'Appended':
       return message.count === 0 ? [] : [token('yes', '')];
