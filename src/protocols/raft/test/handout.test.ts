@@ -6,11 +6,21 @@ import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { playerOf, stillClock } from '../../../player/player-fixture';
 import { raftEntry } from '../entries';
 
-it('a handout shows how each leader is elected', async () => {
-  const text = readFileSync(new URL('../scenarios/raft-election.txt', import.meta.url), 'utf8');
+async function claimsIn(id: string): Promise<readonly (string | undefined)[]> {
+  const text = readFileSync(new URL(`../scenarios/${id}.txt`, import.meta.url), 'utf8');
   const player = playerOf(text, stillClock(), entryOf(raftEntry));
   player.getState().toEnd();
   const parts = await handout(handoutInput(player), easel, { report: () => {}, signal: new AbortController().signal });
-  const claims = [...parts.join('').matchAll(/<h2[^>]*>(.*?)<\/h2>/g)].map(([, claim]) => claim);
+  return [...parts.join('').matchAll(/<h2[^>]*>(.*?)<\/h2>/g)].map(([, claim]) => claim);
+}
+
+it('a handout of figure 8 shows the old entry on three disks, and its commit', async () => {
+  const claims = await claimsIn('raft-figure-8');
+  const parts = claims.flatMap((claim) => /^Figure 8 \((.)\)/.exec(claim ?? '')?.[1] ?? []);
+  expect(parts).toEqual(['b', 'c', 'e']);
+});
+
+it('a handout shows how each leader is elected', async () => {
+  const claims = await claimsIn('raft-election');
   expect(claims).toEqual(expect.arrayContaining(['S5 leads term 1.', 'S5 dies.', 'S3 leads term 2.']));
 });

@@ -50,7 +50,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       ...{ ...more, because: ruleOff(world.setup.rulesOff) ?? say('because.unsafe') },
     });
   if (!isWrite(command))
-    return claim(say('claim.older', values), news, { ...more, because: unlessOff(world, 'older') });
+    return claim(say('claim.older', values), news, { ...more, because: unlessOff(world, 'older'), isKey: true });
   const hasSnapshot = step.effects.some((effect) => effect.type === 'reach' && effect.milestone === 'snapshotTaken');
   const because = hasSnapshot
     ? say('because.snapshotTaken', { name: nameIn(world, actor) })

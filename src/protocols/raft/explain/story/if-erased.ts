@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import type { WhatIf } from '../../../../kernel/story';
-import { isRunning, nameIn, type World } from '../../../../kernel/world';
+import { hasCutLink, isRunning, nameIn, type World } from '../../../../kernel/world';
 import { isUpToDate, type Log, lastPosition, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { type Server, stableOf } from '../cluster';
@@ -24,6 +24,11 @@ export function ifErased(world: World<Raft>, leader: ProcessId, { index, term }:
   const starts = isRunning(winner) ? [] : [`start ${other}`];
   return {
     asks: say('ask.erases', { name, other }),
-    commands: [`isolate ${name}`, ...starts, `timer ${other} electionTimeout in 1ms`],
+    commands: [
+      ...(hasCutLink(world) ? ['heal'] : []),
+      `isolate ${name}`,
+      ...starts,
+      `timer ${other} electionTimeout in 1ms`,
+    ],
   };
 }

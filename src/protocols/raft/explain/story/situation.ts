@@ -170,7 +170,7 @@ function oldEntry(world: World<Raft>): Claim | null {
     say('claim.oldEntry', { have: have.length, index, ...entryName(entryAt(log, index)?.command, term) }),
     news,
     {
-      ...{ because: say('because.oldEntry', { term, now }), about: about(leader.id, ...have) },
+      ...{ because: say('because.oldEntry', { term, now }), about: about(leader.id, ...have), isKey: true },
       next: ifErased(world, leader.id, { index, term }) ?? ifDies(world, leader.id),
     },
   );
