@@ -1,4 +1,6 @@
-import { isCut, isCutFrom, named } from './observed';
+import { last, toArray } from '../../../../kernel/vector';
+import { isRunning } from '../../../../kernel/world';
+import { isCut, isCutFrom, leads, named, upVoters } from './observed';
 import { inWorld, isDown, type Truth } from './truths';
 
 /** The sentences about acts that all protocols share. */
@@ -16,4 +18,18 @@ export const actTruths: Readonly<Record<string, Truth>> = {
   'story.act.cut': inWorld(
     (world, { from, to, kind }) => isCutFrom(world, from, to) && isCutFrom(world, to, from) === (kind === 'bothWays'),
   ),
+};
+
+/** The reasons of a crash. They describe its instant. */
+export const crashTruths: Readonly<Record<string, Truth>> = {
+  'raft.story.because.lostClient': ({ past }, { count }) =>
+    toArray(past.head.world.requests).filter(
+      ({ outcome }) => outcome?.type === 'lost' && outcome.step === last(past.interventions)?.step,
+    ).length === count,
+  'raft.story.because.leaderDies': ({ past, before }, { name, from, to, unit }) =>
+    leads(before, name) &&
+    !past.head.world.processes.some((each) => isRunning(each) && each.state.value === 'leader') &&
+    past.setup.config.electionTimeout.join() ===
+      [from, to].map((each) => Number(each) * (unit === 's' ? 1000 : 1)).join() &&
+    upVoters(past.head.world).length > 0,
 };

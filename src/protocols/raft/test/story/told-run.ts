@@ -10,7 +10,7 @@ import { tooFew } from '../../explain/story/situation';
 import { story } from '../../explain/story/story';
 import { termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
-import { actTruths } from './act-truths';
+import { actTruths, crashTruths } from './act-truths';
 import { erasedTruths } from './erased-truths';
 import { wrongMarks } from './marks';
 import { newcomerTruths } from './newcomer-truths';
@@ -161,7 +161,7 @@ function falseAt(moment: Moment, { says, because }: Claim, isFirst: boolean): re
     ((lastingTruths[id] ?? actTruths[id])?.(moment, { ...values, ...own }) ?? true) &&
     (!isFirst || id !== 'story.act.heal' || isCut(moment.before)) &&
     (!isFirst ||
-      ((firstTruths[id] ?? erasedTruths[id] ?? sessionTruths[id] ?? newcomerTruths[id])?.(moment, {
+      ((firstTruths[id] ?? crashTruths[id] ?? erasedTruths[id] ?? sessionTruths[id] ?? newcomerTruths[id])?.(moment, {
         ...values,
         ...own,
       }) ??

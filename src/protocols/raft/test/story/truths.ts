@@ -29,7 +29,6 @@ import {
   suffices,
   upAmong,
   upToDateVoters,
-  upVoters,
   type Value,
   votersIn,
 } from './observed';
@@ -392,16 +391,6 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     (world, { name, kind }) =>
       (contextOf(world, name)?.waiting.length ?? 0) > 0 && last(world.requests)?.request.type === (kind ?? 'set'),
   ),
-  'because.lostClient': ({ past }, { count }) =>
-    toArray(past.head.world.requests).filter(
-      ({ outcome }) => outcome?.type === 'lost' && outcome.step === last(past.interventions)?.step,
-    ).length === count,
-  'because.leaderDies': ({ past, before }, { name, from, to, unit }) =>
-    leads(before, name) &&
-    !past.head.world.processes.some((each) => isRunning(each) && each.state.value === 'leader') &&
-    past.setup.config.electionTimeout.join() ===
-      [from, to].map((each) => Number(each) * (unit === 's' ? 1000 : 1)).join() &&
-    upVoters(past.head.world).length > 0,
 });
 
 function prefixed(truths: Readonly<Record<string, Truth>>): Readonly<Record<string, Truth>> {

@@ -132,7 +132,7 @@ describe('the exact words of the ZooKeeper story', () => {
     const said = toldIn(...settled(5), 'crash leader', 'run until leaderElected', 'crash S4', 'run 1ms');
     expect(said.slice(-2)).toEqual([
       'S4 is dead, but its voters do not know that yet.',
-      'Each waits a moment for a better vote, and then tries to reach it.',
+      'They find out only when they cannot reach it.',
     ]);
   });
 });
