@@ -96,13 +96,14 @@ function readMembers(root: Field, initial: Counts): readonly Named[] {
     wholeNumber(fieldOf(root, key), { from: key === 'learners' ? 0 : 1, to: most[key], otherwise });
   const named = (kind: Named['kind'], letter: string, from: number, to: number): readonly Named[] =>
     Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => ({ kind, name: `${letter}${from + i}` }));
+  const [acceptors, learners] = [count('acceptors', initial.acceptors), count('learners', initial.learners)];
   if (fieldOf(root, 'servers').value !== undefined) return named('server', 'S', 1, count('servers', 3));
   const proposers = count('proposers', initial.proposers);
   return [
     ...named('proposer', 'P', 1, 1),
-    ...named('acceptor', 'A', 1, count('acceptors', initial.acceptors)),
+    ...named('acceptor', 'A', 1, acceptors),
     ...named('proposer', 'P', 2, proposers),
-    ...named('learner', 'L', 1, count('learners', initial.learners)),
+    ...named('learner', 'L', 1, learners),
   ];
 }
 
