@@ -28,24 +28,19 @@ function apply(turn: Turn, index: number): void {
   if (rule !== null && command.type === 'numbered')
     because(turn, rule, { client: clientName(command.client), number: command.number, index, ...result });
   if (command.type === 'members') reach(turn, 'membersChanged', { index, voters: command.members.voters });
-  const client = waiting.find((each) => each.index === index);
-  if (client === undefined) return;
-  know(turn, { waiting: waiting.filter((each) => each !== client) });
-  // Another leader may have put its own entry at this index. Then the write of this client is lost.
-  const isSame = client.term === entry.term;
-  reply(turn, client.request, isSame ? result : { error: 'LOST', value: null });
+  // A write is lost if its index has another entry, or if a newer entry comes before it: the terms in a log never decrease.
+  const settled = waiting.filter((each) => each.index === index || (each.index > index && each.term < entry.term));
+  if (settled.length === 0) return;
+  know(turn, { waiting: waiting.filter((each) => !settled.includes(each)) });
+  for (const { request, term } of settled)
+    reply(turn, request, term === entry.term ? result : { error: 'LOST', value: null });
 }
 
-/** Some entries may be gone. Their clients learn it now. */
+/** Some entries may be gone. Their clients keep waiting: a server with another copy can still lead and commit it (figure 3.7). */
 export function truncatedTo(turn: Turn, before: Log, after: Log): void {
-  // A snapshot does not show the terms of its entries. So it is unknown whether the entry of a client is one of them.
-  const isGone = (index: number, term: number): boolean => index > after.base.index && termAt(after, index) !== term;
-  const lost = turn.context.waiting.filter(({ index, term }) => isGone(index, term));
-  for (const { request } of lost) reply(turn, request, { error: 'LOST', value: null });
-  if (lost.length > 0) know(turn, { waiting: turn.context.waiting.filter((each) => !lost.includes(each)) });
   const last = lastIndex(before);
   const term = termAt(before, last);
-  if (term !== null && last > after.base.index && isGone(last, term)) {
+  if (term !== null && last > after.base.index && termAt(after, last) !== term) {
     let kept = Math.min(last, lastIndex(after));
     while (kept > after.base.index && termAt(before, kept) !== termAt(after, kept)) kept--;
     reach(turn, 'truncated', { first: kept + 1, last });

@@ -160,7 +160,7 @@ export interface RaftResult {
   readonly value: string | null;
 }
 /**
- * `LOST`: another leader has overwritten the entry. `BUSY`: the leader can do this only later. `REFUSED`: these members
+ * `LOST`: another entry is committed in its place. `BUSY`: the leader can do this only later. `REFUSED`: these members
  * are not possible. `TIMEOUT`: the new voters did not copy the log in time.
  */
 export type RaftError = 'NOTLEADER' | 'LOST' | 'BUSY' | 'REFUSED' | 'TIMEOUT' | 'SESSIONEXPIRED';

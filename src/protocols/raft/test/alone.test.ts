@@ -213,8 +213,23 @@ describe('a raft server', () => {
     server.ask({ type: 'set', key: 'x', value: '1' });
     server.ask({ type: 'get', key: 'x' });
     const entry = { term: 2, command: { type: 'none' } } as const;
-    server.hear(3, { ...heartbeat(2), entries: [entry, entry] });
+    server.hear(3, { ...heartbeat(2), entries: [entry], commitIndex: 1 });
     expect(server.answers().map(({ error }) => error)).toEqual(['NOTLEADER', 'LOST']);
+  });
+
+  // Figure 8: another server has a copy, leads later, and commits it.
+  it('does not call a write lost only because its own copy is erased', () => {
+    const server = serverIn([1, 2, 3, 4, 5]);
+    elect(server);
+    server.hear(3, { type: 'Vote', term: 1, granted: true });
+    const write = { type: 'set', key: 'x', value: '1' } as const;
+    server.ask(write);
+    const none = { type: 'none' } as const;
+    server.hear(5, { ...heartbeat(2), entries: [{ term: 2, command: none }] });
+    expect(lastIndex(server.state().context.stable.log)).toBe(1);
+    const entries = [none, write, none].map((command, i) => ({ term: i < 2 ? 1 : 3, command }));
+    server.hear(2, { ...heartbeat(3), entries, commitIndex: 3 });
+    expect(server.answers().map(({ error }) => error)).toEqual([null]);
   });
 
   it('helps to replace a leader that it hears only if that leader has asked for it', () => {
