@@ -37,8 +37,8 @@ function openings(...ids: readonly [string, string]): readonly string[] {
 }
 
 it.each([
-  ['fast-paxos-any-value', 'paxos-leader-ahead', 'It took two message delays', 'It took three message delays'],
-  ['paxos-leader-ahead', 'fast-paxos-any-value', 'It took three message delays', 'It took two message delays'],
+  ['fast-paxos-any-value', 'paxos-leader-ahead', 'It took two message delays', 'nobody knows it yet'],
+  ['paxos-leader-ahead', 'fast-paxos-any-value', 'nobody knows it yet', 'It took two message delays'],
   ['paxos-or-multi-paxos', 'multi-paxos-log', 'took two round trips', 'took one round trip'],
   ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
   ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
@@ -49,7 +49,7 @@ it.each([
 // Runs of two families play from the beginning, so their first sentence names the result.
 it.each([
   ['paxos-commit-same-crash', 's-2pc-4', 'Paxos Commit will finish without C, and 2PC will block.'],
-  ['raft-same-crash', 'zookeeper-same-crash', 'Raft will lose the write x = 1, and ZooKeeper will keep it.'],
+  ['raft-same-crash', 'zookeeper-same-crash', 'Here Raft loses an uncommitted write. ZooKeeper keeps it.'],
 ])('the comparison of %s and %s opens with its result', (first, second, result) => {
   expect(openings(first, second)[0]).toContain(result);
 });

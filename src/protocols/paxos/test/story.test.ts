@@ -48,7 +48,7 @@ describe('the story of Paxos', () => {
       expect(story.tallies(trace.head.world)).toEqual([]);
       // P1 never hears that the acceptors have promised ballot 2.
       const { world } = told(setup, ...duel, 'run 8ms', 'isolate P1', 'run 10ms').trace.head;
-      expect(story.tallies(world).map(({ of }) => of.values)).toEqual([{ ballot: 2 }]);
+      expect(story.tallies(world).map(({ of }) => of.values)).toEqual([{ name: 'P2' }]);
     });
   });
 
@@ -85,7 +85,7 @@ describe('the story of Paxos', () => {
     expect(said).toContain('P2 knows that y is chosen.');
     expect(said.filter((text) => text.includes('stop each other') || text === 'P2 waits.')).toEqual([]);
     // Each reason is new only once.
-    expect(said.filter((text) => text.startsWith('From now on'))).toHaveLength(1);
+    expect(said.filter((text) => text.startsWith('Every higher ballot'))).toHaveLength(1);
   });
 
   it('leaves a timer that fires at once to the next claim', () => {

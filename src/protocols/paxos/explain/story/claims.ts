@@ -50,8 +50,11 @@ export const opening = ({ setup }: PaxosPast): Claim =>
   claim(say('claim.opening', { count: setup.config.acceptors.length }), news, {
     because: say(setup.rulesOff.length === 0 ? 'because.opening' : 'because.unsafe'),
     ...{ chapter: say('chapter.opening'), about: about(...setup.config.acceptors) },
-    terms: [say(setup.processes[0]?.kind === 'server' ? 'term.servers' : 'term.roles')],
+    terms: [rolesIn(setup)],
   });
+
+const rolesIn = ({ processes }: PaxosPast['setup']) =>
+  say(processes[0]?.kind === 'server' ? 'term.servers' : 'term.roles');
 
 /** A paused proposer is one that waits, which ends a duel. With a main proposer, the others give their values to it. */
 function tellAct(past: PaxosPast, act: Claim): Claim {
@@ -111,7 +114,7 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const duel = { ...values, rival: nameIn(past, rival) };
     return claimOf('duel', process, duel, { chapter: say('chapter.duel'), next: waits(past, rival) });
   }
-  const terms = [say('term.ballot')];
+  const terms = [rolesIn(past.setup), say('term.ballot')];
   if (Number(facts.ballot) > proposers.length)
     return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
   const have = contextOf(processOf(past.head.world, process))?.proposer.promises.length ?? 0;

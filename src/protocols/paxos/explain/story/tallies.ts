@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Tally } from '../../../../kernel/story';
-import type { World } from '../../../../kernel/world';
+import { nameIn, type World } from '../../../../kernel/world';
 import { quorumsIn } from '../../model/quorums';
 import type { Paxos, PaxosContext } from '../../model/state';
 import { contextOf, phaseOf } from '../group';
@@ -22,6 +22,8 @@ export function talliesWith(
     const { ballot, promises, proposal } = knows.proposer;
     const quorums = quorumsIn(world.setup.config.quorums, ballot);
     const value = proposal?.value ?? null;
+    // Two proposers can count at once, and a learner counts for itself.
+    const name = nameIn(world, member.id);
     const own = { by: member.id, era: ballot, value };
     return phase === 'preparing'
       ? tallyOf(
@@ -30,7 +32,7 @@ export function talliesWith(
             ...{ phase: 'promise', quorums, acceptors, have: promises.map(({ from }) => from) },
             isAnswer: (message) => message.type === 'Promise' && message.ballot === ballot,
           },
-          { ...own, of: say('tally.promises', { ballot }) },
+          { ...own, of: say('tally.promised', { name }) },
         )
       : tallyOf(
           world,
@@ -38,7 +40,7 @@ export function talliesWith(
             ...{ phase: 'accept', quorums, acceptors, have: acceptedBy(knows) },
             isAnswer: (message) => message.type === 'Accepted' && message.ballot === ballot,
           },
-          { ...own, of: say('tally.accepted', { ballot, value }) },
+          { ...own, of: say('tally.heard', { name }) },
         );
   });
 }

@@ -21,7 +21,7 @@ const cut = ['S1', 'S2', 'S3', 'S4'].map((other) => `cut S5 -> ${other}`).join('
 describe('a leader that loses its majority', () => {
   it('can still commit a write whose confirmations are on their way', () => {
     const [thinks = '', commits = ''] = said(`---\nrun settled\nS5 set x 1\nrun 5ms\n${cut}\nrun 25ms`).slice(-2);
-    expect(thinks).toMatch(/^S5 still thinks it leads, but can commit nothing new\./);
+    expect(thinks).toMatch(/^S5 is still a leader, but can commit nothing new\./);
     expect(commits).toMatch(/^x = 1 is committed at index 2\./);
   });
 
