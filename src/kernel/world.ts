@@ -159,10 +159,17 @@ export const processOf = <P extends ProtocolTypes>(world: World<P>, id: ProcessI
 
 export const hasCutLink = ({ links }: World<ProtocolTypes>): boolean => links.some((row) => row.some(({ cut }) => cut));
 
-/** Which side of a cut each process is on. Processes that can still reach each other, also through others, share a side. */
-export function sidesOf({ links, processes }: Pick<World<ProtocolTypes>, 'links' | 'processes'>): readonly number[] {
+/**
+ * Which side of a cut each process is on. Processes that can still reach each other, also through others, share a side. By default
+ * a link must be open in both directions.
+ */
+export function sidesOf(
+  { links, processes }: Pick<World<ProtocolTypes>, 'links' | 'processes'>,
+  directions: 1 | 2 = 2,
+): readonly number[] {
   const sides: number[] = processes.map(() => -1);
-  const areLinked = (i: number, j: number): boolean => !links[i]?.[j]?.cut && !links[j]?.[i]?.cut;
+  const areLinked = (i: number, j: number): boolean =>
+    Number(!links[i]?.[j]?.cut) + Number(!links[j]?.[i]?.cut) >= directions;
   for (const start of processes.keys()) {
     if (sides[start] !== -1) continue;
     const open = [start];

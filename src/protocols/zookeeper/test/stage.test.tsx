@@ -33,6 +33,7 @@ it('the stage strikes out the former vote of a server, before the present one', 
 
 it.each([
   ['cut S1 -> S5\ncut S2 -> S5', 2],
+  ['cut S1 -> S5\ncut S2 -> S5\ncut S3 -> S5\ncut S4 -> S5', 4],
   ['cut S1 S5', 2],
   ['isolate S5', 0],
 ])('the stage draws each cut link that no line between two sides explains: %s', (acts, count) => {

@@ -59,7 +59,7 @@ export function Cuts({ held, losses, sky }: CutsProps): JSX.Element {
 
 /** The cut links that no line between two sides explains: a cut in one direction, or between two that still reach others. */
 function brokenWays({ world, wayOf }: Sky): readonly Way[] {
-  const sides = sidesOf(world);
+  const sides = sidesOf(world, 1);
   return world.links.flatMap((links, from) =>
     links.flatMap(({ cut }, to) => (cut && sides[from] === sides[to] ? [wayOf(from, to)] : [])),
   );

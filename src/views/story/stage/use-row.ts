@@ -14,7 +14,8 @@ export function useRow(
   lanes: readonly Lane[],
   measures: Measures,
 ): { readonly row: Row; readonly seats: readonly Seat[] } {
-  const sides = sidesOf(world);
+  // Messages would fly through the line at a cut that stops only one direction.
+  const sides = sidesOf(world, 1);
   const present = places.map(({ group, kept }, i): Seat => {
     const [id, side] = [world.processes[i]?.id, sides[i]];
     return { id: id as Seat['id'], group, side: side ?? 0, hasDisk: kept !== null };
