@@ -24,7 +24,7 @@ const textSizes: Readonly<Record<Kind, readonly [number, number]>> = {
 };
 /** The lanes of more processes share the room of this many. */
 const fullLanes = 5;
-/** More names than this become numbers. */
+/** More names than this become numbers, if those differ. */
 const mostNames = 9;
 const smallestName = 13;
 
@@ -34,7 +34,8 @@ export function timeLayout({ kind, width, height, margin, time }: Measures, name
   const bar = (pitch * time.bar) / time.pitch;
   const firstLane = time.top + time.head;
   const nameSize = Math.max(smallestName, Math.min(text, pitch * 0.9));
-  const shown = names.length > mostNames ? names.map((name) => name.replace(/^\D+(?=\d+$)/, '')) : names;
+  const numbers = names.map((name) => name.replace(/^\D+(?=\d+$)/, ''));
+  const shown = names.length > mostNames && new Set(numbers).size === names.length ? numbers : names;
   const every = [1, 2, 5, 10].find((count) => count * pitch >= nameSize) ?? shown.length;
   const widest = Math.max(...shown.map((text) => textWidth(text, nameSize, true)));
   const left = Math.max(leastLeft[kind], margin + widest + 12);
