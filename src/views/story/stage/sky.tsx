@@ -37,9 +37,9 @@ export function Sky({ world, run, row, seats, steps, sizes, measures }: SkyProps
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
   const sky = { world, run, row, story, wayOf, textOf, measures, size: sizes.message };
   const { named, crowd: faint, losses } = flightsIn(sky, now);
-  // While a speaker explains a sentence, the audience sees only its messages. Nobody can read the others from afar.
+  // While a speaker explains a sentence, a swarm of other messages would hide its own. Nobody can read them from afar.
   const isExplained = usePlayer(({ isPlaying }) => !isPlaying && measures.kind === 'projector');
-  const crowd = isExplained && row.form !== 'column' ? [] : faint;
+  const crowd = isExplained && row.form !== 'column' && faint.length > 4 ? [] : faint;
   const group = useRef<SVGGElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const look = row.form === 'column' ? sizes.shape : sizes.faint;

@@ -136,16 +136,18 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   const promises = contextOf(processOf(past.head.world, process))?.proposer.promises ?? [];
   const heard = newestOf(promises.flatMap(({ from, accepted }) => (accepted === null ? [] : { ...accepted, from })));
   const rule = 'takes-newest-value';
+  // The page must draw the proposals even if all acceptors refuse them.
+  const more = { about: about(process, ...past.setup.config.acceptors) };
   if (heard === null) {
     const newer = newerPromise(past, reached);
     const because = newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) });
-    return claimOf('proposes', process, values, because === null ? {} : { because });
+    return claimOf('proposes', process, values, because === null ? more : { ...more, because });
   }
   if (past.setup.rulesOff.includes(rule))
-    return claimOf('proposes', process, values, { because: say('because.ruleOff', { rule }) });
+    return claimOf('proposes', process, values, { ...more, because: say('because.ruleOff', { rule }) });
   const because = say('because.mustPropose', { ...values, from: nameIn(past, heard.from) });
   const isOther = facts.wanted !== null && facts.wanted !== facts.value;
-  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { because });
+  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because });
 }
 
 /** Only the first event of a kind needs its reason. */
