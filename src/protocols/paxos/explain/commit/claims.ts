@@ -52,10 +52,10 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
   const { process, milestone, facts, step } = reached;
   const values = { ...facts, name: nameIn(past, process), kind: variant(past) };
   const { world } = past.head;
+  const isRepeated = (): boolean => earlier(past, reached, (each) => each.milestone === milestone);
   switch (milestone) {
     case 'requested':
-      return past.setup.config.participants.length === 1 ||
-        earlier(past, reached, (each) => each.milestone === milestone)
+      return past.setup.config.participants.length === 1 || isRepeated()
         ? null
         : claimOf('requested', process, values, { chapter: say('chapter.votes') });
     case 'voted': {
@@ -64,9 +64,8 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       const member = processOf(world, process);
       if (member === undefined || !isInDoubt(member)) return null;
       const [coordinator] = past.setup.config.leaders;
-      const isFirst = !earlier(past, reached, (each) => each.milestone === milestone);
       return claimOf('saidYes', process, values, {
-        ...(isFirst ? {} : { because: null }),
+        ...(isRepeated() ? { because: null } : {}),
         ...{ next: coordinator === undefined ? null : ifDies(world, coordinator) },
       });
     }
@@ -92,7 +91,7 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
     case 'proposed':
       return proposes(past, reached, values);
     case 'decided':
-      return earlier(past, reached, (each) => each.milestone === milestone)
+      return isRepeated()
         ? null
         : claimOf(`decided.${facts.decision}`, process, values, {
             ...ifCorrect(past),

@@ -1,21 +1,15 @@
 import type { SetupForm } from '../../../../kernel/setup-form';
-import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
+import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/commit/rules';
-import { timeoutField } from '../dialect/form';
+import { choiceOf, numberOf, timeoutField } from '../dialect/form';
 import { defaults, most } from './setup';
-
-const choice = (word: string, label: string) => ({ word, label: `paxos.form.${label}.${word}` });
 
 export const form: SetupForm = {
   groups: [
     {
       ...{ label: 'paxos.form.group', hint: null, isFolded: false },
       fields: [
-        numberField(
-          ['participants'],
-          { label: 'paxos.form.participants', hint: null },
-          { from: 1, to: most.participants, initial: defaults.participants },
-        ),
+        numberOf(['participants'], { from: 1, to: most.participants, initial: defaults.participants }),
         numberField(
           ['failures'],
           { label: 'paxos.form.failures', hint: 'paxos.form.failures.hint' },
@@ -26,14 +20,8 @@ export const form: SetupForm = {
     },
     chanceGroup(defaults),
     configGroup([
-      choiceField(['config', 'voteTo'], { label: 'paxos.form.voteTo', hint: null }, [
-        choice('majority', 'voteTo'),
-        choice('all', 'voteTo'),
-      ]),
-      choiceField(['config', 'direct'], { label: 'paxos.form.direct', hint: null }, [
-        choice('off', 'direct'),
-        choice('on', 'direct'),
-      ]),
+      choiceOf(['config', 'voteTo'], ['majority', 'all']),
+      choiceOf(['config', 'direct'], ['off', 'on']),
       timeoutField,
     ]),
     rulesGroup('paxos', rules),

@@ -3,14 +3,27 @@ import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startFi
 import { rules } from '../../model/rules';
 import { defaults, most, quorumNames } from './setup-reader';
 
+type Path = readonly [string] | readonly ['config', string];
+/** The last key of a field names its label. */
+const labelOf = (path: Path) => ({ label: `paxos.form.${path.at(-1)}`, hint: null });
+
+export const numberOf = (path: Path, range: Parameters<typeof numberField>[2]): FormField =>
+  numberField(path, labelOf(path), range);
+
+/** The labels of the choices are below that of the field, unless `labels` names another key. */
+export function choiceOf(
+  path: Path,
+  [first, ...others]: readonly [string, ...string[]],
+  labels = path.at(-1),
+): FormField {
+  const choice = (word: string) => ({ word, label: `paxos.form.${labels}.${word}` });
+  return choiceField(path, labelOf(path), [choice(first), ...others.map(choice)]);
+}
+
 /** How many processes have each role. */
 export const roleFields = (initial: typeof defaults): readonly FormField[] =>
   (['proposers', 'acceptors', 'learners'] as const).map((key) =>
-    numberField(
-      [key],
-      { label: `paxos.form.${key}`, hint: null },
-      { from: key === 'learners' ? 0 : Math.min(1, initial[key]), to: most[key], initial: initial[key] },
-    ),
+    numberOf([key], { from: key === 'learners' ? 0 : Math.min(1, initial[key]), to: most[key], initial: initial[key] }),
   );
 
 /** The first groups of all variants for one value. */
@@ -22,21 +35,10 @@ export const groupsWith = (initial: typeof defaults): readonly FieldGroup[] => [
   chanceGroup(initial),
 ];
 
-const quorumChoice = (word: string) => ({ word, label: `paxos.form.sizes.${word}` });
-export const quorumsField = choiceField(['quorums'], { label: 'paxos.form.quorums', hint: null }, [
-  quorumChoice(quorumNames[0]),
-  ...quorumNames.slice(1).map(quorumChoice),
-]);
+export const quorumsField = choiceOf(['quorums'], quorumNames, 'sizes');
 
-export const patienceField = choiceField(['config', 'patience'], { label: 'paxos.form.patience', hint: null }, [
-  { word: 'random', label: 'paxos.form.patience.random' },
-  { word: 'none', label: 'paxos.form.patience.none' },
-]);
-export const timeoutField = numberField(
-  ['config', 'timeout'],
-  { label: 'paxos.form.timeout', hint: null },
-  { from: 1, to: 600_000, initial: defaults.timeout },
-);
+export const patienceField = choiceOf(['config', 'patience'], ['random', 'none']);
+export const timeoutField = numberOf(['config', 'timeout'], { from: 1, to: 600_000, initial: defaults.timeout });
 export const title: SetupForm['title'] = ({ acceptors = '' }) => ({
   ...{ id: 'paxos.form.title', values: { acceptors: Number(acceptors) } },
 });
@@ -47,19 +49,9 @@ export const form: SetupForm = {
     configGroup([
       quorumsField,
       patienceField,
-      choiceField(['config', 'main'], { label: 'paxos.form.main', hint: null }, [
-        { word: 'none', label: 'paxos.form.main.none' },
-        { word: 'P1', label: 'paxos.form.main.P1' },
-      ]),
-      choiceField(['config', 'ahead'], { label: 'paxos.form.ahead', hint: null }, [
-        { word: 'off', label: 'paxos.form.ahead.off' },
-        { word: 'on', label: 'paxos.form.ahead.on' },
-      ]),
-      numberField(
-        ['config', 'told'],
-        { label: 'paxos.form.told', hint: null },
-        { from: 0, to: most.servers, initial: 1 },
-      ),
+      choiceOf(['config', 'main'], ['none', 'P1']),
+      choiceOf(['config', 'ahead'], ['off', 'on']),
+      numberOf(['config', 'told'], { from: 0, to: most.servers, initial: 1 }),
       timeoutField,
     ]),
     rulesGroup('paxos', rules),

@@ -1,7 +1,7 @@
 import type { SetupForm } from '../../../../kernel/setup-form';
-import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
+import { chanceGroup, configGroup, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/multi/rules';
-import { quorumsField, roleFields, title } from '../dialect/form';
+import { numberOf, quorumsField, roleFields, title } from '../dialect/form';
 import { most } from '../dialect/setup-reader';
 import { defaults } from './setup';
 
@@ -9,28 +9,14 @@ export const form: SetupForm = {
   groups: [
     {
       ...{ label: 'paxos.form.group', hint: null, isFolded: false },
-      fields: [
-        numberField(
-          ['servers'],
-          { label: 'paxos.form.servers', hint: null },
-          { from: 1, to: most.servers, initial: 3 },
-        ),
-        startField,
-      ],
+      fields: [numberOf(['servers'], { from: 1, to: most.servers, initial: 3 }), startField],
     },
     {
       ...{ label: 'paxos.form.roles', hint: 'paxos.form.roles.hint', isFolded: false },
       fields: roleFields({ ...defaults, proposers: 0 }),
     },
     chanceGroup(defaults),
-    configGroup([
-      quorumsField,
-      numberField(
-        ['config', 'heartbeat'],
-        { label: 'paxos.form.heartbeat', hint: null },
-        { from: 1, to: 60_000, initial: 50 },
-      ),
-    ]),
+    configGroup([quorumsField, numberOf(['config', 'heartbeat'], { from: 1, to: 60_000, initial: 50 })]),
     rulesGroup('paxos', rules),
   ],
   title: (answers) =>
