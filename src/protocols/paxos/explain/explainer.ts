@@ -5,6 +5,7 @@ import { nameIn, type Process, processOf, type World } from '../../../kernel/wor
 import { brief, counted } from '../../shared/answer';
 import { otherwiseIn } from '../../shared/portrait';
 import { reachedBy } from './reached-by';
+import { findingOf } from './story/parts';
 
 interface Explained<P extends ProtocolTypes> {
   readonly portrait: Portrait<P>;
@@ -25,18 +26,18 @@ export const countedIn =
 /** What a process counts. If it reaches too few acceptors, the answers on their way do not matter. */
 export function countedAt<P extends ProtocolTypes>(tally: Tally, world: World<P>): readonly Finding[] {
   const findings = counted(tally, world);
-  const [quorum, other] = tally.quorums;
-  if (tally.by === 'nobody' || quorum === undefined || other !== undefined) return findings;
-  const { have, missing, need } = quorum;
-  const reached = reachedBy(world, tally.by).map(({ id }) => id);
-  const lost = missing.filter(({ id }) => !reached.includes(id)).length;
-  const of = have.length + missing.length;
-  if (lost === 0 || of - lost >= need) return findings;
-  const sentence = { id: 'paxos.answer.tooFew', values: { need, of, lost } };
-  return [
-    { sentence, holds: false, count: null, step: null },
-    ...findings.filter((each) => each.sentence.id !== 'why.coming'),
-  ];
+  const { by, quorums } = tally;
+  const line = quorums[0]?.name?.values;
+  // The lines of a grid name their phase. The other named quorums are rival values of a fast ballot.
+  if (by === 'nobody' || (quorums.length !== 1 && !line?.phase)) return findings;
+  const reached = reachedBy(world, by).map(({ id }) => id);
+  const counts = quorums.map(({ have, missing, need }) => ({
+    ...{ need, of: have.length + missing.length, lost: missing.filter(({ id }) => !reached.includes(id)).length },
+  }));
+  if (counts.some(({ need, of, lost }) => lost === 0 || of - lost >= need)) return findings;
+  const id = line?.phase ? 'paxos.story.because.noLine' : 'paxos.answer.tooFew';
+  const sentence = { id, values: { ...counts[0], ...line } };
+  return [findingOf(sentence, false), ...findings.filter((each) => each.sentence.id !== 'why.coming')];
 }
 
 /** Answers why a process has not finished. */
@@ -51,6 +52,6 @@ export const explainerOf = <P extends ProtocolTypes>({ portrait, reasons, waits 
   },
   answer(_trace, world, question) {
     const sentence = { id: `paxos.answer.${question.kind}`, values: {} };
-    return brief([{ sentence, holds: null, count: null, step: null }, ...reasons(world, question)]);
+    return brief([findingOf(sentence), ...reasons(world, question)]);
   },
 });

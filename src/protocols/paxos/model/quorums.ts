@@ -52,10 +52,13 @@ export const quorumsIn = (quorums: Quorums, ballot: number): Quorums =>
 
 export function isQuorum(quorums: Quorums, acceptors: Ids, phase: Phase, have: Ids): boolean {
   if (quorums.type !== 'grid') return have.length >= needed(quorums, acceptors, phase);
-  const { columns } = quorums;
-  // The row or the column of an acceptor. One complete line is enough.
+  return linesOf(quorums.columns, acceptors, phase).some((line) => line.every((id) => have.includes(id)));
+}
+
+/** The columns of a grid for promises, or else its rows. One complete line is a quorum. */
+export function linesOf(columns: number, acceptors: Ids, phase: Phase): readonly Ids[] {
   const line = (i: number): number => (phase === 'accept' ? Math.floor(i / columns) : i % columns);
-  return acceptors.some((_, start) => acceptors.every((id, i) => line(i) !== line(start) || have.includes(id)));
+  return acceptors.map((_, n) => acceptors.filter((_, i) => line(i) === n)).filter(({ length }) => length > 0);
 }
 
 /**

@@ -81,7 +81,7 @@ describeRunQuestions(
   [
     ['en', 'Why is there no leader?', 'crash leader', 'Why is there no leader?'],
     ['en', 'why is nobody leading', 'crash leader', 'Why is there no leader?'],
-    ['en', 'Why is there no leader?', 'isolate leader', 'Why is there no leader?'],
+    ['en', 'Why is there no leader?', 'isolate leader', 'Why is there no leader with a quorum?'],
     ['zh-CN', '为什么没有 Leader？', 'crash leader S2', '为什么没有 Leader？'],
     ['zh-CN', '为什么选不出 Leader', 'crash leader S2', '为什么没有 Leader？'],
     ['en', 'Why is there no leader?', '', null],

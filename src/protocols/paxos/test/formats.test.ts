@@ -25,12 +25,12 @@ it('has an example for each protocol', () => {
   expect(examples.map(({ id }) => id)).toEqual(entries.map(({ protocol }) => protocol.id));
 });
 
-it('the log of Multi-Paxos names each entry by its slot', () => {
+it('the log of Multi-Paxos names each entry by its slot and ballot', () => {
   const script = scriptOf('---\nprotocol: multi-paxos\n---\nrun settled\nS1 propose a\nrun settled', entries);
   const { trace } = perform(script);
   const [server] = trace.head.world.processes;
   const { log } = script.entry.portrait.process(server as NonNullable<typeof server>, trace.head.world);
-  expect(log).toMatchObject([{ label: '1: a', title: 'a' }]);
+  expect(log).toMatchObject([{ label: '1, ballot 1', title: 'a' }]);
 });
 
 describe.each(examples)('the words of $id', ({ entry, performed }) => {

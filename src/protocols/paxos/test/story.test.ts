@@ -103,9 +103,9 @@ describe('the story of Paxos', () => {
 describe('a leader of Multi-Paxos that is cut off', () => {
   const cutOff = ['run 1ms', 'timer S3 silence in 0ms', 'run settled', 'isolate S3'];
 
-  it('can get nothing chosen, and the page says so', () => {
+  it('can confirm nothing, and the page says so', () => {
     const { said } = told('protocol: multi-paxos', ...cutOff, 'S3 propose x');
-    expect(said.at(-1)).toBe('It reaches too few servers, so nothing can be chosen.');
+    expect(said.at(-1)).toBe('Too few servers can answer it, so it cannot confirm that a value is chosen.');
   });
 
   it('does not keep the others from settling', () => {

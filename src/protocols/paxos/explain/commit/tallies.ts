@@ -4,7 +4,7 @@ import { isRunning, nameIn, processOf, type World } from '../../../../kernel/wor
 import { newestOf } from '../../model/ballots';
 import type { CommitStable, PaxosCommit, Vote } from '../../model/commit/state';
 import { chosenFrom, chosenVote, decisionFrom, neededOf, textOf } from '../../model/commit/votes';
-import { say, tallyOf } from '../story/parts';
+import { missingOf, say, tallyOf } from '../story/parts';
 import { contextOf, type Member, placeOf, savedVotes, stableOf, votesOf } from './group';
 import { isOvertaken } from './place';
 
@@ -77,11 +77,8 @@ function quorumOf(world: CommitWorld, members: readonly Member[], { id, i, need 
   return {
     ...{ name: say(vote?.value === 'aborted' ? 'tally.no' : 'tally.yes', { name }), need },
     have: have.map((member) => ({ id: member.id, coming: !isIn(member.disk.stable) })),
-    missing: missing.map((member) => {
-      // With a count, the page can join the sentences about several votes.
-      const values = { name, count: 1, acceptor: nameIn(world, member.id) };
-      const sentence = say(isRunning(member) ? 'why.noVote' : 'why.diedWithout', values);
-      return { id: member.id, why: { sentence, holds: null, count: null, step: null } };
-    }),
+    missing: missing.map((member) =>
+      missingOf(member.id, isRunning(member) ? 'noVote' : 'diedWithout', { name, acceptor: nameIn(world, member.id) }),
+    ),
   };
 }

@@ -4,6 +4,7 @@ import { nameIn, type World } from '../../../../kernel/world';
 import { brief } from '../../../shared/answer';
 import type { MultiPaxos } from '../../model/multi/state';
 import { countedAt, countedIn, explainerOf } from '../explainer';
+import { findingOf } from '../story/parts';
 import { leaderOf, reachesQuorum, stateOf } from './cluster';
 import { portrait } from './portrait';
 import { story } from './story';
@@ -19,23 +20,28 @@ export const explainer: Explainer<MultiPaxos> = {
   questions: (trace, world, about) =>
     about.type !== 'whole'
       ? plain.questions(trace, world, about)
-      : whyNoLeader(world).length === 0
+      : reachesQuorum(world, leaderOf(world))
         ? []
-        : [{ kind: 'noLeader', about, asked: { id: 'paxos.question.noLeader', values: {} } }],
+        : [
+            {
+              kind: 'noLeader',
+              about,
+              asked: { id: 'paxos.question.noLeader', values: { kind: leaderOf(world) ?? 'none' } },
+            },
+          ],
   answer: (trace, world, question) =>
     question.kind === 'noLeader' ? brief(whyNoLeader(world)) : plain.answer(trace, world, question),
 };
 
-const finding = (id: string, values: Facts = {}): Finding => ({
-  ...{ sentence: { id: `paxos.answer.${id}`, values }, holds: false, count: null, step: null },
-});
+const finding = (id: string, values: Facts = {}): Finding => findingOf({ id: `paxos.${id}`, values }, false);
 
-/** Empty if somebody leads. An old leader that reaches too few servers only thinks that it leads. */
+/** If too few servers can answer a leader, its values can still be chosen: a cut may stop only the answers. */
 function whyNoLeader(world: World<MultiPaxos>): readonly Finding[] {
   const leader = leaderOf(world);
   if (reachesQuorum(world, leader)) return [];
-  const asking = story.tallies(world).filter(({ slot }) => slot === null);
-  if (asking.length > 0) return [finding('needsPromises'), ...asking.flatMap((tally) => countedAt(tally, world))];
-  if (leader === null) return [finding('nobodyAsks'), finding('needsPromises')];
-  return [finding('cutOff', { name: nameIn(world, leader) }), finding('cutOff.because')];
+  const asking = story.tallies(world).flatMap((tally) => (tally.slot === null ? countedAt(tally, world) : []));
+  const needs = finding('answer.needsPromises');
+  if (asking.length > 0) return [needs, ...asking];
+  if (leader === null) return [finding('answer.nobodyAsks'), needs];
+  return [finding('answer.cutOff', { name: nameIn(world, leader) }), finding('story.because.cutOff')];
 }

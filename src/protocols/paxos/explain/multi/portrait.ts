@@ -22,11 +22,11 @@ function serverFigure(server: Server, world: World<MultiPaxos>): ProcessFigure {
   const { promised, slots } = stableOf(server);
   const earlier = Math.max(0, slots.votes.length - shownCells);
   const log = votesFrom(slots, earlier + 1).map((vote, i): LogCell => {
-    const title = vote?.value ?? '-';
     const slot = earlier + i + 1;
+    const label = `${slot}, ballot ${vote?.ballot ?? '-'}`;
     const isOnDisk = voteIn(server.disk.stable.slots, slot)?.ballot === vote?.ballot;
     return {
-      ...{ key: `${slot}`, label: `${slot}: ${title}`, long: `slot ${slot}, ballot ${vote?.ballot ?? '-'}`, title },
+      ...{ key: `${slot}`, label, long: `slot ${label}`, title: vote?.value ?? '-' },
       ...{ where: isOnDisk ? 'disk' : 'memory', acked: isOnDisk },
       ...{ committed: vote?.chosen === true, applied: vote?.chosen === true },
     };

@@ -105,7 +105,7 @@ function tokens(message: MultiMessage): readonly Token[] {
     case 'Prepare':
       return [token('question', `${ballot}?`, ballot)];
     case 'Promise': {
-      const votes = message.votes.flatMap((vote) => (vote === null ? [] : [vote])).slice(-2);
+      const votes = message.votes.filter((vote) => vote !== null).slice(-2);
       return [ballotToken(ballot), ...votes.map((vote) => token('entry', vote.value, vote.ballot))];
     }
     case 'Refused':
@@ -114,15 +114,10 @@ function tokens(message: MultiMessage): readonly Token[] {
       return [token('entry', message.value, ballot)];
     case 'Accepted':
       return [token('yes', '', ballot)];
-    case 'Chosen':
-      return [
-        token(
-          'entry',
-          message.values[1] === undefined ? (message.values[0] ?? '') : `+${message.values.length}`,
-          ballot,
-          true,
-        ),
-      ];
+    case 'Chosen': {
+      const { values } = message;
+      return [token('entry', values.length > 1 ? `+${values.length}` : values.join(), ballot, true)];
+    }
     case 'Heartbeat':
     case 'HeartbeatReply':
       return [];
@@ -182,19 +177,19 @@ const opening = ({ setup }: MultiPast): Claim =>
     terms: [say('term.ballot')],
   });
 
-/** Only the leader takes requests. If it reaches too few servers, it can do nothing with them. */
+/** Only the leader takes requests. If too few servers can answer it, it never learns that they are chosen. */
 function refused(past: MultiPast, act: Claim): Claim {
   const done = last(past.interventions);
   const { world } = past.head;
   const asked = done?.act.type === 'request' ? done.act.process : null;
   if (asked !== null && reachedBy(world, asked).length > 0 && !reachesQuorum(world, asked))
     return { ...act, because: say('because.cutOff') };
-  const outcome = last(past.head.world.requests)?.outcome;
-  if (done?.act.type !== 'request' || outcome?.type !== 'answered' || outcome.result.error !== 'NOTLEADER') return act;
+  const outcome = last(world.requests)?.outcome;
+  if (asked === null || outcome?.type !== 'answered' || outcome.result.error !== 'NOTLEADER') return act;
   const { value } = outcome.result;
   return {
     ...act,
-    says: say('claim.notLeader', { name: nameIn(past, done.act.process) }),
+    says: say('claim.notLeader', { name: nameIn(past, asked) }),
     because:
       value === null
         ? say('because.noLeader')

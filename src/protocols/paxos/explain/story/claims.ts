@@ -6,7 +6,7 @@ import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf } from '../../model/ballots';
-import { isQuorum, needed } from '../../model/quorums';
+import { isQuorum, needed, type Phase } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf, phaseOf } from '../group';
@@ -115,18 +115,19 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     return claimOf('duel', process, duel, { chapter: say('chapter.duel'), next: waits(past, rival) });
   }
   const terms = [rolesIn(past.setup), say('term.ballot')];
-  if (Number(facts.ballot) > proposers.length)
-    return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
+  const isGrid = quorums.type === 'grid';
+  if (Number(facts.ballot) > proposers.length) {
+    const phase = isGrid && hopelessPhase(past.head.world, process);
+    const more = phase ? { terms, because: say('because.noLine', { phase }) } : { terms };
+    return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, more);
+  }
   const have = contextOf(processOf(past.head.world, process))?.proposer.promises.length ?? 0;
   const later = onlyFirst(past, reached);
   // The last promise and the proposal are one step. So the first attempt of a run stops at the promises before.
-  if (have > 0 && later.because === undefined)
-    return claimOf('counts', process, {
-      ...values,
-      have,
-      need: needed(quorums, acceptors, 'promise'),
-      of: acceptors.length,
-    });
+  if (have > 0 && later.because === undefined) {
+    const count = { ...values, have, need: needed(quorums, acceptors, 'promise'), of: acceptors.length };
+    return claimOf('counts', process, count, isGrid ? { because: say('because.line', { phase: 'promise' }) } : {});
+  }
   return claimOf('prepares', process, values, { chapter: say('chapter.proposer', values), terms, ...later });
 }
 
@@ -187,19 +188,20 @@ export function whyAgain<P extends ProtocolTypes>(
  * them reaches too few acceptors in `world`, its rival is not to blame.
  */
 function duelIn(past: PaxosPast, world: World<Paxos> | null): readonly ProcessId[] {
-  const { quorums, acceptors } = past.setup.config;
   const tries = [...slice(past.milestones)].filter((each) => each.milestone === 'prepared');
   const [first, before, rival, own] = [-4, -3, -2, -1].map((i) => tries.at(i));
   if (own === undefined || rival === undefined || chosenIn(past) !== null) return [];
-  const couldWin = (attempt: Milestone): boolean => {
-    const reached = world === null ? acceptors : acceptorsReached(world, attempt.process);
-    return (
-      (['promise', 'accept'] as const).every((phase) => isQuorum(quorums, acceptors, phase, reached)) &&
-      whyAgain(past, attempt) === 'refused'
-    );
-  };
+  const couldWin = (attempt: Milestone): boolean =>
+    !(world && hopelessPhase(world, attempt.process)) && whyAgain(past, attempt) === 'refused';
   const isInTurn = own.process === before?.process && rival.process === first?.process && own.process !== rival.process;
   return isInTurn && couldWin(own) && couldWin(rival) ? [own.process, rival.process] : [];
+}
+
+/** The first phase for which a proposer reaches no quorum. */
+function hopelessPhase(world: World<Paxos>, proposer: ProcessId): Phase | undefined {
+  const { quorums, acceptors } = world.setup.config;
+  const reached = acceptorsReached(world, proposer);
+  return (['promise', 'accept'] as const).find((phase) => !isQuorum(quorums, acceptors, phase, reached));
 }
 
 const acceptorsReached = (world: World<Paxos>, proposer: ProcessId): readonly ProcessId[] =>

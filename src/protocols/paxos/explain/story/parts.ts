@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../kernel/describe';
+import type { Finding, Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
 import { actorOf, newlyBroken, rewind } from '../../../../kernel/run';
@@ -9,7 +9,7 @@ import { actClaims } from '../../../shared/act-claims';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { textOf } from '../../model/ballots';
-import { needed, type Phase, type Quorums } from '../../model/quorums';
+import { linesOf, needed, type Phase, type Quorums } from '../../model/quorums';
 import type { Proposal } from '../../model/state';
 
 // What the stories of all variants of Paxos share.
@@ -17,6 +17,16 @@ import type { Proposal } from '../../model/state';
 export type Milestone = Reached & { readonly step: StepIndex };
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `paxos.story.${id}`, values });
+
+/** A sentence as a part of an answer. */
+export const findingOf = (sentence: Sentence, holds: boolean | null = null): Finding => ({
+  ...{ sentence, holds, count: null, step: null },
+});
+
+/** Why a process is missing from a tally. With a count, the page can join the sentences about several of them. */
+export const missingOf = (id: ProcessId, why: string, values: Facts) => ({
+  ...{ id, why: findingOf(say(`why.${why}`, { ...values, count: 1 })) },
+});
 
 export const token = (form: Token['form'], label: string, era: Era, final = false): Token => ({
   ...{ form, label, era, final, wave: `${form} ${label} ${era}` },
@@ -134,7 +144,7 @@ interface Count<P extends ProtocolTypes> {
   readonly isAnswer: (message: P['message']) => boolean;
 }
 
-/** What a process counts: promises, or acceptors that have accepted its value. */
+/** What a process counts: promises, or acceptors that have accepted its value. A grid has one quorum for each line. */
 export function tallyOf<P extends ProtocolTypes>(
   world: World<P>,
   { phase, quorums, acceptors, have, isAnswer }: Count<P>,
@@ -142,22 +152,17 @@ export function tallyOf<P extends ProtocolTypes>(
 ): Tally {
   const senders = sendersTo(world, more.by, isAnswer);
   const coming = acceptors.filter((id) => senders.includes(id) && !have.includes(id));
-  const missing = acceptors
-    .filter((id) => !have.includes(id) && !coming.includes(id))
-    .map((id) => {
-      // With a count, the page can join the sentences about several acceptors.
-      const values = { name: nameIn(world, id), count: 1 };
-      const sentence = say(isRunning(processOf(world, id)) ? 'why.silent' : 'why.down', values);
-      return { id, why: { sentence, holds: null, count: null, step: null } };
-    });
-  const need = needed(quorums, acceptors, phase);
+  const heard = [...have, ...coming];
+  const whyMissing = (id: ProcessId) =>
+    missingOf(id, isRunning(processOf(world, id)) ? 'silent' : 'down', { name: nameIn(world, id) });
+  const isGrid = quorums.type === 'grid';
   return {
-    ...{ slot: null, value: null, note: null, enough: false, ...more },
-    quorums: [
-      {
-        ...{ name: null, need, missing },
-        have: [...have, ...coming].map((id) => ({ id, coming: coming.includes(id) })),
-      },
-    ],
+    ...{ slot: null, value: null, note: isGrid ? say('because.line', { phase }) : null, enough: false, ...more },
+    quorums: (isGrid ? linesOf(quorums.columns, acceptors, phase) : [acceptors]).map((ids, i) => ({
+      name: isGrid ? say('tally.line', { phase, index: i + 1 }) : null,
+      need: isGrid ? ids.length : needed(quorums, acceptors, phase),
+      missing: ids.filter((id) => !heard.includes(id)).map(whyMissing),
+      have: heard.filter((id) => ids.includes(id)).map((id) => ({ id, coming: coming.includes(id) })),
+    })),
   };
 }
