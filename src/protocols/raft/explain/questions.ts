@@ -10,10 +10,11 @@ import { agreeAt, isUpToDate, lastPosition, termAt } from '../model/log';
 import { votersOf } from '../model/members';
 import type { Raft } from '../model/state';
 import { clientName } from '../model/state-machine';
-import { contextOf, leaderOf, membersOf, stableOf, stateOf } from './cluster';
+import { contextOf, isOpen, leaderOf, membersOf, stableOf, stateOf } from './cluster';
 import { entryName } from './story/entry-name';
 import { copyFirst } from './story/newcomer-claims';
-import { areEnough, committedIn, overviewOf, reachedBy, reachesMajority } from './story/overview';
+import { areEnough, committedIn, isUp, overviewOf, reachedBy, reachesMajority } from './story/overview';
+import { findingOf } from './story/say';
 import { rulingOf } from './story/session-claims';
 import { tooFew, whyMajority, whyVain } from './story/situation';
 import { tallies } from './story/tallies';
@@ -25,7 +26,7 @@ export const questions: Explainer<Raft>['questions'] = (trace, world, about) => 
   ];
   switch (about.type) {
     case 'whole':
-      return hasLeader(world) ? [] : ask('noLeader');
+      return hasLeader(world) ? [] : ask('noLeader', { kind: leaderOf(world) ?? 'none' });
     case 'process': {
       const values = { name: nameIn(world, about.id) };
       const state = stateOf(processOf(world, about.id));
@@ -69,9 +70,8 @@ function hasLeader(world: World<Raft>): boolean {
 
 export const answer: Explainer<Raft>['answer'] = (trace, world, { about }) => brief(findings(trace, world, about));
 
-const finding = (id: string, values: Facts = {}, holds: boolean | null = null): Finding => ({
-  ...{ sentence: { id: `raft.${id}`, values }, holds, count: null, step: null },
-});
+const finding = (id: string, values: Facts = {}, holds: boolean | null = null): Finding =>
+  findingOf({ id: `raft.${id}`, values }, holds);
 
 function findings(trace: Trace<Raft>, world: World<Raft>, about: Subject): readonly Finding[] {
   switch (about.type) {
@@ -107,14 +107,20 @@ function refusalOf(trace: Trace<Raft>, { request, target, outcome }: ClientReque
 
 function whyNoLeader(world: World<Raft>): readonly Finding[] {
   const few = tooFew(world);
-  if (few !== null)
-    return [few.says, few.because].flatMap((sentence, i) =>
-      sentence === null ? [] : [{ sentence, holds: i === 0 ? false : null, count: null, step: null }],
-    );
+  if (few !== null) return [findingOf(few.says, false), ...(few.because ? [findingOf(few.because)] : [])];
   const asking = tallies(world).filter(({ slot }) => slot === null);
   const old = leaderOf(world);
-  if (asking.length === 0 && old !== null)
-    return [finding('story.claim.cutOff', { name: nameIn(world, old) }, false), finding('story.because.opening')];
+  if (asking.length === 0 && old !== null) {
+    const values = { name: nameIn(world, old) };
+    // A cut may stop only the answers. Then the heartbeats still arrive, and no timeout ends.
+    const isHeard = world.processes.every((each) =>
+      each.id === old ? isUp(each) : !isUp(each) || (isOpen(world, old, each.id) && contextOf(each)?.leader === old),
+    );
+    return [
+      finding('story.claim.cutOff', values, false),
+      finding(isHeard ? 'answer.stillHeard' : 'story.because.opening', values),
+    ];
+  }
   return asking.length === 0
     ? [finding('answer.waiting'), finding('story.because.opening')]
     : [finding('rule.one-vote-a-term'), ...asking.flatMap((tally) => counted(tally, world))];
@@ -143,8 +149,7 @@ function whyNotLeading(world: World<Raft>, id: ProcessId): readonly Finding[] {
   const vain = whyVain(world, id);
   const members = membersOf(world, id);
   const voters = votersOf(members);
-  if (vain !== null)
-    return [vain, whyMajority(members)].map((sentence) => ({ sentence, holds: null, count: null, step: null }));
+  if (vain !== null) return [findingOf(vain), findingOf(whyMajority(members))];
   const own = lastPosition(stableOf(server).log);
   const willing = world.processes.flatMap((each) =>
     voters.includes(each.id) && isUpToDate(own, lastPosition(stableOf(each).log)) ? [each.id] : [],
@@ -177,12 +182,12 @@ function whyNoAnswer(world: World<Raft>, request: ClientRequest<Raft>): readonly
   const name = nameIn(world, server.id);
   const { leader } = overviewOf(world);
   if (context.role.type !== 'leader')
-    return context.leader === null
-      ? [finding('answer.notTheLeader', { name }, false), finding('story.because.knowsNoLeader')]
-      : [
-          finding('answer.notTheLeader', { name }, false),
-          finding('story.because.asksLeader', { leader: nameIn(world, context.leader) }),
-        ];
+    return [
+      finding('answer.notTheLeader', { name }, false),
+      context.leader === null
+        ? finding('story.because.knowsNoLeader')
+        : finding('story.because.asksLeader', { leader: nameIn(world, context.leader) }),
+    ];
   if (leader?.id !== server.id)
     return [
       ...(uncommittedWrite(world, request) === null ? [] : [finding('answer.staleLeader', { name }, false)]),
@@ -195,7 +200,7 @@ function whyNoAnswer(world: World<Raft>, request: ClientRequest<Raft>): readonly
   const { newcomers } = context.role;
   if (newcomers?.request === id) {
     const { says, because } = copyFirst(world, newcomers.ids);
-    return [says, because ?? says].map((sentence) => ({ sentence, holds: false, count: null, step: null }));
+    return [says, because ?? says].map((sentence) => findingOf(sentence, false));
   }
   return context.reads.length > 0
     ? [finding('answer.confirming', { name }, false), finding('rule.reads-confirm-leader')]

@@ -68,3 +68,8 @@ it('has one row of text on a phone if the indexes stand above the log', () => {
   expect(markup).toContain('font-size="12"');
   expect(markup).not.toContain('>voted');
 });
+
+it('labels the card of each learner', () => {
+  const cards = cardsOf('---\nprotocol: raft\nservers: 3\nlearners: 2\n---\nrun settled', { width: 1440, height: 900 });
+  expect(cards.match(/>Learner</g)).toHaveLength(2);
+});

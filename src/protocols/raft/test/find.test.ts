@@ -153,7 +153,7 @@ it.each([
 describeRunQuestions(
   [
     ['en', 'Why does nobody lead?', 'crash leader', 'Why is there no leader?'],
-    ['en', 'why is nobody leading', 'isolate leader', 'Why is there no leader?'],
+    ['en', 'why is nobody leading', 'isolate leader', 'Why is there no leader with a quorum?'],
     ['en', "why can't they elect a leader", 'crash leader S1 S2', 'Why is there no leader?'],
     ['en', 'why can S5 not lead', 'crash S5', 'Why does S5 not lead?'],
     ['en', 'why is S4 not the leader', '', 'Why does S4 not lead?'],

@@ -78,3 +78,23 @@ it.each([
   const [found] = questions.flatMap((question) => explainer.answer(trace, trace.head.world, question));
   expect(found && t(found.sentence)).toBe(first);
 });
+
+it.each([
+  ['cut S2 -> S1\ncut S3 -> S1', 'The others still hear S1, so they do not ask for votes.'],
+  ['cut S1 -> S2\ncut S1 -> S3', 'A server that hears no leader for a while asks for votes.'],
+])('says whether the followers will replace a leader that gets no answers: %s', (cuts, reason) => {
+  const start = '---\nprotocol: raft\nservers: 3\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n';
+  const trace = played(`${start}${cuts}\nrun 10ms`);
+  const { explainer } = explanations.raft;
+  const said = explainer
+    .questions(trace, trace.head.world, { type: 'whole' })
+    .flatMap((each) => [
+      each.asked,
+      ...explainer.answer(trace, trace.head.world, each).map(({ sentence }) => sentence),
+    ]);
+  expect(said.map((each) => t(each))).toEqual([
+    'Why is there no leader with a quorum?',
+    'S1 is still a leader, but can commit nothing new.',
+    reason,
+  ]);
+});

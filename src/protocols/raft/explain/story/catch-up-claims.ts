@@ -6,7 +6,7 @@ import type { Step } from '../../../../kernel/trace';
 import { toArray } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
-import { lastIndex, termAt } from '../../model/log';
+import { agreeAt, lastIndex, termAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
 import { contextOf, stableOf } from '../cluster';
@@ -62,11 +62,14 @@ export function caughtUp({ past, step, world, actor }: Event): Claim | null {
   )
     return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader.id) };
-  const more = { about: about(actor) };
-  if (isLate(message)) return claim(say('claim.caughtUp', values), news, { ...more, because: say('because.caughtUp') });
+  const told = (why: string): Claim =>
+    claim(say('claim.caughtUp', values), news, { about: about(actor), because: say(`because.${why}`, values) });
+  if (isLate(message)) return told('caughtUp');
   // After a restart it may lack nothing, but it does not know what is committed.
-  const before = server?.earlier ? contextOf(processOf(worldAt(past, step.index - 1), actor)) : null;
-  return before !== null && before.commitIndex === before.stable.log.base.index
-    ? claim(say('claim.caughtUp', values), news, { ...more, because: say('because.lackedNothing', values) })
-    : null;
+  const { log } = leader.context.stable;
+  const lackedNothing = [server, server?.earlier].every(
+    (each) => each && agreeAt(each.disk.stable.log, log, lastIndex(log)),
+  );
+  const before = lackedNothing ? contextOf(processOf(worldAt(past, step.index - 1), actor)) : null;
+  return before !== null && before.commitIndex === before.stable.log.base.index ? told('lackedNothing') : null;
 }

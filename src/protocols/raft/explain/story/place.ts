@@ -18,18 +18,21 @@ export function place(server: Server, world: World<Raft>): Place {
   const overview = overviewOf(world);
   const group = isVoter(overview.members, server.id) ? '' : 'others';
   const committed = committedIn(overview, stableOf(server).log);
-  const outside = `${committed} ${overview.stale.includes(server.id)} ${group}`;
-  return cached(server, outside, () => ({ ...placeNow(server, world, overview, committed), group }));
+  const isLearner = overview.members.learners.includes(server.id);
+  const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${isLearner}`;
+  return cached(server, outside, () => ({
+    ...{ ...plainPlace, group, called: isLearner ? say('called.learner') : null },
+    ...placeNow(server, world, overview, committed),
+  }));
 }
 
-function placeNow(server: Server, world: World<Raft>, overview: Overview, committed: number): Place {
+function placeNow(server: Server, world: World<Raft>, overview: Overview, committed: number): Partial<Place> {
   const { term, votedFor } = server.disk.stable;
   // The page already speaks of the new term while the disk still writes it.
   const next = stableOf(server).term;
   const isWriting = next > term;
   const voted = votedFor === null || isWriting ? [] : [say('kept.voted', { voted: nameIn(world, votedFor) })];
   return {
-    ...plainPlace,
     ...standing(server, world, overview),
     life: lifeOf(server),
     kept: [say('kept.term', { term: isWriting ? `${term} → ${next}` : term }), ...voted],

@@ -8,6 +8,9 @@ export const ruleOff = ([rule, ...others]: readonly RuleId[]): Sentence | null =
   rule === undefined || others.length > 0 ? null : say('because.ruleOff', { rule });
 
 /** With a count, the page can join the sentences about several servers. */
-export const finding = (id: string, values: Facts): Finding => ({
-  ...{ sentence: say(id, { ...values, count: 1 }), holds: null, count: null, step: null },
+export const finding = (id: string, values: Facts): Finding => findingOf(say(id, { ...values, count: 1 }));
+
+/** A sentence as a part of an answer. */
+export const findingOf = (sentence: Sentence, holds: boolean | null = null): Finding => ({
+  ...{ sentence, holds, count: null, step: null },
 });

@@ -4,6 +4,7 @@ import { toArray } from '../../../../kernel/vector';
 import { tell } from '../../../../story/telling';
 import { story } from '../../explain/story/story';
 import { played } from '../played';
+import { toldRun } from './told-run';
 
 const t = createTranslator('en');
 const setup = '---\nprotocol: raft\n---\nrun settled\nleader set x 1\nrun settled\n';
@@ -26,4 +27,10 @@ it.each([
   const scenes = toArray(tell(played(`${setup}${commands}\nrun settled`), story).scenes);
   const said = scenes.map(({ claim: { says } }) => t(says.id, says.values));
   expect(said.slice(-expected.length)).toEqual(expected);
+});
+
+it('does not say that a server lacked nothing if it lacked entries that are not committed', () => {
+  const start = '---\nprotocol: raft\nservers: 3\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n';
+  const run = played(`${start}crash S2 S3\nS1 set x 1\nS1 set y 2\nrun 300ms\nstart S2\nrun settled`);
+  expect(toldRun(run).problems).toEqual([]);
 });

@@ -29,6 +29,11 @@ export const erasedTruths: Readonly<Record<string, Truth>> = {
       stateOf(world, leader) !== 'candidate',
   ),
   // The two logs agree up to there, and not on the next entry.
+  // When the page begins to say it, the server has the whole log of its leader on disk, and had it before the message.
+  'raft.story.because.lackedNothing': ({ before }, { name, leader }) => {
+    const [own, other] = [named(before, name)?.disk.stable.log, contextOf(before, leader)?.stable.log];
+    return own !== undefined && other !== undefined && lastIndex(own) >= lastIndex(other);
+  },
   'raft.story.claim.stepsBack': inWorld((world, { name, to, index, first }) => {
     const [own, other] = [name, to].map((each) => knownBy(named(world, each) as Server).log);
     if (own === undefined || other === undefined || Number(first) <= Number(index)) return false;

@@ -24,7 +24,7 @@ it.each([
     [
       'S2 refuses to copy from S1.',
       'The message names the entry before: index 4, term 4. S2 has term 3 there.',
-      'S1 steps back to index 2, where both logs agree.',
+      'S1 steps back to index 2, where it agrees with S2.',
       'After each refusal, it tries an earlier one. It began with index 4.',
       'S2 replaces two entries with three from its leader.',
     ],
