@@ -66,6 +66,18 @@ it('shows the ballot and the wish of a proposer', () => {
   for (const text of ['ballot 1', 'wants x']) expect(markup).toContain(`>${text}<`);
 });
 
+it('shows the promises on a phone', () => {
+  const player = playerOf('---\n---\nrun settled\nP1 propose x\nrun settled\n', stillClock(), entries[0]);
+  player.getState().toEnd();
+  installPlayer(player);
+  const markup = renderToStaticMarkup(
+    <MeasuresContext value={measure({ width: 390, height: 844 }, false)}>
+      <StoryStage />
+    </MeasuresContext>,
+  );
+  expect(markup.match(/>promised</g)).toHaveLength(3);
+});
+
 it('names the disk only on a card that has room for the word', () => {
   installPlayer(playerOf('---\nservers: 3\n---\nrun 1ms\n', stillClock(), entries[0]));
   const markup = renderToStaticMarkup(

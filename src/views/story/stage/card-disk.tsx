@@ -25,7 +25,7 @@ export function Disk(props: CardProps): JSX.Element {
   const sentences = kept.flatMap((part) => (isToken(part) ? [] : [words(part.id, part.values)]));
   const marksOf = (mark: number): Line => lineOf(kept.filter(isToken), null, room, { font: sizes.kept, mark }, words);
   const marks = [height, height * 0.75].map(marksOf).find(({ pieces }) => pieces.length > 0) ?? marksOf(height);
-  const textRoom = isStacked ? box.width - 8 : room;
+  const textRoom = isStacked ? box.width - (box.width < 56 ? 1 : 8) : room;
   // The indexes above the log take the room of one row.
   const mostRows = columns?.isNumbered ? 1 : 2;
   const lineWith = (count: number, smallest = 0) => {

@@ -91,10 +91,10 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const wish = wanted === null ? [] : [say('stance.wants', { value: wanted })];
   const stanceNow = proposal === null ? wish : [say('stance.proposes'), proposalToken(proposal)];
   const named = ballot === 0 ? [] : [say('stance.ballot', { ballot })];
-  // A card without a disk has two lines.
+  // A card without a disk has two lines. A proposal names its ballot itself.
   const plan = isAcceptor
     ? { stance: proposal === null ? [...named, ...wish] : stanceNow }
-    : { called: named[0] ?? null, stance: stanceNow };
+    : { called: (proposal === null && named[0]) || null, stance: stanceNow };
   // Somebody else may repair the fast ballot that it counts.
   if (phase === 'counting' && (ballot === 0 || isOvertaken(member, world))) return { ...own, stance: wish };
   if (!leading.includes(phase)) return { ...own, ...plan, role: 'looking', era: 'vacant' };
