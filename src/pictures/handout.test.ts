@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createTranslator } from '../i18n/translator';
+import { stepIndex } from '../kernel/ids';
+import { toArray } from '../kernel/vector';
 import type { PlayerStore } from '../player/player';
 import { playerOf } from '../player/player-fixture';
+import { currentTrace } from '../player/selectors';
 import { type HandoutInput, handout } from './handout';
 import { otherBranches, typedLink } from './handout-texts';
 import { keyMoments } from './key-moments';
@@ -164,6 +167,22 @@ describe('a handout', () => {
     expect(html.split('<h3>For comparison</h3>')[1]).toMatch(
       /^\n<section>\n<h2>S3 dies.<\/h2>\n<p class="course">.*<\/p>\n<p><b>.*<\/b>.*<\/p>\n<svg /,
     );
+  });
+
+  test('of a healed split shows the write on the wrong side, and how it is stuck without the healing', async () => {
+    const player = playerOf(
+      readFileSync(new URL('../protocols/zookeeper/scenarios/rec-5.txt', import.meta.url), 'utf8'),
+    );
+    const write = toArray(currentTrace(player.getState()).interventions).find(
+      ({ act }) => act.type === 'request' && JSON.stringify(act).includes('/w'),
+    );
+    player.getState().seekStep(write?.step ?? stepIndex(0));
+    player.getState().command('heal');
+    player.getState().toEnd();
+    const others = otherBranches(player.getState(), createTranslator('en'));
+    const [own = '', original = ''] = (await made({ ...handoutInput(player), others })).split('<h3>For comparison');
+    expect(claimsIn(own)).toEqual(expect.arrayContaining(['A client asks S5: create /w', 'The network heals.']));
+    expect(original).toMatch(/can get only two\.<\/p>\n<svg /);
   });
 
   test('of a short run has fewer moments', async () => {

@@ -3,6 +3,7 @@ import type { LanguageTag } from '../i18n/languages';
 import type { Sentence } from '../kernel/describe';
 import { type Instant, stepIndex } from '../kernel/ids';
 import type { Cell, Claim } from '../kernel/story';
+import { toArray } from '../kernel/vector';
 import type { AnyWorld } from '../player/contract';
 import { withFullStop } from '../player/own-acts';
 import { worldOf } from '../player/selectors';
@@ -120,7 +121,17 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   if (others.length > 0) parts.push(`<h3>${t('export.handout.others')}</h3>\n`);
   for (const other of others) {
     const { claim, step } = other.end;
-    const before = course(null, linesOf(other), other.after, step);
+    const lines = linesOf(other);
+    // The end alone would not show what was different.
+    const point = toArray(other.run.telling.scenes).find(
+      (scene) => scene.claim.isKey && scene.step > other.after && scene.step < step,
+    );
+    const picture =
+      point && `<p>${told(point.claim)}</p>\n${print(createElement(PrintedStage, { ...other, now: point.at }))}`;
+    const before =
+      point === undefined
+        ? course(null, lines, other.after, step)
+        : `${course(null, lines, other.after, point.step)}${picture}${course('then', lines, point.step, step)}`;
     parts.push(section(other, endOf(other.trace), claim, told(claim), before), sectionEnd);
     await breathe();
   }

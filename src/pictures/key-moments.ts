@@ -1,7 +1,9 @@
 import { type Instant, instant, stepIndex } from '../kernel/ids';
 import type { Claim } from '../kernel/story';
 import { at, slice, vectorOf } from '../kernel/vector';
+import { hasCutLink } from '../kernel/world';
 import type { AnyTrace } from '../player/contract';
+import { worldOf } from '../player/selectors';
 import { instantOf } from '../player/timeline';
 import { sceneAt, type ToldRun } from '../player/told-run';
 import { type Chapter, chaptersOf } from '../story/chapters';
@@ -35,10 +37,15 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
   const secondOf = (scene: Scene): number => secondAt(run.reading, scene.at);
   // If the page skips the start-up of a run, the handout does so too.
   const begun = run.opening === null ? 0 : (at(trace.interventions, 0)?.step ?? 0);
+  // What the user does during a cut is the point of such a run, such as a write on the wrong side.
+  const acted = new Set([...slice(trace.interventions)].map(({ step }) => step));
+  const atCuts = new Set(
+    scenes.filter(({ step }) => acted.has(step) && hasCutLink(worldOf(trace, stepIndex(step - 1)))),
+  );
   const chosen: Scene[] = [];
   const weigh = (scene: Scene): number => {
     const distances = chosen.map((other) => Math.abs(secondOf(other) - secondOf(scene)));
-    const rank = rankOf(scene);
+    const rank = Math.max(rankOf(scene), atCuts.has(scene) ? 1.2 : 0);
     if (rank > 0 && rank < 3 && scene.step < begun) return -1;
     const matters = rank > 1 || heads.has(scene) ? rank : Math.sign(rank) - 1;
     return 10_000 * matters + Math.min(9999, ...distances);

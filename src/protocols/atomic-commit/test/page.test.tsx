@@ -73,7 +73,7 @@ describe('the page with two-phase commit', () => {
     const others = otherBranches(player.getState(), input.t);
     const [, original] = (await handout({ ...input, others }, easel, work)).join('').split('For comparison');
     expect(original).toMatch(
-      /<h2>Original run<\/h2>\n.*All have said Yes.*C tells only P1, and dies.*P1 dies.*blocked.*P1 is back.*\n<p><b>All three have committed/,
+      /<h2>Original run<\/h2>\n.*All have said Yes.*C tells only P1, and dies.*P1 dies.*blocked.*P1 is back.*\n<p><b>All three have committed/s,
     );
   });
 
