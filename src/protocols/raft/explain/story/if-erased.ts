@@ -17,7 +17,9 @@ export function ifErased(world: World<Raft>, leader: ProcessId, { index, term }:
   const winner = others.find((rival) => {
     const voters = others.filter((each) => isUpToDate(lastPosition(logOf(rival)), lastPosition(logOf(each))));
     const ids = voters.map(({ id }) => id);
-    return termAt(logOf(rival), index) !== term && areEnough(overviewOf(world).members, ids);
+    // In a term that the voters have seen, they have voted already.
+    const isNext = voters.every((each) => stableOf(each).term <= stableOf(rival).term);
+    return isNext && termAt(logOf(rival), index) !== term && areEnough(overviewOf(world).members, ids);
   });
   if (winner === undefined) return null;
   const [name, other] = [nameIn(world, leader), nameIn(world, winner.id)];

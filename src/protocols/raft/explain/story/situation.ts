@@ -60,19 +60,21 @@ function unansweredRead(world: World<Raft>): Claim | null {
   });
 }
 
-/** Whether the answers that can still arrive are enough for a read. A cut does not stop messages that are on their way. */
+/** Whether the answers that can still arrive are enough for a read. A cut stops them when they arrive. */
 function isConfirmed(world: World<Raft>, leader: Server, { round }: Read): boolean {
   const isMeant = (message: RaftMessage): boolean => 'round' in message && message.round >= round;
   const role = contextOf(leader)?.role;
   const answers = sendersTo(world, leader.id, isMeant);
   const mayAnswer = (id: ProcessId): boolean =>
     isOpen(world, id, leader.id) &&
-    (sendersTo(world, id, isMeant).includes(leader.id) || processOf(world, id)?.disk.writing != null);
+    (answers.includes(id) ||
+      sendersTo(world, id, isMeant).includes(leader.id) ||
+      processOf(world, id)?.disk.writing != null);
   const members = membersOf(world, leader.id);
   const heard = (id: ProcessId): number => (role?.type === 'leader' ? (role.peers[id]?.heard ?? 0) : 0);
   return areEnough(
     members,
-    everyone(members).filter((id) => id === leader.id || heard(id) >= round || answers.includes(id) || mayAnswer(id)),
+    everyone(members).filter((id) => id === leader.id || heard(id) >= round || mayAnswer(id)),
   );
 }
 

@@ -29,3 +29,11 @@ it.each(['', 'run 2ms', 'run 3ms'])('an entry of an older term offers a run in w
   expect(drops?.claim.because).toEqual({ id: 'raft.story.because.erased', values: { term: 2 } });
   expect(toldRun(end).problems).toEqual([]);
 });
+
+it('does not promise the victory of a server whose next term is taken already', () => {
+  const text = readFileSync(shippedScenarios().find(({ id }) => id === 'raft-old-entry-erased')?.path ?? '', 'utf8');
+  const offers = toArray(tell(played(text), story).scenes).map(({ claim }) => claim.next);
+  expect(offers).not.toContainEqual(
+    expect.objectContaining({ asks: expect.objectContaining({ values: { name: 'S5', other: 'S1' } }) }),
+  );
+});

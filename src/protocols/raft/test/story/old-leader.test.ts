@@ -94,3 +94,9 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
     'S4 drops two entries that its leader lacks. Only committed entries are safe. The clients learn that two requests are lost.',
   );
 });
+
+it('does not take the messages of a new leader beyond the cut for answers to a read', () => {
+  const led = ['run 1ms', 'timer S1 electionTimeout in 0ms', 'run settled'];
+  const all = said(['---', ...led, 'partition S1 S2 S3 / S4 S5 S6 S7', 'S1 get x', 'run 1s'].join('\n'));
+  expect(all.filter((each) => each.startsWith('S1 does not answer the read.')).length).toBeLessThanOrEqual(2);
+});
