@@ -186,8 +186,9 @@ function hasOnlyNames(query: string, names: readonly string[]): boolean {
 function comparisons(index: SearchIndex, query: string, found: readonly string[]): Found | null {
   const { findables } = index;
   const names = namesIn(query, protocolsIn(index));
-  // "Paxos Commit" does not mean Paxos.
-  const asked = names.filter((name) => !names.some((other) => other !== name && other.includes(name)));
+  // "Paxos Commit" does not mean Paxos, unless that word comes once more.
+  const isTwice = (name: string): boolean => query.toLowerCase().split(name.toLowerCase()).length > 2;
+  const asked = names.filter((name) => isTwice(name) || !names.some((other) => other !== name && other.includes(name)));
   const isOnlyNames = /\band\b|[和与跟]/i.test(query) && hasOnlyNames(query, asked);
   if (asked.length < 2 || !(isOnlyNames || comparing.test(query))) return null;
   const isAbout = (texts: readonly string[]): boolean =>
@@ -196,7 +197,11 @@ function comparisons(index: SearchIndex, query: string, found: readonly string[]
     findables.filter(fits).map(({ id }) => id);
   const both = idsOf(({ names, texts }) => isAbout(names.length > 0 ? names : texts.slice(0, 2).flat()));
   const made = idsOf(({ protocol, texts }) => asked.includes(protocol ?? '') && comparing.test(`${texts[0]}`));
-  const direct = [...found, ...made].filter((id) => both.includes(id));
+  // A table of all protocols says less about two of them than a run does.
+  const wide = idsOf(
+    ({ protocol, texts }) => protocol === undefined && namesIn(`${texts}`, protocolsIn(index)).length > 3,
+  );
+  const direct = [...found.filter((id) => !wide.includes(id)), ...made, ...found].filter((id) => both.includes(id));
   const tables = idsOf(({ protocol, texts }) => protocol === undefined && isAbout(texts.flat()));
   const asking = idsOf(({ texts }) => texts[0]?.length !== 0);
   const mains = asked.flatMap(

@@ -72,6 +72,12 @@ describeSearch(
   searchWith([costs]),
 );
 
+const allCosts = {
+  ...costs,
+  nameIds: [...costs.nameIds, 'paxos.name.fast-paxos', 'paxos.name.multi-paxos', 'raft.name.raft'],
+} as const;
+describeSearch([['Paxos against Fast Paxos', 'fast-paxos-any-value']], searchWith([allCosts]));
+
 it('offers at most three results for a comparison', () => {
   expect(searchRuns('compare two-phase commit and Paxos Commit').ids[0]).toBe('paxos-commit-same-crash');
   expect(searchRuns('compare Paxos, Raft, ZooKeeper and two-phase commit').ids).toHaveLength(3);
