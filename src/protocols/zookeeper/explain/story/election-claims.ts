@@ -90,6 +90,7 @@ function establishing(past: Past<ZooKeeper>, lead: Lead): Claim | null {
     chapter: isFirst(lead) ? null : say('chapter.newEpoch'),
     about: about(lead.id),
     next: ifDies(past.head.world, lead.id),
+    terms: past.setup.config.groups === null ? [] : [say('term.groups')],
   });
 }
 
