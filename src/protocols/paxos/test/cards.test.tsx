@@ -5,41 +5,40 @@ import { handout } from '../../../pictures/handout';
 import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { installPlayer } from '../../../player/player';
 import { playerOf, stillClock } from '../../../player/player-fixture';
-import { compactMeasures, measure } from '../../../views/story/measures';
+import { compactMeasures, type Measures, measure } from '../../../views/story/measures';
 import { StoryStage } from '../../../views/story/stage/story-stage';
 import { MeasuresContext } from '../../../views/story/use-story';
 import { entries } from '../entries';
 import { portrait } from '../explain/portrait';
 import { told } from './story/told';
 
-it('shows an audience the promises, also if the card has no room for more', () => {
-  const [paxos] = entries;
+const projector = measure({ width: 1280, height: 720 }, true);
+
+/** The cards at the end of a scenario. */
+function cardsOf(text: string, measures: Measures, protocol = 'paxos'): string {
   const player = playerOf(
-    '---\nproposers: 2\n---\nrun settled\nP1 propose x\nrun until P1 sends Accept\n',
+    text,
     stillClock(),
-    paxos,
+    entries.find((entry) => entry.protocol.id === protocol),
   );
   player.getState().toEnd();
   installPlayer(player);
-  const markup = renderToStaticMarkup(
-    <MeasuresContext value={measure({ width: 1280, height: 720 }, true)}>
+  return renderToStaticMarkup(
+    <MeasuresContext value={measures}>
       <StoryStage />
     </MeasuresContext>,
   );
+}
+
+it('shows an audience the promises, also if the card has no room for more', () => {
+  const markup = cardsOf('---\nproposers: 2\n---\nrun settled\nP1 propose x\nrun until P1 sends Accept\n', projector);
   expect(markup.match(/>promised 1</g)?.length).toBeGreaterThan(1);
 });
 
 it('shows the balance and the vote on seven cards in half a window', () => {
-  const commit = entries.find(({ protocol }) => protocol.id === 'paxos-commit');
-  const player = playerOf('---\n---\nrun settled\nP1 transfer 10\nrun until P2 sends Vote\n', stillClock(), commit);
-  player.getState().toEnd();
-  installPlayer(player);
-  const markup = renderToStaticMarkup(
-    <MeasuresContext value={compactMeasures(720, 800)}>
-      <StoryStage />
-    </MeasuresContext>,
-  );
-  for (const text of ['undo 100', 'redo 110', 'prepared']) expect(markup).toContain(`>${text}<`);
+  const text = '---\n---\nrun settled\nP1 transfer 10\nrun until P2 sends Vote\n';
+  const markup = cardsOf(text, compactMeasures(720, 800), 'paxos-commit');
+  for (const words of ['undo 100', 'redo 110', 'prepared']) expect(markup).toContain(`>${words}<`);
 });
 
 it('keeps two rows of text below the line of a card in a handout', async () => {
@@ -55,36 +54,19 @@ it('keeps two rows of text below the line of a card in a handout', async () => {
 });
 
 it('shows the ballot and the wish of a proposer', () => {
-  const player = playerOf('---\n---\nrun settled\nP1 propose x\nrun 1ms\n', stillClock(), entries[0]);
-  player.getState().toEnd();
-  installPlayer(player);
-  const markup = renderToStaticMarkup(
-    <MeasuresContext value={measure({ width: 1280, height: 720 }, true)}>
-      <StoryStage />
-    </MeasuresContext>,
-  );
+  const markup = cardsOf('---\n---\nrun settled\nP1 propose x\nrun 1ms\n', projector);
   for (const text of ['ballot 1', 'wants x']) expect(markup).toContain(`>${text}<`);
 });
 
-it('shows the promises on a phone', () => {
-  const player = playerOf('---\n---\nrun settled\nP1 propose x\nrun settled\n', stillClock(), entries[0]);
-  player.getState().toEnd();
-  installPlayer(player);
-  const markup = renderToStaticMarkup(
-    <MeasuresContext value={measure({ width: 390, height: 844 }, false)}>
-      <StoryStage />
-    </MeasuresContext>,
-  );
+it('shows on a phone what is promised, and who knows the value', () => {
+  const phone = measure({ width: 390, height: 844 }, false);
+  const markup = cardsOf('---\n---\nrun settled\nP1 propose x\nrun settled\n', phone);
   expect(markup.match(/>promised</g)).toHaveLength(3);
+  expect(markup.slice(markup.indexOf('data-process="L1"'))).toContain('>x<');
 });
 
 it('names the disk only on a card that has room for the word', () => {
-  installPlayer(playerOf('---\nservers: 3\n---\nrun 1ms\n', stillClock(), entries[0]));
-  const markup = renderToStaticMarkup(
-    <MeasuresContext value={measure({ width: 1280, height: 720 }, true)}>
-      <StoryStage />
-    </MeasuresContext>,
-  );
+  const markup = cardsOf('---\nservers: 3\n---\nrun 1ms\n', projector);
   expect(markup).toContain('nothing promised, nothing accepted');
   expect(markup).not.toContain('>disk<');
 });

@@ -6,7 +6,7 @@ import { textOf } from '../../model/ballots';
 import { isQuorum, quorumsIn } from '../../model/quorums';
 import type { Paxos, Proposal } from '../../model/state';
 import { contextOf, hasRole, type Member, phaseOf } from '../group';
-import { keptPromise, proposalToken, say } from './parts';
+import { keptPromise, proposalToken, say, token } from './parts';
 
 /** `more` adds what a variant knows besides. */
 export function placeIn<P extends Paxos>(
@@ -85,7 +85,7 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const phase = phaseOf(member, 'proposer');
   if (learned !== null) {
     const era = phase === 'done' && ballot > 0 ? ballot : own.era;
-    return { ...own, era, stance: [say('stance.learned', { value: learned })] };
+    return { ...own, era, stance: [say('stance.learned'), token('entry', learned, era, true)] };
   }
   if (phase === null || phase === 'idle') return own;
   const wish = wanted === null ? [] : [say('stance.wants', { value: wanted })];
