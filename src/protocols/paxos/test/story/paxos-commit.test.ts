@@ -8,6 +8,7 @@ import { outcomeIn } from '../../explain/commit/group';
 import { story } from '../../explain/commit/story';
 import { type CommitTrace, disturbed, drawn } from '../commit-fixture';
 import { firstTruths, lastingTruths } from './commit-truths';
+import { told } from './told';
 import { itTellsTheTruth } from './true-story';
 
 /** Votes that look chosen must be chosen, votes that look saved must be on disk, and who looks locked must be in doubt. */
@@ -58,6 +59,11 @@ describe('the story of Paxos Commit', () => {
     const p2 = trace.setup.config.participants[1] ?? null;
     const offers = [worldAt(trace, -1), trace.head.world].map((world) => story.write(world, p2));
     expect(offers).toEqual(['P1 transfer 10', 'P2 read']);
+  });
+
+  it('counts up to seven participants in words', () => {
+    const { said } = told('protocol: paxos-commit\nparticipants: 7', 'run settled', 'P1 transfer 1', 'run settled');
+    expect(said.join(' ')).toMatch(/Seven participants wait.*All seven have committed/);
   });
 
   it('counts the acceptors of each vote for itself', () => {
