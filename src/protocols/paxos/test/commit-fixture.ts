@@ -25,8 +25,14 @@ export function chaos(seed: number, rulesOff: readonly string[] = []): CommitTra
 }
 
 export function drawn(dice: Dice, seed: number, rulesOff: readonly string[]): CommitTrace {
+  const quorums = rulesOff.includes('quorums-meet') ? 'small' : dice.pick(['majority', 'majority', 'flexible', 'grid']);
   const trace = begun({
-    ...{ participants: dice.pick([1, 2, 3, 3, 3, 4, 5]), failures: dice.pick([0, 1, 1, 1, 1, 2, 2, 3]), seed },
+    ...{
+      participants: dice.pick([1, 2, 3, 3, 3, 4, 7]),
+      acceptors: dice.pick([1, 2, 3, 3, 3, 4, 5, 6, 9]),
+      quorums,
+      seed,
+    },
     timing: { latency: '1ms..8ms', disk: dice.pick(['1ms..3ms', '1ms..30ms']) },
     config: { voteTo: dice.pick(['majority', 'all']), direct: dice.pick(['off', 'off', 'on']) },
     rules: Object.fromEntries(rulesOff.map((rule) => [rule, 'off'])),

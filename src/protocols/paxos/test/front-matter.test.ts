@@ -115,12 +115,20 @@ describe('paxos-commit', () => {
     expect(processes[4].accepted.P1).toMatchObject({ value: 'prepared' });
   });
 
-  it('refuses an even number of acceptors', () => {
-    expect(() => factsOf('paxos-commit', 'acceptors: 4')).toThrow('1, 3, 5, 7, 9');
+  // C crashes once all have voted. Then two acceptors of six crash, and the others try to finish.
+  it.each([
+    ['majority', 'A5 A6', 'committed'],
+    ['{promise: 5, accept: 2}', 'A5 A6', 'prepared'],
+    ['grid', 'A4 A6', 'committed'],
+    ['grid', 'A5 A6', 'prepared'],
+  ])('with the quorums %s and without %s, leaves P2 %s', (quorums, dead, state) => {
+    const setup = `acceptors: 6\nparticipants: 2\nquorums: ${quorums}`;
+    const commands = ['run settled', 'P1 transfer 1', 'run until P2 sends Vote', `crash C ${dead}`, 'run 5s'];
+    expect(factsOf('paxos-commit', setup, ...commands).processes[2]).toMatchObject({ name: 'P2', state });
   });
 });
 
-describe.each(['paxos', 'multi-paxos'] as const)('the cluster form of %s', (id) => {
+describe.each(['paxos', 'multi-paxos', 'paxos-commit'] as const)('the cluster form of %s', (id) => {
   const fields = explanations[id].form.groups.flatMap((group) => group.fields);
   const field = fields.find(({ path }) => path.join() === 'quorums');
   const { dialect } = scriptOf(`---\nprotocol: ${id}\n---\n`, entries).entry;

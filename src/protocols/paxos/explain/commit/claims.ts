@@ -6,10 +6,10 @@ import { hasCutLink, isRunning, nameIn, processOf } from '../../../../kernel/wor
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import type { Value } from '../../model/commit/state';
-import { neededOf } from '../../model/commit/votes';
+import { needed } from '../../model/quorums';
 import { whyAgain } from '../story/claims';
 import { brokenClaims, claimOf, delaysOf, latestClaim, type Milestone, say } from '../story/parts';
-import { type CommitPast, isInDoubt, isTrying, outcomeIn, stableOf } from './group';
+import { acceptorsLeft, type CommitPast, isInDoubt, isTrying, outcomeIn, stableOf } from './group';
 import { writeRequest } from './request-words';
 
 export function claims(past: CommitPast): readonly Claim[] {
@@ -23,13 +23,9 @@ export function claims(past: CommitPast): readonly Claim[] {
 }
 
 /** Whether only the coordinator can finish, as in two-phase commit. */
-const isTwoPhase = ({ setup }: CommitPast): boolean => setup.config.failures === 0;
+const isTwoPhase = ({ setup }: CommitPast): boolean => setup.config.acceptors.length === 1;
 const variant = (past: CommitPast): string =>
   isTwoPhase(past) ? 'twoPhase' : past.setup.config.direct ? 'direct' : 'paxos';
-
-const neededIn = ({ setup }: CommitPast): number => neededOf(setup.config, setup.rulesOff);
-const leftIn = ({ setup, head }: CommitPast): number =>
-  setup.config.acceptors.filter((id) => isRunning(processOf(head.world, id))).length;
 
 /** The values for a list of names. English joins two names with "and", and counts more than two. */
 const listOf = (past: CommitPast, ids: readonly ProcessId[]): Facts => {
@@ -82,7 +78,7 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       const waiting = past.setup.config.participants.filter((id) => isWaiting(world, id));
       if (isTwoPhase(past) && !isRunning(processOf(world, facts.to as ProcessId)) && waiting.length > 0)
         return claimOf('stillBlocked', process, { ...listOf(past, waiting), to }, { about: about(...waiting) });
-      const hope = leftIn(past) < neededIn(past) ? 'tooFew' : hasCutLink(world) ? 'cut' : 'paxos';
+      const hope = !acceptorsLeft(world).canFinish ? 'tooFew' : hasCutLink(world) ? 'cut' : 'paxos';
       const kind = isTwoPhase(past) ? 'twoPhase' : hope;
       return claimOf('asksToFinish', process, { ...values, to, kind });
     }
@@ -109,13 +105,10 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
 /** The votes on the disks have decided the transaction. */
 function fixed(past: CommitPast, process: ProcessId): Claim {
   const { decision, chosen, by } = outcomeIn(past);
-  const { participants, acceptors } = past.setup.config;
+  const { participants, acceptors, quorums } = past.setup.config;
   const aborted = participants.filter((_, i) => chosen[i] === 'aborted');
-  const values = {
-    need: neededIn(past),
-    of: acceptors.length,
-    ...listOf(past, aborted),
-  };
+  const size = { need: needed(quorums, acceptors, 'accept'), of: acceptors.length, quorums: quorums.type };
+  const values = { ...size, ...listOf(past, aborted) };
   return claimOf(`fixed.${decision}`, process, values, { about: about(...by) });
 }
 
@@ -204,16 +197,16 @@ function tellRequest(past: CommitPast, act: Claim, process: ProcessId): Claim {
 /** What the death of the coordinator or of an acceptor means for the others. */
 function tellDeath(past: CommitPast, act: Claim, process: ProcessId): Claim {
   const { world } = past.head;
-  const { acceptors, leaders } = past.setup.config;
+  const { leaders } = past.setup.config;
   const waiting = past.setup.config.participants.filter((id) => isWaiting(world, id));
   if (!leaders.includes(process) || waiting.length === 0) return act;
   const values = { ...listOf(past, waiting), name: nameIn(past, process) };
   if (isTwoPhase(past)) return { ...act, ...claimOf('blocked', process, values, { chapter: say('chapter.blocked') }) };
-  const [left, need] = [leftIn(past), neededIn(past)];
+  const { canFinish, ...left } = acceptorsLeft(world);
   // During a cut, the number of acceptors does not say whether they can finish.
-  if (left >= need && hasCutLink(world)) return act;
-  const kind = left < need ? 'tooFewLeft' : process === leaders[0] ? 'canFinish' : 'enoughLeft';
-  return { ...act, because: say(`because.${kind}`, { ...values, left, need, of: acceptors.length }) };
+  if (canFinish && hasCutLink(world)) return act;
+  const kind = !canFinish ? 'tooFewLeft' : process === leaders[0] ? 'canFinish' : 'enoughLeft';
+  return { ...act, because: say(`because.${kind}`, left) };
 }
 
 /** Whether a participant has said Yes, and no message with the outcome is on its way to it. */

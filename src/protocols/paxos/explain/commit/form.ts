@@ -1,7 +1,7 @@
 import type { SetupForm } from '../../../../kernel/setup-form';
 import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/commit/rules';
-import { choiceOf, numberOf, timeoutField } from '../dialect/form';
+import { choiceOf, numberOf, quorumsField, timeoutField } from '../dialect/form';
 import { defaults, most } from './setup';
 
 export const form: SetupForm = {
@@ -11,15 +11,16 @@ export const form: SetupForm = {
       fields: [
         numberOf(['participants'], { from: 1, to: most.participants, initial: defaults.participants }),
         numberField(
-          ['failures'],
-          { label: 'paxos.form.failures', hint: 'paxos.form.failures.hint' },
-          { from: 0, to: most.failures, initial: defaults.failures },
+          ['acceptors'],
+          { label: 'paxos.form.acceptors', hint: 'paxos.form.oneAcceptor' },
+          { from: 1, to: most.acceptors, initial: defaults.acceptors },
         ),
         startField,
       ],
     },
     chanceGroup(defaults),
     configGroup([
+      quorumsField,
       choiceOf(['config', 'voteTo'], ['majority', 'all']),
       choiceOf(['config', 'direct'], ['off', 'on']),
       timeoutField,

@@ -1,9 +1,19 @@
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Past } from '../../../../kernel/story';
 import { slice } from '../../../../kernel/vector';
-import { isRunning, type Process, type World } from '../../../../kernel/world';
-import type { CommitContext, CommitStable, Decision, PaxosCommit, Role, Value, Votes } from '../../model/commit/state';
-import { decisionFrom, neededOf } from '../../model/commit/votes';
+import { isRunning, type Process, processOf, type World } from '../../../../kernel/world';
+import type {
+  CommitContext,
+  CommitStable,
+  Decision,
+  PaxosCommit,
+  Reports,
+  Role,
+  Value,
+  Votes,
+} from '../../model/commit/state';
+import { decisionFrom, isEnough } from '../../model/commit/votes';
+import { needed } from '../../model/quorums';
 
 export type Member = Process<PaxosCommit>;
 export type CommitPast = Past<PaxosCommit>;
@@ -37,8 +47,20 @@ export function leaderOf({ processes, setup }: World<PaxosCommit>): ProcessId | 
 /** All votes that an acceptor has had, by ballot. A vote that enough of them have had stays chosen. */
 export const votesOf = ({ votes, earlier }: CommitStable): readonly Votes[] => [votes, ...earlier];
 /** The same for the disks of all acceptors. */
-export const savedVotes = ({ processes, setup }: World<PaxosCommit>): readonly Votes[] =>
-  processes.flatMap(({ id, disk }) => (setup.config.acceptors.includes(id) ? votesOf(disk.stable) : []));
+export const savedVotes = ({ processes, setup }: World<PaxosCommit>): Reports =>
+  processes.flatMap(({ id, disk }) =>
+    setup.config.acceptors.includes(id) ? votesOf(disk.stable).map((votes) => ({ from: id, votes })) : [],
+  );
+
+/** The acceptors that are up, and whether they are enough for both phases of a new ballot. */
+export function acceptorsLeft(world: World<PaxosCommit>) {
+  const { config } = world.setup;
+  const { quorums, acceptors } = config;
+  const up = acceptors.filter((id) => isRunning(processOf(world, id)));
+  const need = Math.max(needed(quorums, acceptors, 'promise'), needed(quorums, acceptors, 'accept'));
+  const canFinish = isEnough(config, 'promise', up) && isEnough(config, 'accept', up);
+  return { left: up.length, need, of: acceptors.length, quorums: quorums.type, canFinish };
+}
 
 /** What the instances have chosen so far, and the step that decided the transaction. */
 export interface Outcome {
@@ -61,7 +83,7 @@ export function outcomeIn({ milestones, setup }: Pick<CommitPast, 'milestones' |
 
 function findOutcome({ milestones, setup }: Pick<CommitPast, 'milestones' | 'setup'>): Outcome {
   const { config, rulesOff } = setup;
-  const need = neededOf(config, rulesOff);
+  const isQuorum = (ids: readonly ProcessId[]): boolean => isEnough(config, 'accept', ids);
   const voters = new Map<string, ProcessId[]>();
   let chosen: readonly (Value | null)[] = config.participants.map(() => null);
   for (const { milestone, process, facts, step } of slice(milestones)) {
@@ -71,11 +93,11 @@ function findOutcome({ milestones, setup }: Pick<CommitPast, 'milestones' | 'set
       const by = voters.get(`${i} ${vote}`) ?? [];
       if (!by.includes(process)) by.push(process);
       voters.set(`${i} ${vote}`, by);
-      if (by.length >= need && chosen[i] === null) chosen = chosen.with(i, vote.replace(/^\d+: /, '') as Value);
+      if (isQuorum(by) && chosen[i] === null) chosen = chosen.with(i, vote.replace(/^\d+: /, '') as Value);
     }
     const decision = decisionFrom(chosen, rulesOff);
     if (decision !== null) {
-      const by = [...new Set([...voters.values()].filter(({ length }) => length >= need).flat())];
+      const by = [...new Set([...voters.values()].filter(isQuorum).flat())];
       return { chosen, decision, step, by };
     }
   }

@@ -3,7 +3,7 @@ import { lifeOf } from '../../../../kernel/story';
 import { isRunning, type World } from '../../../../kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { Decision, PaxosCommit, Value } from '../../model/commit/state';
-import { chosenFrom, neededOf } from '../../model/commit/votes';
+import { chosenFrom, isEnough } from '../../model/commit/votes';
 import { keptPromise, say, token } from '../story/parts';
 import { contextOf, type Member, placeOf, savedVotes } from './group';
 
@@ -17,8 +17,7 @@ const voteLabel = (name: string, value: Value): string => (value === 'prepared' 
 
 export function place(member: Member, world: CommitWorld): Place {
   if (member.kind === 'participant') return cached(member, '', () => participantPlace(member, world));
-  const { config, rulesOff } = world.setup;
-  const chosen = chosenFrom(savedVotes(world), config.participants.length, neededOf(config, rulesOff));
+  const chosen = chosenFrom(world.setup.config, savedVotes(world));
   const outside = `${chosen} ${isOvertaken(member, world)}`;
   return cached(member, outside, () => leaderPlace(member, world, chosen));
 }
@@ -46,8 +45,12 @@ const isCrowded = ({ processes }: CommitWorld): boolean => processes.length > 5;
 export function isOvertaken(member: Member, { processes, setup }: CommitWorld): boolean {
   const ballot = contextOf(member)?.ballot ?? 0;
   const { acceptors } = setup.config;
-  const newer = processes.filter(({ id, disk }) => acceptors.includes(id) && disk.stable.promised > ballot);
-  return acceptors.length - newer.length < neededOf(setup.config, setup.rulesOff);
+  const free = processes.filter(({ id, disk }) => acceptors.includes(id) && disk.stable.promised <= ballot);
+  return !isEnough(
+    setup.config,
+    'accept',
+    free.map(({ id }) => id),
+  );
 }
 
 function leaderPlace(member: Member, world: CommitWorld, chosen: readonly (Value | null)[]): Place {

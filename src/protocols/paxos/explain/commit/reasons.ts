@@ -1,11 +1,10 @@
 import type { Finding, Question } from '../../../../kernel/describe';
 import type { Facts } from '../../../../kernel/protocol';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import { isRunning, nameIn, type World } from '../../../../kernel/world';
 import type { PaxosCommit } from '../../model/commit/state';
-import { neededOf } from '../../model/commit/votes';
 import { countedAt } from '../explainer';
-import { say } from '../story/parts';
-import { isInDoubt, type Member, placeOf } from './group';
+import { findingOf, say } from '../story/parts';
+import { acceptorsLeft, isInDoubt, type Member, placeOf } from './group';
 import { countVotes, promisesIn } from './tallies';
 
 /** What a process waits for, and the question about that. */
@@ -23,17 +22,17 @@ export function reasons(world: World<PaxosCommit>, { about, kind }: Question): r
     const own = promisesIn(world).filter(({ by }) => about.type === 'process' && by === about.id);
     return own.length > 0 ? own.flatMap((tally) => countedAt(tally, world)) : [because('overtaken')];
   }
-  const { config, rulesOff } = world.setup;
-  const need = neededOf(config, rulesOff);
-  const left = config.acceptors.filter((id) => isRunning(processOf(world, id))).length;
+  const { config } = world.setup;
+  const { canFinish, ...values } = acceptorsLeft(world);
   const { enough, quorums } = countVotes(world);
   const saved = quorums.map(({ have }) => have.filter(({ coming }) => !coming).length);
+  const need = quorums[0]?.need ?? 0;
   // With this count, the page shows the votes below the answer.
   const count = { have: saved[0] ?? 0, need };
   const [only] = config.acceptors;
-  if (left === 0 && only !== undefined && config.acceptors.length === 1)
+  if (values.left === 0 && only !== undefined && config.acceptors.length === 1)
     return [because('onlyCoordinator', { name: nameIn(world, only) }, count)];
-  if (left < need) return [because('tooFew', { left, need }, count)];
+  if (!canFinish) return [{ ...findingOf(say('because.tooFewLeft', values), false), count }];
   if (enough) return [because('notTold', {}, count)];
   const who = config.participants.filter((_, i) => (saved[i] ?? 0) < need).map((id) => nameIn(world, id));
   return [because('notSaved', { who }, count)];

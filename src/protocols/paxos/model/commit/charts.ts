@@ -23,7 +23,7 @@ function first(input: BootInput<PaxosCommit>): CommitContext {
     proposal: null,
     seen: 0,
     decision: null,
-    heard: {},
+    heard: [],
   };
 }
 

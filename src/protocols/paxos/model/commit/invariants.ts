@@ -1,8 +1,10 @@
+import type { ProcessId } from '../../../../kernel/ids';
 import type { Auditor, Invariant } from '../../../../kernel/protocol';
 import { actorOf } from '../../../../kernel/run';
 import { processOf } from '../../../../kernel/world';
 import { type Audited, audited } from '../../../shared/audit';
 import type { Decision, PaxosCommit, Vote } from './state';
+import { isEnough } from './votes';
 
 export const invariants: readonly Invariant[] = [
   { id: 'same-outcome', source: 'Gray and Lamport 2006, section 2, Consistency (TCConsistent)' },
@@ -14,7 +16,7 @@ export const invariants: readonly Invariant[] = [
 interface Ghost extends Audited {
   readonly outcomes: readonly Decision[];
   /** By participant, ballot and value: the acceptors that have had this vote on disk. */
-  readonly voters: Readonly<Record<string, readonly number[]>>;
+  readonly voters: Readonly<Record<string, readonly ProcessId[]>>;
   /** By participant: the first chosen value. */
   readonly chosen: Readonly<Record<number, Vote['value']>>;
 }
@@ -35,7 +37,8 @@ export const auditor: Auditor<PaxosCommit> = {
     if (decided.length === 0 && votes === old?.disk.stable.votes) return [known, []];
     return audited(known as Ghost, { process: id }, (report) => {
       let ghost = known as Ghost;
-      const { participants, failures } = after.setup.config;
+      const { config } = after.setup;
+      const { participants } = config;
       for (const decision of decided) {
         if (ghost.outcomes.some((other) => other !== decision)) report('same-outcome', { decision });
         ghost = { ...ghost, outcomes: [...new Set([...ghost.outcomes, decision])] };
@@ -49,8 +52,7 @@ export const auditor: Auditor<PaxosCommit> = {
         const by = ghost.voters[key] ?? [];
         if (by.includes(id)) continue;
         ghost = { ...ghost, voters: { ...ghost.voters, [key]: [...by, id] } };
-        // With this acceptor, at least F + 1 of 2F + 1 have the vote.
-        if (by.length < failures) continue;
+        if (!isEnough(config, 'accept', [...by, id])) continue;
         const first = ghost.chosen[i] ?? vote.value;
         if (first !== vote.value)
           report('one-value-an-instance', { participant: participants[i] ?? 0, value: vote.value });

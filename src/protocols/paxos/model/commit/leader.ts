@@ -1,9 +1,9 @@
 import { ballotAfter, newestOf } from '../ballots';
 import { decisionHeard, isTwoPhase } from './participant';
 import { holds } from './rules';
-import type { Arrival, CommitContext, CommitEvent, Value, Vote, Votes } from './state';
+import type { Arrival, CommitContext, CommitEvent, Value, Vote } from './state';
 import { because, know, reach, send, sendOnceSaved, startTimer, stopTimer, type Turn, write } from './turn';
-import { decisionFrom, neededOf } from './votes';
+import { decisionFrom, isEnough } from './votes';
 
 // Guards
 
@@ -14,8 +14,12 @@ export const isDirect = ({ config }: CommitContext): boolean => config.direct;
 export const isInformed = ({ decision }: CommitContext): boolean => decision !== null;
 /** Decide in the specification: the reports of the acceptors show the outcome. */
 export const isDecided = (knows: CommitContext): boolean => decisionHeard(knows) !== null;
-export const hasPromises = ({ config, promises, rulesOff }: CommitContext): boolean =>
-  promises.length >= neededOf(config, rulesOff);
+export const hasPromises = ({ config, promises }: CommitContext): boolean =>
+  isEnough(
+    config,
+    'promise',
+    promises.map(({ from }) => from),
+  );
 /** Whether an answer belongs to the present ballot. */
 export const isCurrent = ({ ballot }: CommitContext, event: CommitEvent): boolean =>
   event.kind === 'message' && 'ballot' in event.message && event.message.ballot === ballot;
@@ -32,9 +36,10 @@ export const waitForAnswers = (turn: Turn): void => startTimer(turn, 'retry', tu
 
 /** An old report can arrive late, so only newer votes replace what is known. */
 export function hearAccepted(turn: Turn, { from, message }: Arrival<'Accepted'>): void {
-  const known: Votes = turn.context.heard[from] ?? [];
+  const { heard } = turn.context;
+  const known = heard.find((each) => each.from === from)?.votes ?? [];
   const votes = message.votes.map((vote, i) => newestOf([vote, known[i] ?? null].flatMap((each) => each ?? [])));
-  know(turn, { heard: { ...turn.context.heard, [from]: votes } });
+  know(turn, { heard: [...heard.filter((each) => each.from !== from), { from, votes }] });
 }
 
 /**

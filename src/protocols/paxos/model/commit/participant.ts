@@ -1,8 +1,9 @@
 import type { ProcessId } from '../../../../kernel/ids';
+import { needed } from '../quorums';
 import { holds } from './rules';
 import type { Arrival, CommitContext, CommitEvent, CommitRequest, CommitStable, Decision, Value } from './state';
 import { because, know, reach, reply, send, sendOnceSaved, startTimer, stopTimer, type Turn, write } from './turn';
-import { chosenFrom, decisionFrom, neededOf } from './votes';
+import { chosenFrom, decisionFrom } from './votes';
 
 // Guards
 
@@ -12,10 +13,10 @@ export const hasAborted = ({ stable }: CommitContext): boolean => stable.outcome
 
 /** What the reports of the acceptors say about the whole transaction. */
 export const decisionHeard = ({ heard, config, rulesOff }: CommitContext): Decision | null =>
-  decisionFrom(chosenFrom(Object.values(heard), config.participants.length, neededOf(config, rulesOff)), rulesOff);
+  decisionFrom(chosenFrom(config, heard), rulesOff);
 
-/** Without failures to survive, the coordinator is the only acceptor. Then the first vote also begins the transaction. */
-export const isTwoPhase = ({ config }: Pick<CommitContext, 'config'>): boolean => config.failures === 0;
+/** If the coordinator is the only acceptor, the first vote also begins the transaction. */
+export const isTwoPhase = ({ config }: Pick<CommitContext, 'config'>): boolean => config.acceptors.length === 1;
 
 /** A leader can abort before this participant has voted. */
 const hasBegun = ({ vote, outcome }: CommitStable): boolean => vote !== null || outcome !== null;
@@ -69,9 +70,10 @@ function cast(turn: Turn, value: Value, { amount, redo }: { readonly amount: num
   // After a No, the outcome is known: one aborted instance aborts the transaction. So this participant need not wait.
   write(turn, value === 'prepared' ? { vote: value, redo } : { vote: value, outcome: 'abort' });
   if (value === 'aborted') reach(turn, 'finished', { decision: 'abort' });
-  const { acceptors, failures, voteTo } = config;
+  const { acceptors, quorums, voteTo } = config;
   const say = holds(rulesOff, 'vote-on-disk') ? sendOnceSaved : send;
-  for (const id of voteTo === 'all' ? acceptors : acceptors.slice(0, failures + 1))
+  // In a grid, the first acceptors are the first row.
+  for (const id of voteTo === 'all' ? acceptors : acceptors.slice(0, needed(quorums, acceptors, 'accept')))
     say(turn, id, { type: 'Vote', value, amount });
 }
 

@@ -10,9 +10,9 @@ import { noteSaved, type Turn } from './turn';
 export const firstBalance = 100;
 
 /** An acceptor can replace the coordinator. Without other acceptors, the coordinator accepts the votes itself. */
-export const rolesOf = (kind: PaxosCommit['kind'], { failures }: CommitConfig): readonly Role[] => {
+export const rolesOf = (kind: PaxosCommit['kind'], { acceptors }: CommitConfig): readonly Role[] => {
   if (kind === 'participant') return ['participant'];
-  return kind === 'coordinator' && failures > 0 ? ['leader'] : ['acceptor', 'leader'];
+  return kind === 'coordinator' && acceptors.length > 1 ? ['leader'] : ['acceptor', 'leader'];
 };
 
 /** Paxos Commit: one instance of Paxos for the vote of each participant, so that no crash can block the others. */

@@ -9,7 +9,7 @@ const safety = {
   'takes-newest-value': 'GL, section 4.1: otherwise the value of the highest ballot that was reported (Phase2a)',
   'reports-accepted': 'GL, section 4.1: phase 1b has the last vote of the acceptor (Phase1b)',
   'keeps-promise': 'GL, section 4.1: an acceptor ignores ballots older than the last one it has seen (Phase2b)',
-  'quorums-meet': 'GL, section 4.1: F + 1 of 2F + 1 acceptors, so two majorities have a member in common',
+  'quorums-meet': 'GL, section 4.1: any two majorities have a member in common. Other quorums must meet too',
   'accepted-on-disk': 'GL, section 4.2: an acceptor writes to stable storage before it answers',
 } as const;
 

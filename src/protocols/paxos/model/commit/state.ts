@@ -1,6 +1,7 @@
 import type { ProcessId, RequestId } from '../../../../kernel/ids';
 import type { ChartEvent } from '../../../shared/machine';
 import type { Knowledge } from '../../../shared/turn';
+import type { Quorums } from '../quorums';
 
 export type Role = 'participant' | 'leader' | 'acceptor';
 /** What an instance of Paxos chooses: the vote of one participant. */
@@ -13,6 +14,8 @@ export interface Vote {
 }
 /** One entry for each participant, in the order of the configuration. */
 export type Votes = readonly (Vote | null)[];
+/** The votes that acceptors have reported. */
+export type Reports = readonly { readonly from: ProcessId; readonly votes: Votes }[];
 
 /** Every process knows the configuration. Times are in milliseconds. */
 export interface CommitConfig {
@@ -20,13 +23,10 @@ export interface CommitConfig {
   readonly participants: readonly ProcessId[];
   /** Who can lead: first the coordinator, then the acceptors. */
   readonly leaders: readonly ProcessId[];
-  /**
-   * 2F + 1 acceptors survive F failures. If F is 0, the coordinator is the only acceptor, and this is two-phase commit.
-   */
+  /** With majorities, 2F + 1 acceptors survive F failures. If the coordinator is the only acceptor, this is two-phase commit. */
   readonly acceptors: readonly ProcessId[];
-  /** F in the paper. */
-  readonly failures: number;
-  /** Whether participants send their votes to all acceptors, or only to a majority. */
+  readonly quorums: Quorums;
+  /** Whether participants send their votes to all acceptors, or only to one quorum. */
   readonly voteTo: 'majority' | 'all';
   /** Whether the acceptors tell the participants what they have accepted. Otherwise they tell the leader. */
   readonly direct: boolean;
@@ -77,14 +77,14 @@ export interface CommitContext extends Knowledge<PaxosCommit> {
   readonly clients: readonly { readonly id: RequestId; readonly request: CommitRequest }[];
   /** Leader: its ballot, the promises for it, and what it proposes. */
   readonly ballot: number;
-  readonly promises: readonly { readonly from: ProcessId; readonly votes: Votes }[];
+  readonly promises: Reports;
   readonly proposal: readonly Value[] | null;
   /** The newest ballot of another leader that it has heard of. */
   readonly seen: number;
   /** Null: this leader does not know the outcome yet. */
   readonly decision: Decision | null;
   /** The newest votes that each acceptor has reported. */
-  readonly heard: Readonly<Record<number, Votes>>;
+  readonly heard: Reports;
 }
 
 export interface CommitSnapshot {

@@ -1,24 +1,28 @@
+import type { ProcessId } from '../../../../kernel/ids';
 import type { RuleId } from '../../../../kernel/protocol';
+import { isQuorum, type Phase } from '../quorums';
 import { holds } from './rules';
-import type { CommitConfig, Decision, Value, Vote, Votes } from './state';
+import type { CommitConfig, Decision, Reports, Value, Vote } from './state';
 
 /** A vote as the papers write it, such as `0: prepared`. */
 export const textOf = (vote: Vote | null): string => (vote === null ? '-' : `${vote.ballot}: ${vote.value}`);
 
-/** A majority of 2F + 1 acceptors. Without the rule it is one too few. */
-export const neededOf = ({ failures }: Pick<CommitConfig, 'failures'>, rulesOff: readonly RuleId[]): number =>
-  holds(rulesOff, 'quorums-meet') ? failures + 1 : Math.max(1, failures);
+/** The acceptors that have this vote for an instance. */
+export const votersOf = (reports: Reports, instance: number, vote: Vote | null): readonly ProcessId[] =>
+  reports.flatMap(({ from, votes }) => (vote !== null && textOf(votes[instance] ?? null) === textOf(vote) ? from : []));
 
-/** The vote that an instance has chosen: enough acceptors have accepted the value in the same ballot. */
-export function chosenVote(reports: readonly Votes[], instance: number, need: number): Vote | null {
-  const votes = reports.flatMap((report) => report[instance] ?? []);
-  const isChosen = (vote: Vote): boolean => votes.filter((each) => textOf(each) === textOf(vote)).length >= need;
-  return votes.find(isChosen) ?? null;
-}
+export const isEnough = ({ quorums, acceptors }: CommitConfig, phase: Phase, have: readonly ProcessId[]): boolean =>
+  isQuorum(quorums, acceptors, phase, have);
+
+/** The vote that an instance has chosen: a quorum has accepted the value in the same ballot. */
+export const chosenVote = (config: CommitConfig, reports: Reports, instance: number): Vote | null =>
+  reports
+    .flatMap(({ votes }) => votes[instance] ?? [])
+    .find((vote) => isEnough(config, 'accept', [...new Set(votersOf(reports, instance, vote))])) ?? null;
 
 /** What each instance has chosen. */
-export const chosenFrom = (reports: readonly Votes[], participants: number, need: number): readonly (Value | null)[] =>
-  Array.from({ length: participants }, (_, i) => chosenVote(reports, i, need)?.value ?? null);
+export const chosenFrom = (config: CommitConfig, reports: Reports): readonly (Value | null)[] =>
+  config.participants.map((_, i) => chosenVote(config, reports, i)?.value ?? null);
 
 /** One aborted instance is enough to abort. A commit needs all of them. */
 export function decisionFrom(chosen: readonly (Value | null)[], rulesOff: readonly RuleId[] = []): Decision | null {

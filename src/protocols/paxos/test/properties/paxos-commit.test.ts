@@ -47,6 +47,7 @@ describe('paxos-commit with all faults', () => {
     const text = readFileSync(new URL(`../../scenarios/paxos-commit-without-${id}.txt`, import.meta.url), 'utf8');
     const isBroken = (script: string): boolean =>
       perform(scriptOf(script, [paxosCommitEntry])).trace.violations.length > 0;
-    expect([isBroken(text), isBroken(text.replace(/^rules: .*\n/m, ''))]).toEqual([true, false]);
+    // With the rule, only correct quorums are allowed.
+    expect([isBroken(text), isBroken(text.replace(/^(rules|quorums): .*\n/gm, ''))]).toEqual([true, false]);
   });
 });

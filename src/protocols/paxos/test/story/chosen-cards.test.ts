@@ -80,7 +80,7 @@ const commit: Checked<PaxosCommit> = {
   story: commitStory,
   votesOf: ({ votes }: CommitStable) => votes.flatMap((vote, slot) => (vote === null ? [] : [{ slot, ...vote }])),
   valueOf: (label) => (label.includes('✗') ? 'aborted' : 'prepared'),
-  isQuorum: ({ failures }, _, have) => have.length > failures,
+  isQuorum: ({ quorums, acceptors }, _, have) => isQuorum(quorums, acceptors, 'accept', have),
 };
 const multi: Checked<MultiPaxos> = {
   story: multiStory,

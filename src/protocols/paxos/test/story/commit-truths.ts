@@ -3,6 +3,7 @@ import { last } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
 import { sendersTo } from '../../../shared/upcoming';
 import type { PaxosCommit } from '../../model/commit/state';
+import { isQuorum, type Phase } from '../../model/quorums';
 import type { CommitTrace } from '../commit-fixture';
 import { idOf, knownBy, processNamed, reached, type Value } from './evidence';
 import type { Truth as AnyTruth } from './problems';
@@ -16,22 +17,25 @@ const participantsIn = ({ setup, head }: CommitTrace) =>
   head.world.processes.filter(({ id }) => setup.config.participants.includes(id));
 const isCorrect = ({ setup }: CommitTrace): boolean => setup.rulesOff.length === 0;
 
-/** The acceptors that have ever had a value for a participant on disk in one ballot: the largest such group. */
-function mostWith(past: CommitTrace, i: number, value: string): number {
+/** For each ballot, the acceptors that have ever had a value for a participant on disk. */
+function groupsWith(past: CommitTrace, i: number, value: string): readonly (readonly ProcessId[])[] {
   const groups = new Map<string, Set<ProcessId>>();
   for (const { process, facts } of reached(past, 'accepted')) {
     const vote = (facts.votes as readonly string[])[i] ?? '-';
     if (vote.endsWith(`: ${value}`)) groups.set(vote, (groups.get(vote) ?? new Set()).add(process));
   }
-  return Math.max(0, ...[...groups.values()].map(({ size }) => size));
+  return [...groups.values()].map((group) => [...group]);
 }
-const chosenAs = (past: CommitTrace, value: string): readonly number[] => {
-  const { participants, failures } = past.setup.config;
-  const need = past.setup.rulesOff.includes('quorums-meet') ? Math.max(1, failures) : failures + 1;
-  return participants.flatMap((_, i) => (mostWith(past, i, value) >= need ? [i] : []));
-};
-const upAcceptors = ({ head, setup }: CommitTrace): number =>
-  head.world.processes.filter((each) => setup.config.acceptors.includes(each.id) && isRunning(each)).length;
+const suffices = ({ setup: { config } }: CommitTrace, phase: Phase, have: readonly ProcessId[]): boolean =>
+  isQuorum(config.quorums, config.acceptors, phase, have);
+const chosenAs = (past: CommitTrace, value: string): readonly number[] =>
+  past.setup.config.participants.flatMap((_, i) =>
+    groupsWith(past, i, value).some((group) => suffices(past, 'accept', group)) ? [i] : [],
+  );
+const upAcceptors = ({ head, setup }: CommitTrace): readonly ProcessId[] =>
+  head.world.processes.flatMap((each) => (setup.config.acceptors.includes(each.id) && isRunning(each) ? each.id : []));
+export const canFinish = (past: CommitTrace): boolean =>
+  suffices(past, 'promise', upAcceptors(past)) && suffices(past, 'accept', upAcceptors(past));
 const isWhole = ({ head }: CommitTrace): boolean => head.world.links.every((row) => row.every(({ cut }) => !cut));
 const hasBallot: Truth = (past, { name, ballot }) =>
   reached(past, 'prepared', name).some(({ facts }) => facts.ballot === ballot);
@@ -58,7 +62,7 @@ const lastResult = ({ head }: CommitTrace) => {
 
 const isBlocked: Truth = (past, { name, count }) =>
   !isRunning(processNamed(past, name)) &&
-  past.setup.config.failures === 0 &&
+  past.setup.config.acceptors.length === 1 &&
   participantsIn(past).filter(
     ({ id, disk: { stable } }) =>
       stable.vote === 'prepared' &&
@@ -119,14 +123,17 @@ export const firstTruths: Readonly<Record<string, Truth>> = {
   'because.fixed.commit': (past, { need, of }) => {
     const { acceptors } = past.setup.config;
     return (
-      acceptors.length === of && chosenAs(past, 'prepared').every((i) => mostWith(past, i, 'prepared') >= Number(need))
+      acceptors.length === of &&
+      chosenAs(past, 'prepared').every((i) =>
+        groupsWith(past, i, 'prepared').some(({ length }) => length >= Number(need)),
+      )
     );
   },
   'because.fixed.abort': (past, { count }) => chosenAs(past, 'aborted').length === count,
-  'because.canFinish': (past) => isWhole(past) && (upAcceptors(past) > past.setup.config.failures || !isCorrect(past)),
-  'because.enoughLeft': (past, { left, need }) =>
-    isWhole(past) && upAcceptors(past) === left && Number(left) >= Number(need),
-  'because.tooFewLeft': (past, { need }) => upAcceptors(past) < Number(need),
+  'because.canFinish': (past) => isWhole(past) && canFinish(past),
+  'because.enoughLeft': (past, { left }) => isWhole(past) && upAcceptors(past).length === left && canFinish(past),
+  'because.tooFewLeft': (past, { need, quorums }) =>
+    quorums === 'grid' ? !canFinish(past) : upAcceptors(past).length < Number(need),
   'because.keepsYes': (past, { name }) =>
     knownBy(past, name)?.promises.some(({ votes }) => votes.some((vote) => vote !== null)) === true,
   'because.proposesNo': (past, { name, count }) =>

@@ -7,6 +7,7 @@ import { paxosCommitEntry } from '../../entries';
 import { explanations } from '../../explain';
 import { outcomeIn } from '../../explain/commit/group';
 import { type CommitTrace, chaos } from '../commit-fixture';
+import { canFinish } from './commit-truths';
 
 const { explainer } = explanations['paxos-commit'];
 const t = createTranslator('en');
@@ -23,7 +24,7 @@ it.each([
   ['P1 transfer 10\nrun until P1 sends Vote', 1, 'Too few acceptors have saved a vote from P1, P2, P3.'],
   [`slow disk A1 40x\nslow disk A2 40x\n${yes}\nrun 20ms`, 1, 'Too few acceptors have saved a vote from P1, P2, P3.'],
   [`${yes}\ncrash C\nrun 20ms`, 1, 'The saved votes have decided, but it has not heard of that.'],
-  [`${yes}\ncrash A1 A2`, 1, 'To find out, it takes two acceptors, and only one is left.'],
+  [`${yes}\ncrash A1 A2`, 1, 'A new ballot needs two of three acceptors, and too few are left.'],
   [`${yes}\ncrash C`, 0, 'Only C can know the outcome, and it is dead.'],
 ])('says why a row is still locked after "%s"', (commands, failures, reason) => {
   const script = scriptOf(`---\nprotocol: paxos-commit\nfailures: ${failures}\n---\nrun settled\n${commands}\n`, [
@@ -51,14 +52,14 @@ it('gives true reasons in random runs', () => {
     // A paused acceptor does not notice that its votes are on disk, so the milestones lack them.
     const isPaused = left.some(({ status }) => status === 'paused');
     for (const { sentences } of answersIn(trace)) {
-      const [, reason] = sentences.map(({ id }) => id.replace('paxos.story.why.', ''));
+      const [, reason] = sentences.map(({ id }) => id.split('.').at(-1));
       seen.add(reason ?? 'none');
       if (reason === 'notTold' && !isPaused) expect({ seed, decision }).not.toEqual({ seed, decision: null });
       if (reason === 'notSaved') expect({ seed, decision }).toEqual({ seed, decision: null });
-      if (reason === 'tooFew' || reason === 'onlyCoordinator')
-        expect({ seed, isEnough: left.length > config.failures }).toEqual({ seed, isEnough: false });
+      if (reason === 'tooFewLeft' || reason === 'onlyCoordinator')
+        expect({ seed, isEnough: canFinish(trace) }).toEqual({ seed, isEnough: false });
     }
   }
-  expect([...seen]).toEqual(expect.arrayContaining(['notTold', 'notSaved', 'tooFew', 'onlyCoordinator']));
+  expect([...seen]).toEqual(expect.arrayContaining(['notTold', 'notSaved', 'tooFewLeft', 'onlyCoordinator']));
   expect(seen).not.toContain('none');
 });

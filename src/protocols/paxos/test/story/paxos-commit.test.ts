@@ -6,6 +6,7 @@ import { scriptOf } from '../../../shared/test/script';
 import { paxosCommitEntry } from '../../entries';
 import { outcomeIn } from '../../explain/commit/group';
 import { story } from '../../explain/commit/story';
+import { isQuorum } from '../../model/quorums';
 import { type CommitTrace, disturbed, drawn } from '../commit-fixture';
 import { firstTruths, lastingTruths } from './commit-truths';
 import { told } from './told';
@@ -16,8 +17,7 @@ function wrongCards(past: CommitTrace): readonly string[] {
   const { world } = past.head;
   if (world.setup.rulesOff.length > 0) return [];
   const { chosen, decision } = outcomeIn(past);
-  const { acceptors, failures } = past.setup.config;
-  const saved = world.processes.filter(({ id }) => acceptors.includes(id)).map(({ disk }) => disk.stable.votes);
+  const { acceptors, quorums } = past.setup.config;
   const unsaved = story.tallies(world).flatMap(({ by, quorums }) =>
     quorums.flatMap(({ have }, i) =>
       have.filter(({ id, coming }) => {
@@ -33,7 +33,8 @@ function wrongCards(past: CommitTrace): readonly string[] {
     const isLocked = stable?.vote === 'prepared' && stable.outcome === null;
     const wrong = cells.filter(({ slot, label, committed }) => {
       const value = label.includes('✗') ? 'aborted' : 'prepared';
-      const isEnough = saved.filter((votes) => votes[slot]?.value === value).length > failures;
+      const have = acceptors.filter((id) => processOf(world, id)?.disk.stable.votes[slot]?.value === value);
+      const isEnough = isQuorum(quorums, acceptors, 'accept', have);
       return committed && (!isEnough || (chosen[slot] !== value && chosen[slot] !== null));
     });
     return [
