@@ -4,7 +4,7 @@ import { isVoter, poll } from './members';
 import type { Arrival } from './messages';
 import { holds } from './rules';
 import type { RaftContext, RaftEvent } from './state';
-import { because, broadcast, know, others, promise, reach, send, startTimer, type Turn, write } from './turn';
+import { because, know, others, promise, reach, send, startTimer, type Turn, write } from './turn';
 
 // Guards
 
@@ -79,6 +79,9 @@ export function waitForLeader(turn: Turn): void {
   startTimer(turn, 'electionTimeout', ...turn.context.config.electionTimeout);
 }
 
+/** The vote of a learner would not count (section 4.2.1). */
+const otherVoters = (knows: RaftContext) => others(knows).filter((id) => isVoter(membersIn(knows.stable.log), id));
+
 /** Asks whether the others would vote, without a new term. */
 export function askFirst(turn: Turn): void {
   noteSilence(turn);
@@ -86,7 +89,8 @@ export function askFirst(turn: Turn): void {
   // This vote promises nothing. Unlike a real one, it counts before any write.
   know(turn, { leader: null, hearsLeader: false, role: { type: 'candidate', votes: { [self]: true } } });
   waitForLeader(turn);
-  broadcast(turn, { type: 'PreVote', term: stable.term + 1, candidate: self, last: lastPosition(stable.log) });
+  const message = { type: 'PreVote', term: stable.term + 1, candidate: self, last: lastPosition(stable.log) } as const;
+  for (const id of otherVoters(turn.context)) send(turn, id, message);
 }
 
 export const campaign = (turn: Turn): void => run(turn, false);
@@ -98,7 +102,7 @@ export const campaignAsAsked = (turn: Turn, event: Arrival<'TimeoutNow'>): void 
 };
 
 /**
- * Figure 3.1, first rule for candidates: a new term, a vote for itself, a new timeout, and RequestVote to all others.
+ * Figure 3.1, first rule for candidates: a new term, a vote for itself, a new timeout, and RequestVote to the other voters.
  */
 function run(turn: Turn, asked: boolean): void {
   const { self, stable } = turn.context;
@@ -110,7 +114,7 @@ function run(turn: Turn, asked: boolean): void {
   const message = { type: 'RequestVote', term, candidate: self, last: lastPosition(stable.log), asked } as const;
   // The question waits for the disk. Otherwise a server could win, crash, win the same term again, and create other entries with
   // the same index and term.
-  for (const id of others(turn.context)) promise(turn, id, message, 'vote-on-disk');
+  for (const id of otherVoters(turn.context)) promise(turn, id, message, 'vote-on-disk');
   // With the rule, `countOwnVote` does this after the write.
   if (!holds(turn.context.rulesOff, 'vote-on-disk')) countVote(turn, self, true);
 }

@@ -14,9 +14,6 @@ export const because = (turn: Turn, rule: RaftRule, facts: Facts): void => share
 export const reach = (turn: Turn, milestone: RaftMilestone, facts: Facts = {}): void =>
   shared.reach(turn, milestone, { term: turn.context.stable.term, ...facts });
 
-export function broadcast(turn: Turn, message: RaftMessage): void {
-  for (const id of others(turn.context)) shared.send(turn, id, message);
-}
 /** A leader also sends the log to servers that are not members yet. */
 export function others({ self, stable, role }: RaftContext): readonly ProcessId[] {
   const members = everyone(membersIn(stable.log));

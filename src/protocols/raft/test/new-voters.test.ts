@@ -151,3 +151,10 @@ it.each(['add S9', 'learn S9', 'remove S9', 'transfer S9', 'joint add S4 remove 
     });
   },
 );
+
+it.each(['on', 'off'])('asks no learner for its vote, with pre-vote %s', (preVote) => {
+  const trace = played(`---\nprotocol: raft\nservers: 3\nlearners: 1\nconfig: {preVote: ${preVote}}\n---\nrun settled`);
+  const sent = toArray(trace.steps).flatMap(({ effects }) => effects.filter((effect) => effect.type === 'send'));
+  const asked = sent.filter(({ message }) => message.type === 'RequestVote' || message.type === 'PreVote');
+  expect(new Set(asked.map(({ to }) => to)).size).toBe(2);
+});
