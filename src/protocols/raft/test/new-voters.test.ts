@@ -125,7 +125,11 @@ it.each([
   [
     'S1 joint add S4 add S5\nrun settled\nexpect request 1 ok',
     // The second time, the old members no longer count.
-    ['S4, S5 first need the whole log.', 'S1 now counts five voters.', 'S1 now counts five voters.'],
+    [
+      'S4, S5 first need the whole log.',
+      'S1 now counts the old voters and the new ones.',
+      'S1 now counts five voters.',
+    ],
   ],
   // Nothing would change, so nothing is committed either.
   ...['add S2', 'remove S4', 'joint add S2 remove S4'].map((request) => [

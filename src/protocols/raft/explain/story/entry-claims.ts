@@ -66,9 +66,10 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
 export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   const members = membersOf(world, id);
   const voters = votersOf(members);
-  const values = { name: nameIn(world, id), count: voters.length, learners: members.learners.length };
+  const isJoint = members.outgoing.length > 0;
+  const values = { name: nameIn(world, id), count: voters.length, learners: members.learners.length, isJoint };
   return claim(say('claim.members', values), news, {
-    because: say(members.outgoing.length > 0 ? 'because.joint' : 'because.changes'),
+    because: say(isJoint ? 'because.joint' : 'because.changes'),
     ...{ about: about(...voters), chapter: say('chapter.members') },
   });
 }
