@@ -105,6 +105,7 @@ export interface Cell {
   readonly slot: number;
   readonly label: string;
   readonly era: Era;
+  /** `missing`: no longer in the log, but the disk has not erased it yet. Another entry can have its slot already. */
   readonly where: 'memory' | 'disk' | 'missing';
   readonly committed: boolean;
   /** What it writes, such as `/a`. In another run, the same label can mean another write. */

@@ -111,10 +111,17 @@ export const currentScene = (state: Told & Pick<PlayerState, 'step'>): Scene | n
  * comes after those steps, or the picture would lack the messages that the sentence names.
  */
 export function stopOf(state: Told, position: number): Instant | undefined {
-  const { scenes } = toldRun(state).telling;
+  const { scenes, lanes } = toldRun(state).telling;
   const { steps, setup } = currentTrace(state);
   const scene = at(scenes, position);
   if (scene === undefined) return undefined;
+  // The answer leaves only after the disk has erased the entries that the sentence is about.
+  const isErasing = lanes.some(({ spans }) =>
+    at(spans, lowerBound(spans, (span) => span.at > scene.at) - 1)?.place.cells.some(
+      ({ where }) => where === 'missing',
+    ),
+  );
+  if (isErasing) return scene.at;
   let stop = { index: scene.step, at: scene.at };
   for (const step of slice(steps, scene.step + 1, at(scenes, position + 1)?.step)) {
     // No message is this fast, so an effect of the scene can only be a step of the same process.

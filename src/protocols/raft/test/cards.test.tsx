@@ -2,9 +2,11 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../i18n/translator';
 import { WordsContext } from '../../../i18n/use-words';
+import { toArray } from '../../../kernel/vector';
 import type { Language } from '../../../player/contract';
 import { installPlayer } from '../../../player/player';
 import { playerOf, stillClock } from '../../../player/player-fixture';
+import { stopOf, toldRun } from '../../../player/told-run';
 import { measure } from '../../../views/story/measures';
 import { earlierMark } from '../../../views/story/stage/card-cells';
 import { StoryStage } from '../../../views/story/stage/story-stage';
@@ -72,4 +74,22 @@ it('has one row of text on a phone if the indexes stand above the log', () => {
 it('labels the card of each learner', () => {
   const cards = cardsOf('---\nprotocol: raft\nservers: 3\nlearners: 2\n---\nrun settled', { width: 1440, height: 900 });
   expect(cards.match(/>Learner</g)).toHaveLength(2);
+});
+
+it('strikes out the entries that a follower drops, until its disk has erased them', () => {
+  const disks = 'disks: {S1: {log: [1, 3]}, S2: {log: [1, 2, 2]}, S3: {log: [1, 3]}}';
+  const start = `---\nprotocol: raft\nservers: 3\n${disks}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms`;
+  const struckAfter = (command: string) =>
+    cardsOf(`${start}\n${command}`, { width: 1280, height: 720 }).match(/token-strike/g);
+  expect(struckAfter('run until truncated')).toHaveLength(2);
+  expect(struckAfter('run settled')).toBeNull();
+  // The arrow keys stop there too, even if the disk is faster than any message.
+  const player = playerOf(
+    `${start.replace('disks', 'timing: {latency: 5ms, disk: 1ms}\ndisks')}\nrun settled`,
+    stillClock(),
+    raftEntry as never,
+  );
+  const scenes = toArray(toldRun(player.getState()).telling.scenes);
+  const position = scenes.findIndex(({ claim }) => claim.says.id.endsWith('replaces'));
+  expect(stopOf(player.getState(), position)).toBe(scenes[position]?.at ?? -1);
 });

@@ -60,7 +60,7 @@ export function Disk(props: CardProps): JSX.Element {
   // If a label says which entry it is, the newest one tells how long the log is. Then a wide card keeps its epoch.
   const least = box.width < 150 || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
   const { texts, cells, taken } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
-  const numbered = columns?.isNumbered ? cells.places : [];
+  const numbered = columns?.isNumbered ? cells.places.filter(({ cell }) => cell.where !== 'missing') : [];
   const stackedY = line + (numbered.length > 0 ? 14 + cells.height / 2 : 21);
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? 26 : (bottom - line) / 2);
   const x = isStacked ? middleOf(box) - Math.max(cells.width, marks.width) / 2 : box.x + sizes.pad;
@@ -136,7 +136,7 @@ const Cells = ({ cells: { places, earlier, height }, x, y, line, way, aside, siz
     )}
     {places.map(({ cell, x: middle }) => (
       <At
-        key={cell.slot}
+        key={`${cell.slot} ${cell.where === 'missing'}`}
         x={x + middle + (cell.where === 'memory' ? aside : 0)}
         y={cell.where === 'memory' ? line - up : y}
       >
@@ -146,18 +146,14 @@ const Cells = ({ cells: { places, earlier, height }, x, y, line, way, aside, siz
             d={`M0 ${way - line + up + 6}V${y - line + up + height / 2 - 6}`}
           />
         )}
-        <Mark
-          {...entryOf(cell)}
-          height={cell.where === 'memory' ? size : height}
-          isMissing={cell.where === 'missing'}
-        />
+        <Mark {...entryOf(cell)} height={cell.where === 'memory' ? size : height} />
       </At>
     ))}
   </>
 );
 
-const entryOf = ({ label, era, committed }: Cell): Pick<Token, 'form' | 'label' | 'era' | 'final'> => ({
-  ...{ form: 'entry', label, era, final: committed },
+const entryOf = ({ label, era, committed, where }: Cell): Pick<Token, 'form' | 'label' | 'era' | 'final'> => ({
+  ...{ form: where === 'missing' ? 'truncate' : 'entry', label, era, final: committed },
 });
 
 /** A column shows only the newest entry that is not committed yet, without text. */

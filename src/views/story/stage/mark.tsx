@@ -5,7 +5,7 @@ import { textWidth } from '../text-width';
 
 type MarkProps = Pick<Token, 'form' | 'label' | 'era' | 'final'> & {
   readonly height: number;
-  /** A message that waits at a cut, or an entry that is missing. */
+  /** A message that waits at a cut. */
   readonly isMissing?: boolean;
 };
 

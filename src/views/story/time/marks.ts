@@ -72,7 +72,7 @@ function changedIn(place: Place, before: Place | null): readonly Mark['token'][]
   // Of several at once, the newest says most.
   if (place.role === 'leads' || place.role === 'proposes')
     return place.cells
-      .filter((cell) => isNews(cell, before))
+      .filter((cell) => cell.where !== 'missing' && isNews(cell, before))
       .map(tokenOf)
       .toReversed();
   return decisionsIn(place).filter(({ label }) => !decisionsIn(before).some((other) => other.label === label));

@@ -87,5 +87,14 @@ function cellsOf(server: Server, committed: number, world: World<Raft>): Pick<Pl
       ...(write === null ? {} : { writes: writeText(write) }),
     };
   });
-  return { cells, earlier };
+  // The server has dropped these, but its disk still has them.
+  const saved = server.disk.stable.log;
+  const erased = Array.from({ length: lastIndex(saved) - earlier }, (_, i) => earlier + i + 1).flatMap(
+    (index): Cell[] => {
+      const term = termAt(saved, index);
+      if (term === null || agreeAt(saved, log, index)) return [];
+      return [{ slot: index - 1, label: String(term), era: term, where: 'missing', committed: false }];
+    },
+  );
+  return { cells: [...erased, ...cells].sort((a, b) => a.slot - b.slot), earlier };
 }

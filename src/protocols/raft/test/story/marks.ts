@@ -44,6 +44,7 @@ export function wrongMarks(moment: Moment): readonly string[] {
         : []),
       ...now.cells.flatMap((cell) =>
         !cell.committed &&
+        cell.where !== 'missing' &&
         !hasTwins &&
         old?.incarnation === server.incarnation &&
         was.cells.some(({ slot, era, committed }) => committed && slot === cell.slot && era === cell.era)
