@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { at, last } from '../kernel/vector';
+import { startOfStory } from './beginning';
 import { createPlayer } from './create-player';
 import { entry, playerOf, stillClock } from './player-fixture';
 import { currentTrace } from './selectors';
@@ -50,7 +51,7 @@ describe('the story on the page', () => {
     expect(String(last?.facts.zxid)).toMatch(/^2\./);
   });
 
-  it('is over when only heartbeats remain. Play then begins again', () => {
+  it('is over when only heartbeats remain. Play then begins again where the story opens', () => {
     const { player, clock } = begin();
     player.getState().toEnd();
     player.getState().stepBack();
@@ -59,7 +60,8 @@ describe('the story on the page', () => {
     expect(player.getState().isPlaying).toBe(false);
     expect(player.getState().step).toBe(lastStep(currentTrace(player.getState())));
     player.getState().play();
-    expect(player.getState().step).toBe(-1);
+    expect(player.getState().playhead).toBe(startOfStory(player.getState()));
+    expect(player.getState().step).toBeGreaterThan(0);
   });
 
   it('moves by sentences, and back to where the sentence began', () => {

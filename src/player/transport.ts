@@ -12,6 +12,7 @@ import {
   placeAt,
   steppedTo,
 } from './advance';
+import { startOfStory } from './beginning';
 import { withTrace } from './branches';
 import { toldNext } from './calm';
 import type { Notice, Player, PlayerActions, PlayerState } from './contract';
@@ -84,9 +85,11 @@ export function createTransports(
     }
   };
   const play = (): void => {
-    // At the end of the story, it starts again.
-    if (states().every(isOver)) moveTo(states().map(beginningOf));
-    else foretell();
+    // At the end of the story, it starts again where it opened.
+    if (states().every(isOver)) {
+      moveTo(states().map(beginningOf));
+      seek(instant(Math.min(...states().map(startOfStory))));
+    } else foretell();
     setAll({ isPlaying: true });
     playback.wake();
   };
