@@ -58,9 +58,8 @@ export interface Problem {
 }
 
 /** The keys that the front matter of every scenario can have. All other keys belong to the protocol. */
-export const commonKeys: readonly string[] = 'title summary group covers beside question entrance opens protocol'.split(
-  ' ',
-);
+export const commonKeys: readonly string[] =
+  'title summary group covers beside compares question entrance opens protocol'.split(' ');
 
 /** Turns `scenario.oneOf DIFF, TRUNC, SNAP` into a sentence: the id of a text, then the value of `what`. */
 export function expectedSentence(expected: string): Sentence {

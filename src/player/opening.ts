@@ -72,14 +72,6 @@ export function besideOf(source: ScenarioSource, { entries, scenarios }: Registr
   return scenarios.find(({ id }) => id === wanted);
 }
 
-/** Whether a question asks for a difference, or compares two families of protocols. Then only both runs together answer it. */
-export function isAboutBoth(source: ScenarioSource, other: ScenarioSource, { entries }: Registry): boolean {
-  const [ours, theirs] = [source, other].map((each) => scriptOf(each, entries));
-  return (
-    ours?.question != null && (/differ| than /.test(ours.question.en ?? '') || !areAkin(ours.entry, theirs?.entry))
-  );
-}
-
 /** Whether two protocols are of one family, such as 2PC and 3PC. Only these have the same commands and words. */
 export const areAkin = (one: ProtocolEntry, other: ProtocolEntry | undefined): boolean =>
   one.portrait.catalogue === other?.portrait.catalogue;

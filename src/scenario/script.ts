@@ -116,7 +116,7 @@ function readHeader(fields: Readonly<Record<string, unknown>>): Header {
     summary: texts('summary'),
     group: textOrNull('group'),
     covers: areIds ? covers : [],
-    beside: textOrNull('beside'),
+    beside: textOrNull('compares') ?? textOrNull('beside'),
     question: fields.question === undefined ? null : texts('question'),
     protocol: textOrNull('protocol'),
     problems,

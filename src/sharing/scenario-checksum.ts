@@ -2,7 +2,16 @@ import type { Parts } from '../scenario/parts';
 import { crc32 } from '../trace-formats/crc32';
 
 /** What a reader sees, but not what happens. If it changes, old links must still work. */
-const wordsOnly: readonly string[] = ['title', 'summary', 'covers', 'beside', 'question', 'entrance', 'opens'];
+const wordsOnly: readonly string[] = [
+  'title',
+  'summary',
+  'covers',
+  'beside',
+  'compares',
+  'question',
+  'entrance',
+  'opens',
+];
 
 /** The checksum of everything that determines the run of a scenario: its setup and its commands. */
 export function scenarioChecksum({ fields, lines }: Parts): string {

@@ -5,7 +5,7 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { toArray } from '../../src/kernel/vector';
 import { createPlayer } from '../../src/player/create-player';
 import { endLockStep } from '../../src/player/lock-step';
-import { areAkin, besideOf, isAboutBoth } from '../../src/player/opening';
+import { besideOf } from '../../src/player/opening';
 import { lockStep } from '../../src/player/pair';
 import { installPlayer, player } from '../../src/player/player';
 import { stillClock } from '../../src/player/player-fixture';
@@ -18,10 +18,7 @@ afterEach(endLockStep);
 
 const scenarios = shippedScenarios().map(({ id, path }) => sourceOf(id, readFileSync(path, 'utf8')));
 const registry = { entries, scenarios };
-const comparisons = scenarios.filter((source) => {
-  const other = besideOf(source, registry);
-  return other !== undefined && isAboutBoth(source, other, registry);
-});
+const comparisons = scenarios.filter(({ parts }) => parts.fields.compares !== undefined);
 
 it('a question about a difference opens both runs', () => {
   const asking = scenarios.filter(
@@ -30,17 +27,21 @@ it('a question about a difference opens both runs', () => {
   expect(comparisons).toEqual(expect.arrayContaining(asking));
 });
 
-it.each(comparisons)('the comparison $id opens after all preparations', (source) => {
+it.each(comparisons)('the comparison $id opens at its result, and plays again without its preparations', (source) => {
   const clock = stillClock();
   installPlayer(createPlayer(registry, clock, { language: 'en' }));
   openWithPartner(player, source, { registry, clock });
-  const later = (lockStep.getState().pair?.runs ?? []).flatMap((run) => {
-    const state = run.getState();
-    const scenes = toArray(toldRun(state).telling.scenes);
-    return scenes.filter((scene) => scene === currentScene(state) || scene.at > state.playhead);
-  });
-  // Two runs of one family open at their results. Others play from their beginnings.
-  const [one, other] = lockStep.getState().pair?.runs.map((run) => run.getState().entry) ?? [];
-  expect(later.length).toBeGreaterThan(one !== undefined && areAkin(one, other) ? 1 : 2);
-  expect(later.map(({ claim }) => claim.says.id)).not.toContainEqual(expect.stringMatching(/act\.(slow|timer)/));
+  const later = () =>
+    (lockStep.getState().pair?.runs ?? []).flatMap((run) => {
+      const state = run.getState();
+      const scenes = toArray(toldRun(state).telling.scenes);
+      return scenes.filter((scene) => scene === currentScene(state) || scene.at > state.playhead);
+    });
+  const left = later().length;
+  // The slower run of Fast Paxos's comparison has two more sentences. That is its result.
+  expect(left).toBeLessThanOrEqual(4);
+  player.getState().toEnd();
+  player.getState().play();
+  expect(later().length).toBeGreaterThan(left);
+  expect(later().map(({ claim }) => claim.says.id)).not.toContainEqual(expect.stringMatching(/act\.(slow|timer)/));
 });

@@ -47,7 +47,7 @@ describe.each(entries)('an inherited word in a scenario of $protocol.id', (entry
     const fields = headers.flatMap((cut) => (cut.ok ? [cut.parts.fields] : []));
     const own = fields.filter((each) => (each.protocol ?? entries[0]?.protocol.id) === protocol.id);
     // JSON is YAML.
-    const { title, summary, group, covers, beside, question, entrance, ...all } = Object.assign({}, ...own);
+    const { title, summary, group, covers, beside, compares, question, entrance, ...all } = Object.assign({}, ...own);
     const yaml = JSON.stringify({ ...all, protocol: protocol.id });
     for (const text of spoilt(yaml, /"[^"]+"/g)) {
       const read = readScript({ file: '', text: `---\n${text}\n---\n` }, entries);

@@ -7,6 +7,7 @@ import type { PlayerState } from '../../player/contract';
 import { type Difference, isSameNetwork, type Two } from '../../player/differences';
 import { declineOffer, endLockStep, setMirrored, takeOffer } from '../../player/lock-step';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
+import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
@@ -23,6 +24,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   // An embedded page has texts as on a projector.
   const hasControls = useStoryMeasures().kind !== 'projector';
   const { now, networks, parting, acts } = useDifferences(pair);
+  const isOver = usePlayer(() => pair.runs.every((run) => hasEnded(run.getState())));
   // An act in only one run is a difference too, even if no process shows it yet.
   const isActed = now?.length === 0 && isSameNetwork(networks) && acts.some(({ length }) => length > 0);
   return (
@@ -44,7 +46,11 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       ) : (
         <OfferText offer={pair.offer} />
       )}
-      {parting === null || pair.offer !== null ? null : (
+      {isOver && hasControls && parting === null ? (
+        <button type="button" data-testid="again" onClick={() => player.getState().play()}>
+          {t('lock-step.again')}
+        </button>
+      ) : parting === null || pair.offer !== null ? null : (
         <button type="button" data-testid="parting" onClick={() => player.getState().stopAt(parting)}>
           {t('lock-step.parting')}
         </button>

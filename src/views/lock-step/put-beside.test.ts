@@ -32,11 +32,11 @@ const pair = () => lockStep.getState().pair?.runs.map((run) => run.getState()) ?
 
 afterEach(endLockStep);
 
-it('opens both runs if the question compares two families of protocols', () => {
+it('opens both runs at their results if the question compares them', () => {
   show('main-job');
   openWithPartner(player, scenario('raft-same-crash'), workshop);
   expect(pair().map(({ scenario }) => scenario.id)).toEqual(['raft-same-crash', 'zookeeper-same-crash']);
-  expect(pair().map(({ playhead }) => playhead)).toEqual([firstStart(), firstStart()]);
+  for (const state of pair()) expect(state.step).toBe(lastStep(currentTrace(state)));
 });
 
 it('plays two stories in the time that it takes to read both', () => {

@@ -3,11 +3,14 @@ import { startOfStory } from '../../player/beginning';
 import type { CommandProblem, ScenarioSource } from '../../player/contract';
 import { partedAt, twinsIn } from '../../player/differences';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
-import { areAkin, besideOf, isAboutBoth } from '../../player/opening';
+import { areAkin, besideOf } from '../../player/opening';
 import { lockStep } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { isStartByHand, openAndPlay } from '../open-and-play';
+
+/** Whether only two runs together answer the question of this one. */
+const isAboutBoth = ({ parts }: ScenarioSource): boolean => parts.fields.compares !== undefined;
 
 /** Shows a second run next to the current one, at the same moment. */
 export function putBeside(player: PlayerStore, second: PlayerStore, { clock }: Workshop): void {
@@ -37,6 +40,9 @@ export function openBeside(player: PlayerStore, source: ScenarioSource, workshop
     const parted = partedAt(twinsIn([player.getState(), made.run.getState()]));
     if (current.step < 0 || current.playhead === startOfStory(current))
       player.getState().stopAt(parted.at(-1) ?? current.playhead);
+  } else if (isVersion && (isAboutBoth(current.scenario) || isAboutBoth(source))) {
+    putBeside(player, made.run, workshop);
+    player.getState().toEnd();
   } else {
     const start = Math.min(startOfStory(current), startOfStory(other));
     current.openDialog(null);
@@ -48,13 +54,12 @@ export function openBeside(player: PlayerStore, source: ScenarioSource, workshop
 }
 
 /**
- * Opens a run alone, even if two are shown. If its question compares two protocols, it opens the run of the other one
- * next to it.
+ * Opens a run alone, even if two are shown. If its question compares two runs, it shows the results of both.
  */
 export function openWithPartner(player: PlayerStore, source: ScenarioSource, workshop: Workshop): void {
   const shown = lockStep.getState().pair?.runs[0] ?? player;
   endLockStep();
   openAndPlay(shown, source);
   const partner = besideOf(source, workshop.registry);
-  if (partner !== undefined && isAboutBoth(source, partner, workshop.registry)) openBeside(shown, partner, workshop);
+  if (partner !== undefined && isAboutBoth(source)) openBeside(shown, partner, workshop);
 }

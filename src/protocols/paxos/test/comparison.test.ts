@@ -42,16 +42,10 @@ it.each([
   ['paxos-or-multi-paxos', 'multi-paxos-log', 'took two round trips', 'took one round trip'],
   ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
   ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
+  ['paxos-commit-same-crash', 'two-phase-same-crash', 'have committed', 'blocked'],
+  ['raft-same-crash', 'zookeeper-same-crash', 'is lost', 'survives'],
 ])('the comparison of %s and %s opens with the results of both', (first, second, ...results) => {
   expect(openings(first, second)).toEqual(results.map((result) => expect.stringContaining(result)));
-});
-
-// Runs of two families play from the beginning, so their first sentence names the result.
-it.each([
-  ['paxos-commit-same-crash', 's-2pc-4', 'Paxos Commit will finish without C, and 2PC will block.'],
-  ['raft-same-crash', 'zookeeper-same-crash', 'Here Raft loses an uncommitted write. ZooKeeper keeps it.'],
-])('the comparison of %s and %s opens with its result', (first, second, result) => {
-  expect(openings(first, second)[0]).toContain(result);
 });
 
 it.each([
