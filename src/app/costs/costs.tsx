@@ -61,13 +61,14 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
       <table className="costs">
         <thead>
           <tr>
-            <td rowSpan={2} />
+            <td />
             <th colSpan={shown.length}>{t('costs.messages')}</th>
             <th rowSpan={2}>{t('costs.delays')}</th>
             <th colSpan={shown.length}>{t('costs.disks')}</th>
           </tr>
           {isPhone ? null : (
             <tr>
+              <th>{t('costs.among')}</th>
               {['messages', 'disks'].map((group) => shown.map((size) => <th key={`${group} ${size}`}>{size}</th>))}
             </tr>
           )}
