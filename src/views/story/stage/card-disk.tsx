@@ -10,6 +10,8 @@ import { middleOf } from './row';
 
 /** Between the log, the marks and the text. */
 const apart = 8;
+/** From these widths on, a card has a margin around its text, has room for its epoch, names its disk, and has its full size. */
+const widths = { margin: 56, epoch: 150, name: 180, full: 221 };
 
 /** The lower half of a card: the log, and what else is on disk. */
 export function Disk(props: CardProps): JSX.Element {
@@ -18,23 +20,24 @@ export function Disk(props: CardProps): JSX.Element {
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';
   const hasTwoLines = bottom - line > 70;
-  const scale = hasTwoLines ? 1 : Math.min(1, Math.max(0.85, box.width / 221));
+  const scale = hasTwoLines ? 1 : Math.min(1, Math.max(0.85, box.width / widths.full));
   const height = Math.round(sizes.cell * scale);
   const room = box.width - (isStacked ? 4 : 2 * sizes.pad);
   const kept = place.kept ?? [];
   const sentences = kept.flatMap((part) => (isToken(part) ? [] : [words(part.id, part.values)]));
   const marksOf = (mark: number): Line => lineOf(kept.filter(isToken), null, room, { font: sizes.kept, mark }, words);
   const marks = [height, height * 0.75].map(marksOf).find(({ pieces }) => pieces.length > 0) ?? marksOf(height);
-  const textRoom = isStacked ? box.width - (box.width < 56 ? 1 : 8) : room;
+  const textRoom = isStacked ? box.width - (box.width < widths.margin ? 1 : 8) : room;
   // The indexes above the log take the room of one row.
   const mostRows = columns?.isNumbered ? 1 : 2;
+  const isTextOnly = hasTwoLines && !isStacked && place.cells.length + marks.width === 0;
   const lineWith = (count: number, smallest = 0) => {
     const shown = sentences.slice(0, count);
     const said = shown.reduce((all, next) => (all === '' ? next : words('story.stage.kept', { all, next })), '');
     // A narrow card has two lines: "undo 100" and "redo 80", or "epoch" and "1 → 2".
     const halves =
       isStacked || hasTwoLines ? [shown, ...[/(?:, |，)/, / (.*)/].map((between) => said.split(between, 2))] : [];
-    const texts = [[said], ...halves]
+    const texts = [...(isTextOnly && count > 0 ? [shown] : []), [said], ...halves]
       .map((rows) => rows.map((row) => fitted(row, textRoom, sizes.kept * scale)))
       .find((rows) => rows.length <= mostRows && rows.every(({ text, size }) => text !== '' && size >= smallest));
     const taken =
@@ -58,14 +61,17 @@ export function Disk(props: CardProps): JSX.Element {
         : fits && taken + cells.width <= room + (cells.width === 0 ? apart : 3) && cells.places.length >= newest,
     );
   // If a label says which entry it is, the newest one tells how long the log is. Then a wide card keeps its epoch.
-  const least = box.width < 150 || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
+  const least = box.width < widths.epoch || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
   const { texts, cells, taken } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
   const numbered = columns?.isNumbered ? cells.places.filter(({ cell }) => cell.where !== 'missing') : [];
   const stackedY = line + (numbered.length > 0 ? 14 + cells.height / 2 : 21);
-  const y = isStacked ? stackedY : bottom - (hasTwoLines ? 26 : (bottom - line) / 2);
+  // Two rows of text push the log down, and without a log they stand in the middle.
+  const twoRows = isTextOnly ? (bottom - line) / 2 : Math.max(20, sizes.kept);
+  const fromBottom = texts.length > 1 ? height / 2 + 3 : 26;
+  const y = isStacked ? stackedY : bottom - (hasTwoLines ? fromBottom : (bottom - line) / 2);
   const x = isStacked ? middleOf(box) - Math.max(cells.width, marks.width) / 2 : box.x + sizes.pad;
   const textX = isStacked ? middleOf(box) : hasTwoLines ? x + 2 : box.x + box.width - sizes.pad;
-  const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? Math.max(20, sizes.kept) : 23) : y;
+  const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? twoRows : 23) : y;
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
   // A narrow card has no words meanwhile, so the entry can move away from the name.
@@ -74,8 +80,8 @@ export function Disk(props: CardProps): JSX.Element {
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);
   const way = hasTwoLines && !isStacked && texts.length > 0 ? textY + sizes.kept * 0.6 : line;
   // The first card names this half, until its room is needed.
-  const isFree = cells.width + marks.width === 0 && room - taken > 2 * sizes.kept;
-  const isNamed = box.place === 0 && row.form === 'wide' && box.width > 180 && isFree;
+  const isFree = cells.width + marks.width === 0 && texts.length < 2 && room - taken > 2 * sizes.kept;
+  const isNamed = box.place === 0 && row.form === 'wide' && box.width > widths.name && isFree;
   return (
     <>
       {isNamed && place.kept !== null && (
