@@ -6,7 +6,7 @@ import { saidUntil } from '../../../story/said';
 import { tell } from '../../../story/telling';
 import { offeredBy, searchQuestions } from '../../../views/story/find/run-questions';
 import { searchWith } from '../../../views/story/find/search-fixture';
-import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/test/find';
+import { describeRunQuestions, describeSearch } from '../../shared/test/find';
 import { scriptOf } from '../../shared/test/script';
 import { explanations } from '../explain';
 
@@ -92,7 +92,7 @@ describeSearch([
   ['Why does Raft need heartbeats?', 'raft-election'],
   ['Raft 选举超时时间为什么是随机的？', 'raft-split-vote'],
   ['What if a follower falls far behind in Raft?', 'raft-snapshot'],
-  ['Can a Raft leader be elected without all committed entries?', 'raft-election'],
+  ['Can a Raft leader be elected without all committed entries?', 'raft-leader-completeness'],
   ['Why must a new Raft server copy the log first?', 'raft-empty-voter'],
   ['Raft 新服务器为什么不能马上投票', 'raft-empty-voter'],
   ['How do I add a server to Raft?', 'raft-new-server'],
@@ -104,18 +104,11 @@ describeSearch([
   ['Raft 客户端会话', 'raft-retry'],
   ['Raft exactly once', 'raft-retry'],
   ['Raft 幂等', 'raft-retry'],
+  ['Raft 怎么保证已提交的日志不丢？', 'raft-leader-completeness'],
+  ['Raft 提交的日志会丢吗', 'raft-leader-completeness'],
+  ['How does Raft make sure that committed entries survive?', 'raft-leader-completeness'],
+  ['Can Raft lose a committed entry?', 'raft-leader-completeness'],
 ]);
-
-it.each([
-  'Raft 怎么保证已提交的日志不丢？',
-  'Raft 提交的日志会丢吗',
-  'How does Raft make sure that committed entries survive?',
-  'Can Raft lose a committed entry?',
-])('finds for "%s" when an entry is committed, and who can win', (query) => {
-  const { ids, isAnswer } = searchRuns(query);
-  expect(isAnswer).toBe(true);
-  expect(ids.slice(0, 2).toSorted()).toEqual(['raft-election', 'raft-figure-8']);
-});
 
 const costs = {
   ...({ id: 'overview-costs', group: null, labelId: 'costs.show', aboutId: 'costs.about' } as const),
