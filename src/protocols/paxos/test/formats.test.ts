@@ -30,7 +30,7 @@ it('the log of Multi-Paxos names each entry by its slot and ballot', () => {
   const { trace } = perform(script);
   const [server] = trace.head.world.processes;
   const { log } = script.entry.portrait.process(server as NonNullable<typeof server>, trace.head.world);
-  expect(log).toMatchObject([{ label: '1, ballot 1', title: 'a' }]);
+  expect(log).toMatchObject([{ label: '1', title: '1: a' }]);
 });
 
 describe.each(examples)('the words of $id', ({ entry, performed }) => {

@@ -2,6 +2,7 @@ import type { LogCell, ProcessFigure } from '../../../../kernel/describe';
 import { nameIn, type World } from '../../../../kernel/world';
 import { drawChart } from '../../../shared/chart';
 import { arrowTo, fieldsOf, figureOf, portraitOf, tag } from '../../../shared/portrait';
+import { textOf } from '../../model/ballots';
 import { definition } from '../../model/multi/protocol';
 import { voteIn, votesFrom } from '../../model/multi/slots';
 import type { MultiPaxos } from '../../model/multi/state';
@@ -23,10 +24,9 @@ function serverFigure(server: Server, world: World<MultiPaxos>): ProcessFigure {
   const earlier = Math.max(0, slots.votes.length - shownCells);
   const log = votesFrom(slots, earlier + 1).map((vote, i): LogCell => {
     const slot = earlier + i + 1;
-    const label = `${slot}, ballot ${vote?.ballot ?? '-'}`;
     const isOnDisk = voteIn(server.disk.stable.slots, slot)?.ballot === vote?.ballot;
     return {
-      ...{ key: `${slot}`, label, long: `slot ${label}`, title: vote?.value ?? '-' },
+      ...{ key: `${slot}`, label: `${slot}`, long: `${slot}`, title: vote === null ? '-' : textOf(vote) },
       ...{ where: isOnDisk ? 'disk' : 'memory', acked: isOnDisk },
       ...{ committed: vote?.chosen === true, applied: vote?.chosen === true },
     };

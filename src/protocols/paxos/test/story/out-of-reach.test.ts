@@ -67,5 +67,5 @@ it('gives the ballot of each vote in the log of Multi-Paxos', () => {
   const commands = ['run 1ms', 'timer S2 silence in 0ms', 'run settled', 'S2 propose a', 'run settled'];
   const { world } = told('protocol: multi-paxos', ...commands).trace.head;
   const { log } = portrait.process(world.processes[0] as never, world as never);
-  expect(log.map(({ label, title }) => [label, title])).toEqual([['1, ballot 2', 'a']]);
+  expect(log.map(({ label, title }) => [label, title])).toEqual([['1', '2: a']]);
 });
