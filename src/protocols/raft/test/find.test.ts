@@ -25,6 +25,7 @@ describeSearch([
   ['Raft 是怎么选 Leader 的？', 'raft-election'],
   ['Raft 的日志什么时候算已提交', 'raft-figure-8'],
   ['Raft 什么时候提交', 'raft-figure-8'],
+  ['Raft 的日志何时提交', 'raft-figure-8'],
   ['Raft election', 'raft-election'],
   ['How does Raft elect its leader?', 'raft-election'],
   ['When does Raft commit?', 'raft-figure-8'],
