@@ -88,3 +88,10 @@ function claimsAfter(text: string) {
   const trace = finish(played(text) as never, entryOf(raftEntry)) as unknown as Trace<Raft>;
   return toArray(tell(trace, raftEntry.story).scenes).map(({ claim }) => claim);
 }
+
+it('a run settles although three servers behind a cut keep electing each other', () => {
+  const trace = played(
+    '---\nprotocol: raft\nservers: 7\n---\nrun settled\npartition S1 S2 S3 / S4 S5 S6 S7\nrun settled',
+  );
+  expect(Math.max(...trace.head.world.processes.map(({ disk }) => disk.stable.term))).toBeLessThan(6);
+});

@@ -65,7 +65,8 @@ function isNewlyAlone(world: World<Raft>, server: Server, led: number): boolean 
   const context = contextOf(server);
   if (context === null || !isUp(server) || !mayCampaign(context)) return false;
   const state = stateOf(server);
-  const isNew = state === 'follower' || (state === 'candidate' && context.stable.term <= led + 1);
+  // Among several, one follows each new term of the others, so it stays a follower.
+  const isNew = state !== 'preCandidate' && context.stable.term <= led + 1;
   return isNew && !leaders(world).some((id) => isUp(processOf(world, id)) && isOpen(world, id, server.id));
 }
 
