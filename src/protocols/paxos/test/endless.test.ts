@@ -1,14 +1,29 @@
-import { expect, test } from 'vitest';
+import { expect, it } from 'vitest';
 import { entryOf } from '../../../kernel/entry';
 import type { AnyTrace } from '../../../player/contract';
 import { foresee } from '../../../player/foresee';
-import { perform } from '../../../scenario/play';
-import { scriptOf } from '../../shared/test/script';
 import { paxosEntry } from '../entries';
+import { told } from './story/told';
 
-test('of a proposer that tries forever, the page shows the first attempts', () => {
-  const text = '---\nprotocol: paxos\nproposers: 1\nacceptors: 3\n---\nrun 1ms\ncrash A2 A3\nP1 propose x\nrun 10ms\n';
-  const { trace } = perform(scriptOf(text, [paxosEntry]));
+it.each([
+  ['paxos', 'P1 propose x\nrun 6ms\ncrash A1 A2', 'P1 reaches too few acceptors'],
+  ['paxos\nacceptors: 4\nquorums: grid', 'crash A1 A4\nP1 propose x', 'No whole column'],
+  ['fast-paxos', 'P2 propose x\nrun 1ms\ncrash A1 A2 A3', 'It needs three of four'],
+  ['multi-paxos\nservers: 3', 'crash S1 S2', 'S3 reaches too few acceptors'],
+  ['multi-paxos\nservers: 3', 'S1 propose x\ncrash S2 S3', 'S1 still leads, but too few'],
+  ['paxos-commit', 'P1 transfer 1\nrun 6ms\ncrash A1 A2', 'C reaches too few acceptors'],
+  ['paxos-commit', 'P1 transfer 1\nrun 6ms\nisolate P1', 'Only an acceptor that reaches a quorum'],
+])('the story of %j ends after %j, and says why', (protocol, commands, end) => {
+  const { said, trace } = told(`protocol: ${protocol}`, 'run settled', commands, 'run settled');
+  expect(said.slice(-2).join(' ')).toContain(end);
+  expect(said.length).toBeLessThan(45);
+  expect(trace.head.world.now).toBeLessThan(2_000_000);
+});
+
+it('of a duel that never ends, the page shows the first attempts', () => {
+  const setup = 'protocol: paxos\ntiming: {latency: 5ms, disk: 1ms}\nconfig: {patience: none}';
+  const slow = ['run 1ms', 'slow disk A1 10x', 'slow disk A2 10x', 'slow disk A3 10x'];
+  const { trace } = told(setup, ...slow, 'P1 propose x', 'run 15ms', 'P2 propose y');
   const shown = foresee(trace as unknown as AnyTrace, entryOf(paxosEntry));
   expect(shown.steps.length).toBeGreaterThan(200);
   expect(shown.steps.length).toBeLessThan(2000);

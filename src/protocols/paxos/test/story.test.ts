@@ -4,7 +4,7 @@ import { told } from './story/told';
 
 describe('the story of Paxos', () => {
   it('gives the true reason for a new ballot', () => {
-    const { said } = told('protocol: paxos', 'run 1ms', 'crash A2 A3', 'P1 propose x', 'run 400ms');
+    const { said } = told('protocol: paxos', 'run 1ms', 'P1 propose x', 'crash A2 A3', 'run 400ms');
     expect(said).toContain('Too few acceptors answered in time.');
     expect(said).not.toContain('Its last ballot was too old.');
   });

@@ -7,6 +7,7 @@ import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import type { Value } from '../../model/commit/state';
 import { needed } from '../../model/quorums';
+import { inVain } from '../in-vain';
 import { whyAgain } from '../story/claims';
 import { brokenClaims, claimOf, delaysOf, latestClaim, type Milestone, say } from '../story/parts';
 import { acceptorsLeft, type CommitPast, isInDoubt, isTrying, outcomeIn, stableOf } from './group';
@@ -15,7 +16,7 @@ import { writeRequest } from './request-words';
 export function claims(past: CommitPast): readonly Claim[] {
   const latest = latestClaim(
     past,
-    (reached) => tell(past, reached),
+    (reached) => inVain(past, reached) ?? tell(past, reached),
     (act) => tellAct(past, act),
     writeRequest,
   );

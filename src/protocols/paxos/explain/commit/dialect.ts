@@ -8,6 +8,8 @@ import { atEnd, fail, helpIn, meant, processCalled, readNumber, same, type Words
 import { definitions } from '../../model/commit/charts';
 import type { PaxosCommit } from '../../model/commit/state';
 import { textOf } from '../../model/commit/votes';
+import { hasTriedTwice, hopelessPhase, isInVain } from '../in-vain';
+import { reachedBy } from '../reached-by';
 import { contextOf, isTrying, leaderOf, type Member, mainPlace, outcomeIn, placeOf, stableOf } from './group';
 import { readRequest, writeRequest } from './request-words';
 import { readSetup, writeSetup } from './setup';
@@ -84,19 +86,23 @@ function readExpectation(words: Words, setup: Setup<PaxosCommit>): Read {
 export const messagesIn = ({ steps }: CommitTrace): number =>
   [...slice(steps)].reduce((sum, { effects }) => sum + effects.filter(({ type }) => type === 'send').length, 0);
 
-/**
- * Whether nothing is in flight, no running leader tries to finish, and no participant in doubt can ask one. Without other
- * acceptors, only the coordinator could answer.
- */
-function isSettled({ head: { world } }: CommitTrace): boolean {
-  const { leaders } = world.setup.config;
-  const canAsk = world.processes.some(({ id, status }) => leaders.includes(id) && status === 'up');
+/** Whether nothing is in flight, and leaders and participants in doubt try nothing, except in vain. */
+function isSettled(trace: CommitTrace): boolean {
+  const { world } = trace.head;
+  const leaders = world.processes.filter(
+    ({ id, status }) => world.setup.config.leaders.includes(id) && status === 'up',
+  );
+  const canHelp = (leader: Member): boolean => contextOf(leader)?.decision != null || !hopelessPhase(world, leader.id);
+  const isLeftAlone = ({ id }: Member): boolean =>
+    leaders.length === 0 ||
+    (hasTriedTwice(trace) && !reachedBy(world, id).some((each) => leaders.includes(each) && canHelp(each)));
+  const isAtRest = (member: Member): boolean =>
+    isTrying(member)
+      ? isInVain(trace, member.id)
+      : placeOf(member, 'participant') !== 'prepared' || isLeftAlone(member);
   return (
     upcoming(world).every(({ type }) => type === 'timer') &&
-    world.processes.every(
-      (member) =>
-        member.status !== 'up' || (!isTrying(member) && (placeOf(member, 'participant') !== 'prepared' || !canAsk)),
-    )
+    world.processes.every((member) => member.status !== 'up' || isAtRest(member))
   );
 }
 

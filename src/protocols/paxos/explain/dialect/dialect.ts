@@ -7,6 +7,7 @@ import { atEnd, fail, helpIn, meant, processCalled, same, type Words } from '../
 import { definitions } from '../../model/charts';
 import type { Paxos } from '../../model/state';
 import { chosenIn, contextOf, type Member, phaseOf, stableOf } from '../group';
+import { isInVain } from '../in-vain';
 import { facts } from './facts';
 import { readRequest, writeRequest } from './request-words';
 import { readSetup } from './setup-reader';
@@ -77,10 +78,14 @@ const aboutMember: Readonly<Record<string, (member: Member | undefined) => strin
 
 const quiet: readonly (string | null)[] = [null, 'idle', 'leading', 'open', 'done'];
 
-/** Whether nothing is in flight, and no running proposer tries to propose. */
-function isSettled({ head: { world } }: PaxosTrace): boolean {
+/** Whether nothing is in flight, and no running proposer tries to propose, except in vain. */
+function isSettled(trace: PaxosTrace): boolean {
+  const { world } = trace.head;
   return (
     upcoming(world).every(({ type }) => type === 'timer') &&
-    world.processes.every((member) => member.status === 'paused' || quiet.includes(phaseOf(member, 'proposer')))
+    world.processes.every(
+      (member) =>
+        member.status === 'paused' || quiet.includes(phaseOf(member, 'proposer')) || isInVain(trace, member.id),
+    )
   );
 }

@@ -7,6 +7,7 @@ import { about, ifDies } from '../../../shared/story';
 import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf } from '../group';
+import { inVain } from '../in-vain';
 import { opening, refusals, whyAgain } from '../story/claims';
 import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say } from '../story/parts';
 
@@ -15,7 +16,7 @@ type FastPast = Past<FastPaxos>;
 export function claims(past: FastPast): readonly Claim[] {
   const latest = latestClaim(
     past,
-    (reached) => tell(past, reached),
+    (reached) => inVain(past, reached) ?? tell(past, reached),
     (act) => tellAct(past, act),
     writeRequest,
   );

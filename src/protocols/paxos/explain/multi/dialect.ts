@@ -8,8 +8,9 @@ import { atEnd, fail, helpIn, meant, same, type Words } from '../../../shared/wo
 import { slotsFrom, voteIn } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { readRequest, writeRequest } from '../dialect/request-words';
+import { isInVain } from '../in-vain';
 import { reachedBy } from '../reached-by';
-import { chosenValue, contextOf, leaderOf, type Server, stableOf, stateOf } from './cluster';
+import { chosenValue, contextOf, leaderOf, reachesQuorum, type Server, stableOf, stateOf } from './cluster';
 import { acceptedOn, readSetup, writeSetup } from './setup';
 
 type MultiTrace = Trace<MultiPaxos>;
@@ -73,18 +74,27 @@ function readExpectation(words: Words, setup: Setup<MultiPaxos>): Read {
   });
 }
 
-/** Whether only heartbeats are in flight, and every server that the leader reaches knows all its slots. */
-function isSettled({ head: { world } }: MultiTrace): boolean {
-  const leader = leaderOf(world);
-  const server = leader === null ? undefined : processOf(world, leader);
-  if (server === undefined) return false;
-  const { length } = stableOf(server).slots.votes;
+/** Whether only heartbeats are in flight, and every server that the leader reaches knows all its slots, or nobody reaches a quorum. */
+function isSettled(trace: MultiTrace): boolean {
+  const { world } = trace.head;
   const isQuiet = upcoming(world).every(
     (entry) =>
       entry.type === 'timer' ||
       (entry.type === 'arrive' && entry.parcel.type === 'message' && isHeartbeat(entry.parcel.message)),
   );
-  return isQuiet && reachedBy(world, server.id).every((each) => stableOf(each).slots.open > length);
+  if (!isQuiet) return false;
+  const leader = leaderOf(world);
+  const server = leader === null ? undefined : processOf(world, leader);
+  if (server !== undefined && reachesQuorum(world, server.id)) {
+    const { length } = stableOf(server).slots.votes;
+    return reachedBy(world, server.id).every((each) => stableOf(each).slots.open > length);
+  }
+  // A server that reaches its leader begins no ballot.
+  const led = server === undefined ? [] : reachedBy(world, server.id).map(({ id }) => id);
+  const waiting = world.setup.config.proposers.filter(
+    (id) => processOf(world, id)?.status === 'up' && !led.includes(id),
+  );
+  return waiting.every((id) => isInVain(trace, id));
 }
 export const isHeartbeat = ({ type }: MultiMessage): boolean => type === 'Heartbeat' || type === 'HeartbeatReply';
 

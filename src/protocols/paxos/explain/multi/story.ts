@@ -18,6 +18,7 @@ import { nothing } from '../../model/multi/server';
 import { slotsFrom, voteIn, votesFrom } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { writeRequest } from '../dialect/request-words';
+import { inVain } from '../in-vain';
 import { reachedBy } from '../reached-by';
 import { withBallotColours } from '../story/ballot-colours';
 import {
@@ -164,7 +165,7 @@ function claims(past: MultiPast): readonly Claim[] {
       ? null
       : latestClaim(
           past,
-          (reached) => tell(past, reached),
+          (reached) => inVain(past, reached) ?? tell(past, reached),
           (act) => refused(past, act),
           writeRequest,
         );
@@ -182,6 +183,9 @@ function refused(past: MultiPast, act: Claim): Claim {
   const done = last(past.interventions);
   const { world } = past.head;
   const asked = done?.act.type === 'request' ? done.act.process : null;
+  const leader = leaderOf(world);
+  if (leader !== null && (done?.act.type === 'crash' || done?.act.type === 'die') && !reachesQuorum(world, leader))
+    return { ...act, because: say('because.leadsAlone', { name: nameIn(past, leader) }) };
   if (asked !== null && reachedBy(world, asked).length > 0 && !reachesQuorum(world, asked))
     return { ...act, because: say('because.cutOff') };
   const outcome = last(world.requests)?.outcome;

@@ -6,11 +6,11 @@ import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf } from '../../model/ballots';
-import { isQuorum, needed, type Phase } from '../../model/quorums';
+import { needed } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf, phaseOf } from '../group';
-import { reachedBy } from '../reached-by';
+import { acceptorsReached, hopelessPhase, inVain, isInVain } from '../in-vain';
 import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say } from './parts';
 
 type PaxosPast = Past<Paxos>;
@@ -21,7 +21,7 @@ export function claims(past: PaxosPast): readonly Claim[] {
       ? null
       : latestClaim(
           past,
-          (reached) => tell(past, reached),
+          (reached) => inVain(past, reached) ?? tell(past, reached),
           (act) => tellAct(past, act),
           writeRequest,
         );
@@ -35,6 +35,7 @@ export function refusals(past: PaxosPast): readonly Claim[] {
     const member = processOf(past.head.world, id);
     const ballot = contextOf(member)?.proposer.ballot;
     const begun = [...slice(past.milestones)].findLast((each) => each.milestone === 'prepared' && each.process === id);
+    if (isInVain(past, id)) return [];
     if (member?.status !== 'up' || begun === undefined || begun.facts.ballot !== ballot) return [];
     for (const step of slice(past.steps, begun.step)) {
       const acceptor = actorOf(step);
@@ -116,11 +117,8 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   }
   const terms = [rolesIn(past.setup), say('term.ballot')];
   const isGrid = quorums.type === 'grid';
-  if (Number(facts.ballot) > proposers.length) {
-    const phase = isGrid && hopelessPhase(past.head.world, process);
-    const more = phase ? { terms, because: say('because.noLine', { phase }) } : { terms };
-    return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, more);
-  }
+  if (Number(facts.ballot) > proposers.length)
+    return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
   const have = contextOf(processOf(past.head.world, process))?.proposer.promises.length ?? 0;
   const later = onlyFirst(past, reached);
   // The last promise and the proposal are one step. So the first attempt of a run stops at the promises before.
@@ -196,18 +194,6 @@ function duelIn(past: PaxosPast, world: World<Paxos> | null): readonly ProcessId
   const isInTurn = own.process === before?.process && rival.process === first?.process && own.process !== rival.process;
   return isInTurn && couldWin(own) && couldWin(rival) ? [own.process, rival.process] : [];
 }
-
-/** The first phase for which a proposer reaches no quorum. */
-function hopelessPhase(world: World<Paxos>, proposer: ProcessId): Phase | undefined {
-  const { quorums, acceptors } = world.setup.config;
-  const reached = acceptorsReached(world, proposer);
-  return (['promise', 'accept'] as const).find((phase) => !isQuorum(quorums, acceptors, phase, reached));
-}
-
-const acceptorsReached = (world: World<Paxos>, proposer: ProcessId): readonly ProcessId[] =>
-  processOf(world, proposer)?.status === 'up'
-    ? reachedBy(world, proposer).flatMap(({ id }) => (world.setup.config.acceptors.includes(id) ? id : []))
-    : [];
 
 /** Says that the last act has taken one of two proposers out of their duel. */
 function endOfDuel(past: PaxosPast, latest: Claim): Claim {

@@ -3,6 +3,8 @@ import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
 import type { Trace } from '../../../../kernel/trace';
 import { toArray } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
+import { isQuorum } from '../../model/quorums';
+import type { PaxosConfig } from '../../model/state';
 
 // How the checks of a story find what a sentence names.
 
@@ -25,3 +27,17 @@ export const reached = <P extends ProtocolTypes>(past: Trace<P>, milestone: stri
   toArray(past.milestones).filter(
     (each) => each.milestone === milestone && (name === undefined || each.process === idOf(past, name)),
   );
+
+/** Whether a process lacks the acceptors for one phase of a new ballot. */
+export function isOutOfReach<P extends ProtocolTypes & { readonly config: Pick<PaxosConfig, 'quorums' | 'acceptors'> }>(
+  past: Trace<P>,
+  { name }: Facts,
+): boolean {
+  const { processes, links } = past.head.world;
+  const { quorums, acceptors } = past.setup.config;
+  const own = processes.findIndex(({ id }) => id === idOf(past, name));
+  const near = processes.flatMap(({ id, status }, i) =>
+    acceptors.includes(id) && status === 'up' && !links[own]?.[i]?.cut && !links[i]?.[own]?.cut ? id : [],
+  );
+  return !isQuorum(quorums, acceptors, 'promise', near) || !isQuorum(quorums, acceptors, 'accept', near);
+}

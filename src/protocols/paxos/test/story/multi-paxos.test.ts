@@ -3,12 +3,12 @@ import { chosenValue } from '../../explain/multi/cluster';
 import { story } from '../../explain/multi/story';
 import type { MultiPaxos } from '../../model/multi/state';
 import { chaos } from '../multi-fixture';
-import { reached } from './evidence';
+import { isOutOfReach, reached } from './evidence';
 import { problemsIn, type Told } from './problems';
 import { told } from './told';
 
 const truths: Told<MultiPaxos> = {
-  ...{ story, wrongCards: () => [], lasting: {} },
+  ...{ story, wrongCards: () => [], lasting: { 'claim.inVain': isOutOfReach } },
   first: {
     'claim.slotChosen': (past, { slot, value }) =>
       chosenValue(past.head.world, Number(slot)) === value &&

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { story } from '../../explain/story/story';
 import type { Paxos } from '../../model/state';
 import { chaos } from '../setup-fixture';
-import { knownBy, processNamed, reached } from './evidence';
+import { isOutOfReach, knownBy, processNamed, reached } from './evidence';
 import { problemsIn, type Told, type Truth } from './problems';
 import { told } from './told';
 
@@ -13,6 +13,7 @@ const truths: Told<Paxos> = {
   ...{ story, wrongCards: () => [] },
   lasting: {
     'claim.duel': (past, { name, rival }) => [name, rival].every((each) => processNamed(past, each)?.status === 'up'),
+    'claim.inVain': isOutOfReach,
     'because.opening': ({ setup }) => setup.rulesOff.length === 0,
   },
   first: {
