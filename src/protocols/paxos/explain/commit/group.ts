@@ -52,11 +52,11 @@ export const savedVotes = ({ processes, setup }: World<PaxosCommit>): Reports =>
     setup.config.acceptors.includes(id) ? votesOf(disk.stable).map((votes) => ({ from: id, votes })) : [],
   );
 
-/** The acceptors that are up, and whether they are enough for both phases of a new ballot. */
+/** The acceptors that are neither down nor paused, and whether they are enough for both phases of a new ballot. */
 export function acceptorsLeft(world: World<PaxosCommit>) {
   const { config } = world.setup;
   const { quorums, acceptors } = config;
-  const up = acceptors.filter((id) => isRunning(processOf(world, id)));
+  const up = acceptors.filter((id) => processOf(world, id)?.status === 'up');
   const need = Math.max(needed(quorums, acceptors, 'promise'), needed(quorums, acceptors, 'accept'));
   const canFinish = isEnough(config, 'promise', up) && isEnough(config, 'accept', up);
   return { left: up.length, need, of: acceptors.length, quorums: quorums.type, canFinish };

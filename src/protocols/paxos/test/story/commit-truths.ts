@@ -33,7 +33,9 @@ const chosenAs = (past: CommitTrace, value: string): readonly number[] =>
     groupsWith(past, i, value).some((group) => suffices(past, 'accept', group)) ? [i] : [],
   );
 const upAcceptors = ({ head, setup }: CommitTrace): readonly ProcessId[] =>
-  head.world.processes.flatMap((each) => (setup.config.acceptors.includes(each.id) && isRunning(each) ? each.id : []));
+  head.world.processes.flatMap((each) =>
+    setup.config.acceptors.includes(each.id) && each.status === 'up' ? each.id : [],
+  );
 export const canFinish = (past: CommitTrace): boolean =>
   suffices(past, 'promise', upAcceptors(past)) && suffices(past, 'accept', upAcceptors(past));
 const isWhole = ({ head }: CommitTrace): boolean => head.world.links.every((row) => row.every(({ cut }) => !cut));
