@@ -23,7 +23,7 @@ import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
 import { stableOf } from '../cluster';
 import { entryName } from './entry-name';
-import { clockOf, unlessOff } from './event';
+import { clockOf, lostDisk, unlessOff } from './event';
 import { overviewOf } from './overview';
 import { ruleOff, say } from './say';
 
@@ -48,14 +48,11 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const values = { ...found.facts, ...missingEntry(past, found)?.name, name, other: second };
   const isRiskyRead = found.invariant === 'fresh-reads' && ['lease', 'leader', 'follower'].includes(config.reads);
   const cause = isRiskyRead ? `old.${config.reads}` : 'broken';
-  // Raft relies on what the disks keep.
-  const wiped = toArray(past.interventions).find(({ act }) => act.type === 'wipe')?.act;
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
-    wiped?.type === 'wipe' && rulesOff.length === 0
-      ? say('because.wiped', { name: nameIn(past, wiped.process) })
-      : (ruleOff(missed === undefined ? rulesOff : [missed]) ??
-        unlessOff(past, cause, { clock: clockOf(past.head.world, process as ProcessId) }));
+    lostDisk(past) ??
+    ruleOff(missed === undefined ? rulesOff : [missed]) ??
+    unlessOff(past, cause, { clock: clockOf(past.head.world, process as ProcessId) });
   return claim(say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {
     ...{ because, tone: 'broken', about: about(process as ProcessId) },
   });

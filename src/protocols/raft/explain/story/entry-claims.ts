@@ -13,7 +13,7 @@ import { votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, shortened, shortRequest } from './entry-name';
-import { clockOf, type Event, unlessOff } from './event';
+import { clockOf, type Event, lostDisk, unlessOff } from './event';
 import { lostWrites } from './lost-writes';
 import { areEnough, disksWith, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
@@ -140,9 +140,10 @@ export function dropped({ past, step, world, actor }: Event, { first, last }: Fa
   const values = { name: nameIn(world, actor), count, ...(isRepaired ? { added } : {}) };
   return claim(say(isRepaired ? 'claim.replaces' : 'claim.drops', values), news, {
     because:
-      term === null
+      lostDisk(past) ??
+      (term === null
         ? unlessOff(world, 'drops', { request: lost ? shortRequest(lost) : 'none', lost: lostIn(step.effects) })
-        : unlessOff(world, 'erased', { term }),
+        : unlessOff(world, 'erased', { term })),
     about: about(actor),
   });
 }

@@ -3,7 +3,8 @@ import type { ProcessId } from '../../../../kernel/ids';
 import type { RuleId } from '../../../../kernel/protocol';
 import type { Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
-import { processOf, type World } from '../../../../kernel/world';
+import { toArray } from '../../../../kernel/vector';
+import { nameIn, processOf, type World } from '../../../../kernel/world';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
 import { say } from './say';
@@ -63,4 +64,11 @@ export function unlessOff(
   const needed = reliesOn[id];
   const off = setup.rulesOff.find((rule) => needed?.some((each) => each === rule) ?? !answerRules.includes(rule));
   return off === undefined ? say(`because.${id}`, values) : say('because.ruleOff', { rule: off });
+}
+
+/** Raft relies on what the disks keep. So if all rules are on and a property is broken, a lost disk is the reason. */
+export function lostDisk(past: Past<Raft>): Sentence | null {
+  const wiped = toArray(past.interventions).find(({ act }) => act.type === 'wipe')?.act;
+  const isHarmed = wiped?.type === 'wipe' && past.violations.length > 0 && past.setup.rulesOff.length === 0;
+  return isHarmed ? say('because.wiped', { name: nameIn(past, wiped.process) }) : null;
 }

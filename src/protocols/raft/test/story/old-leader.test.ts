@@ -100,3 +100,11 @@ it('does not take the messages of a new leader beyond the cut for answers to a r
   const all = said(['---', ...led, 'partition S1 S2 S3 / S4 S5 S6 S7', 'S1 get x', 'run 1s'].join('\n'));
   expect(all.filter((each) => each.startsWith('S1 does not answer the read.')).length).toBeLessThanOrEqual(2);
 });
+
+it('does not call a dropped entry uncommitted if a lost disk has cost it its majority', () => {
+  const written =
+    'run 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\ncrash S5 S6 S7\nS1 set x 1\nrun 30ms\nexpect request 1 ok';
+  const all = said(`---\n${written}\nwipe S4\ncrash S1 S2 S3\nstart S4 S5 S6 S7\nrun 1s\nstart all\nrun 1s`);
+  const drops = all.filter((text) => /^S\d (drops|replaces)/.test(text));
+  expect(drops).toEqual([1, 2, 3].map(() => expect.stringContaining('S4 had lost its disk.')));
+});
