@@ -1,14 +1,17 @@
 import { unreachable } from '../../../../kernel/assert';
 import type { Token } from '../../../../kernel/story';
 import { nameIn, type World } from '../../../../kernel/world';
+import { sendersTo } from '../../../shared/upcoming';
+import { termAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
+import { contextOf, isOpen } from '../cluster';
 import { say } from './say';
 
 /** More entries than this become one token with the number of entries. */
 const mostEntries = 3;
 
-/** What a message will change on the card of its receiver. Heartbeats change nothing. */
+/** What a message will change on the card of its receiver. Most heartbeats change nothing. */
 export function tokens(message: RaftMessage, world: World<Raft>): readonly Token[] {
   const { term } = message;
   const token = (form: Token['form'], label: string, more: Partial<Token> = {}): Token => ({
@@ -26,6 +29,8 @@ export function tokens(message: RaftMessage, world: World<Raft>): readonly Token
       return [token(message.granted ? 'yes' : 'no', '', { era: 'vacant' })];
     case 'AppendEntries': {
       const { entries } = message;
+      if (entries.length === 0 && tellsCommit(message, world))
+        return [token('entry', String(term), { final: true, ...named('commit') })];
       if (entries.length > mostEntries) return [token('snapshot', `+${entries.length}`, named('copy'))];
       return entries.map((entry) => token('entry', String(entry.term), { era: entry.term, ...named('copy') }));
     }
@@ -44,4 +49,15 @@ export function tokens(message: RaftMessage, world: World<Raft>): readonly Token
     default:
       return unreachable(message);
   }
+}
+
+/** Whether a heartbeat on its way tells its receiver that an entry of this term is committed. */
+function tellsCommit(message: Extract<RaftMessage, { type: 'AppendEntries' }>, world: World<Raft>): boolean {
+  const { term, commitIndex } = message;
+  return world.processes.some((server) => {
+    const context = contextOf(server);
+    if (context === null || context.commitIndex >= commitIndex || termAt(context.stable.log, commitIndex) !== term)
+      return false;
+    return sendersTo(world, server.id, (each) => each === message).some((from) => isOpen(world, from, server.id));
+  });
 }

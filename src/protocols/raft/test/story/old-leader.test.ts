@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../i18n/translator';
 import type { Sentence } from '../../../../kernel/describe';
+import { inFlight } from '../../../../kernel/intervene';
 import { toArray } from '../../../../kernel/vector';
 import { tell } from '../../../../story/telling';
 import { raftEntry } from '../../entries';
@@ -107,4 +108,16 @@ it('does not call a dropped entry uncommitted if a lost disk has cost it its maj
   const all = said(`---\n${written}\nwipe S4\ncrash S1 S2 S3\nstart S4 S5 S6 S7\nrun 1s\nstart all\nrun 1s`);
   const drops = all.filter((text) => /^S\d (drops|replaces)/.test(text));
   expect(drops).toEqual([1, 2, 3].map(() => expect.stringContaining('S4 had lost its disk.')));
+});
+
+it('shows the message that tells a follower of a commit, also after its sender has died', () => {
+  const shownAfter = (commands: string) => {
+    const { world } = played(`---\nprotocol: raft\nservers: 2\n---\nrun settled\nleader set x 1\n${commands}`).head;
+    const tokens = inFlight(world).flatMap(({ parcel }) =>
+      parcel.type === 'message' ? raftEntry.story.tokens(parcel.message, world) : [],
+    );
+    return tokens.map(({ form, final }) => [form, final]);
+  };
+  expect(shownAfter('run until request 1 ok\ncrash leader')).toEqual([['entry', true]]);
+  expect(shownAfter('run settled\nrun until any sends AppendEntries')).toEqual([]);
 });
