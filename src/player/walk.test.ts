@@ -8,6 +8,7 @@ import { currentTrace } from './selectors';
 import { stopAfter } from './stops';
 import { endOf, lastStep } from './timeline';
 import { toldRun } from './told-run';
+import { hasEnded } from './transport';
 import { walkOver } from './walk';
 
 const text = '---\nservers: 3\nseed: 3\n---\nrun leaderElected\nnote "Here."\nrun settled\n';
@@ -161,5 +162,21 @@ describe('a talk', () => {
     walk.end();
     endLockStep();
     expect([...seen]).toEqual(instants);
+  });
+
+  it('goes from the result of a comparison to its beginning, but only at the first press', () => {
+    const clock = stillClock();
+    const first = playerOf(text, clock);
+    installPlayer(first);
+    beginLockStep(playerOf(text, clock), clock);
+    const walk = walkOver(player, () => true);
+    const isOverAfterPress = [1, 2].map(() => {
+      first.getState().toEnd();
+      walk.on();
+      return hasEnded(first.getState());
+    });
+    walk.end();
+    endLockStep();
+    expect(isOverAfterPress).toEqual([false, true]);
   });
 });

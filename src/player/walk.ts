@@ -1,4 +1,5 @@
-import type { Instant } from '../kernel/ids';
+import { type Instant, instant } from '../kernel/ids';
+import { startOfStory } from './beginning';
 import type { PlayerState } from './contract';
 import { deedIn } from './lock-step';
 import { lockStep } from './pair';
@@ -26,6 +27,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   };
   const runs = (): readonly PlayerState[] => (lockStep.getState().pair?.runs ?? [player]).map((run) => run.getState());
   let hasActed = false;
+  let walked: readonly PlayerStore[] | undefined;
   const stop = player.subscribe((state, before) => {
     const { playhead, isPlaying, step } = state;
     // It would cover the chapters, and it means nothing to an audience.
@@ -44,6 +46,12 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   });
   return {
     on: () => {
+      const pair = lockStep.getState().pair?.runs;
+      const isFirst = pair !== walked;
+      walked = pair;
+      // A comparison opens at its result. The first press goes to where its story begins.
+      if (pair !== undefined && isFirst && runs().every(hasEnded))
+        return arrive(instant(Math.min(...runs().map(startOfStory))));
       const next = goal ?? stopAfter(runs());
       if (next === null) {
         // A run that never comes to rest has more to say than the page knows.
