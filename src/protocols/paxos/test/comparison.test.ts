@@ -43,7 +43,7 @@ it.each([
   ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
   ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
   ['paxos-commit-same-crash', 'two-phase-same-crash', 'have committed', 'blocked'],
-  ['raft-same-crash', 'zookeeper-same-crash', 'is lost', 'survives'],
+  ['raft-same-crash', 'zookeeper-same-crash', 'Raft loses', 'survives'],
 ])('the comparison of %s and %s opens with the results of both', (first, second, ...results) => {
   expect(openings(first, second)).toEqual(results.map((result) => expect.stringContaining(result)));
 });
