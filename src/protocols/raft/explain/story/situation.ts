@@ -173,6 +173,7 @@ function oldEntry(world: World<Raft>): Claim | null {
     news,
     {
       ...{ because: say('because.oldEntry', { term, now }), about: about(leader.id, ...have), isKey: true },
+      terms: [say('term.block')],
       next: ifErased(world, leader.id, { index, term }) ?? ifDies(world, leader.id),
     },
   );
