@@ -14,9 +14,15 @@ export const shortRequest = (request: RaftRequest): string => shortened(writeReq
 export const writeText = (write: Write): string =>
   write.type === 'set' ? `${write.key} = ${write.value}` : `${write.key} + 1`;
 
+/** A long key must leave room for the value, because two writes of one key differ only there. */
+const withShortKey = (write: Write): Write =>
+  write.type === 'set'
+    ? { ...write, key: shortened(write.key, Math.max(3, longest.write - 3 - write.value.length)) }
+    : write;
+
 /** Claims and tallies name a write by its value, and any other entry by its term, like the boxes. */
 export function entryName(command: Command | RaftRequest | undefined, term: number): Facts {
   const write = writeIn(command);
-  const entry = write === null ? '' : shortened(writeText(write), longest.write);
+  const entry = write === null ? '' : shortened(writeText(withShortKey(write)), longest.write);
   return { kind: write !== null ? 'set' : command?.type === 'members' ? 'members' : 'other', entry, term };
 }

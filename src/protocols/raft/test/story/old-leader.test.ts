@@ -121,3 +121,7 @@ it('shows the message that tells a follower of a commit, also after its sender h
   expect(shownAfter('run until request 1 ok\ncrash leader')).toEqual([['entry', true]]);
   expect(shownAfter('run settled\nrun until any sends AppendEntries')).toEqual([]);
 });
+
+it('shortens the key of a long write before its value', () => {
+  expect(said('---\nrun settled\nleader set colour red\nrun settled').at(-1)).toMatch(/^col… = red is committed/);
+});
