@@ -19,10 +19,10 @@ export function nextQuestion(state: PlayerState): Claim['next'] {
 }
 
 /**
- * At the end of a run that has no question of its own: what to repair or to break next. The same object each time, because a
+ * At the end of a run that has no question of its own: what to repair, to break or to ask for next. The same object each time, because a
  * component selects it.
  */
-const whatNext = oncePer(({ place }: Story<ProtocolTypes>) =>
+const whatNext = oncePer(({ place, write }: Story<ProtocolTypes>) =>
   oncePer((world: AnyWorld): WhatIf | null => {
     if (hasCutLink(world)) return { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
     const leader = world.processes.find((process) => {
@@ -31,7 +31,9 @@ const whatNext = oncePer(({ place }: Story<ProtocolTypes>) =>
     });
     const dead = world.processes.find((process) => lifeOf(process) === 'down');
     const chosen = leader ?? dead;
-    if (chosen === undefined) return null;
+    const request = world.requests.length === 0 ? write(world, null) : null;
+    if (chosen === undefined)
+      return request === null ? null : { asks: { id: 'story.ask.request', values: {} }, commands: [request] };
     const name = nameIn(world, chosen.id);
     return chosen === leader
       ? { asks: { id: 'story.ask.dies', values: { name } }, commands: [`crash ${name}`] }
