@@ -84,3 +84,9 @@ it('leaves out the states that a proposer cannot enter', () => {
   const { children } = portrait.chart('proposer', setup as never);
   expect(children.map(({ key }) => key)).toEqual(['idle', 'preparing', 'proposing', 'waiting', 'done']);
 });
+
+it('tells participants from acceptors in a group of eleven', () => {
+  const text = '---\nacceptors: 7\n---\nrun settled\nP1 transfer 10\nrun until P2 sends Vote\n';
+  expect(cardsOf(text, measure({ width: 1440, height: 900 }, false), 'paxos-commit')).toContain('>prepared<');
+  expect(cardsOf(text, projector, 'paxos-commit')).toMatch(/"card-name"[^>]*>A7</);
+});

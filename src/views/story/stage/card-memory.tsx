@@ -132,7 +132,8 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
 
 /** In a large group: the number of the process, and the colour of its vote. */
 function ColumnMemory({ box, row, sizes, name, place, top }: MemoryProps): JSX.Element {
-  const number = name.replace(/^\D+(?=\d)/, '');
+  // Processes of different kinds have the same numbers, so the letter stays while it has room.
+  const number = box.width > 2 * sizes.name ? name : name.replace(/^\D+(?=\d)/, '');
   const size = Math.min(sizes.name * 0.7, (box.width * 0.85) / textWidth(number, 1));
   const ballot = place.life === 'up' ? place.stance.find(isToken) : undefined;
   return (

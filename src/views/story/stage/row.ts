@@ -43,9 +43,10 @@ export interface Row {
 
 const mostWide = 5;
 const mostNarrow = 9;
+const mostOnLaptop = 12;
 
 export function formOf(count: number, { kind }: Measures): CardForm {
-  if (count > mostNarrow) return 'column';
+  if (count > (kind === 'laptop' ? mostOnLaptop : mostNarrow)) return 'column';
   if (kind === 'phone') return 'stacked';
   return count > mostWide ? 'narrow' : 'wide';
 }
