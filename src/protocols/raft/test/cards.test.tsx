@@ -93,3 +93,8 @@ it('strikes out the entries that a follower drops, until its disk has erased the
   const position = scenes.findIndex(({ claim }) => claim.says.id.endsWith('replaces'));
   expect(stopOf(player.getState(), position)).toBe(scenes[position]?.at ?? -1);
 });
+
+it('numbers the entries on a laptop too, while the sentence speaks of an index', () => {
+  const text = '---\nprotocol: raft\n---\nrun settled\nleader set x 1\nrun committed';
+  expect(cardsOf(text, { width: 1440, height: 900 })).toMatch(/"card-kept"[^>]*>2</);
+});

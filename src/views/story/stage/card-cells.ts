@@ -51,12 +51,10 @@ export interface Columns {
   readonly from: number;
   readonly to: number;
   readonly height: number;
-  /** Whether the sentence speaks of an index. */
-  readonly isNumbered: boolean;
 }
 
 /** Null if the label of an entry already says which one it is. In Raft, it is only the term. */
-export function columnsOf(places: readonly Place[], room: number, height: number, isNumbered = false): Columns | null {
+export function columnsOf(places: readonly Place[], room: number, height: number): Columns | null {
   const cells = places.flatMap((place) => place.cells);
   if (cells.length === 0 || cells.some(({ label, era }) => label !== String(era))) return null;
   const to = 1 + Math.max(...cells.map(({ slot }) => slot));
@@ -64,7 +62,7 @@ export function columnsOf(places: readonly Place[], room: number, height: number
   const whole = Math.min(height, Math.floor((room + near) / to) - near);
   const size = whole >= 11 ? whole : height * 0.66;
   const most = (room + near) / (size + near);
-  return { from: to <= most ? 0 : Math.min(to - 1, to - Math.floor(most - 0.6)), to, height: size, isNumbered };
+  return { from: to <= most ? 0 : Math.min(to - 1, to - Math.floor(most - 0.6)), to, height: size };
 }
 
 const near = 3;

@@ -15,7 +15,7 @@ const widths = { margin: 56, epoch: 150, name: 180, full: 221 };
 
 /** The lower half of a card: the log, and what else is on disk. */
 export function Disk(props: CardProps): JSX.Element {
-  const { box, row, sizes, place, words, columns = null } = props;
+  const { box, row, sizes, place, words, columns = null, isNumbered = false } = props;
   if (row.form === 'column') return <ColumnCells {...props} />;
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';
@@ -29,7 +29,7 @@ export function Disk(props: CardProps): JSX.Element {
   const marks = [height, height * 0.75].map(marksOf).find(({ pieces }) => pieces.length > 0) ?? marksOf(height);
   const textRoom = isStacked ? box.width - (box.width < widths.margin ? 1 : 8) : room;
   // The indexes above the log take the room of one row.
-  const mostRows = columns?.isNumbered ? 1 : 2;
+  const mostRows = isNumbered ? 1 : 2;
   const isTextOnly = hasTwoLines && !isStacked && place.cells.length + marks.width === 0;
   const lineWith = (count: number, smallest = 0) => {
     const shown = sentences.slice(0, count);
@@ -63,7 +63,8 @@ export function Disk(props: CardProps): JSX.Element {
   // If a label says which entry it is, the newest one tells how long the log is. Then a wide card keeps its epoch.
   const least = box.width < widths.epoch || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
   const { texts, cells, taken } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
-  const numbered = columns?.isNumbered ? cells.places.filter(({ cell }) => cell.where !== 'missing') : [];
+  const numbered =
+    isNumbered && (isStacked || hasTwoLines) ? cells.places.filter(({ cell }) => cell.where !== 'missing') : [];
   const stackedY = line + (numbered.length > 0 ? 14 + cells.height / 2 : 21);
   // Two rows of text push the log down, and without a log they stand in the middle.
   const twoRows = isTextOnly ? (bottom - line) / 2 : Math.max(20, sizes.kept);
@@ -102,7 +103,14 @@ export function Disk(props: CardProps): JSX.Element {
       ))}
       <Pieces line={marks} x={cells.width === 0 ? x : x + cells.width + apart} y={y} />
       {numbered.map(({ cell: { slot }, x: middle }) => (
-        <text key={slot} className="card-kept" x={x + middle} y={line + 11} fontSize="12" textAnchor="middle">
+        <text
+          key={slot}
+          className="card-kept"
+          x={x + middle}
+          y={y - cells.height / 2 - 3}
+          fontSize={isStacked ? 12 : sizes.kept * 0.7}
+          textAnchor="middle"
+        >
           {slot + 1}
         </text>
       ))}

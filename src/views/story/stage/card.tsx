@@ -18,6 +18,8 @@ export interface CardProps {
   readonly before: string | null;
   readonly words: Translate;
   readonly columns?: Columns | null;
+  /** Whether the sentence speaks of an index. */
+  readonly isNumbered?: boolean;
 }
 
 /** A process: memory above the line, the disk below it. */

@@ -36,7 +36,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   useSlide(picture, row);
   const isNumbered = useScene()?.claim.says.values.index !== undefined;
   const room = (row.boxes[0]?.width ?? 0) - 4;
-  const columns = row.form === 'stacked' ? columnsOf(places, room, sizes.cell, isNumbered) : null;
+  const columns = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
   const choose = (id: ProcessId): void =>
     player.getState().select(chosen?.id === id && !hasActed ? null : { type: 'process', id });
   const chooseByKey = (event: KeyboardEvent, id: ProcessId): void => {
@@ -77,7 +77,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
             data-life={place.life}
             data-era={place.era}
           >
-            <Card {...{ box, row, sizes, name, place, before, words, columns }} />
+            <Card {...{ box, row, sizes, name, place, before, words, columns, isNumbered }} />
             {box.id === chosen?.id && <Outline box={box} {...edgesOf(place, row, sizes)} />}
           </g>
         );
