@@ -15,3 +15,7 @@ export function startOfStory(state: PlayerState): Instant {
   const lastBoot = at(steps, setup.processes.length - 1)?.at ?? 0;
   return opening === null ? state.playhead : instant(Math.max(opening.at, lastBoot));
 }
+
+/** Where the earliest of these stories begins. */
+export const startOfStories = (states: readonly PlayerState[]): Instant =>
+  instant(Math.min(...states.map(startOfStory)));

@@ -12,7 +12,7 @@ import {
   placeAt,
   steppedTo,
 } from './advance';
-import { startOfStory } from './beginning';
+import { startOfStories } from './beginning';
 import { withTrace } from './branches';
 import { toldNext } from './calm';
 import type { Notice, Player, PlayerActions, PlayerState } from './contract';
@@ -88,7 +88,7 @@ export function createTransports(
     // At the end of the story, it starts again where it opened.
     if (states().every(isOver)) {
       moveTo(states().map(beginningOf));
-      seek(instant(Math.min(...states().map(startOfStory))));
+      seek(startOfStories(states()));
     } else foretell();
     setAll({ isPlaying: true });
     playback.wake();

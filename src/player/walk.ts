@@ -1,5 +1,5 @@
-import { type Instant, instant } from '../kernel/ids';
-import { startOfStory } from './beginning';
+import type { Instant } from '../kernel/ids';
+import { startOfStories } from './beginning';
 import type { PlayerState } from './contract';
 import { deedIn } from './lock-step';
 import { lockStep } from './pair';
@@ -50,8 +50,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
       const isFirst = pair !== walked;
       walked = pair;
       // A comparison opens at its result. The first press goes to where its story begins.
-      if (pair !== undefined && isFirst && runs().every(hasEnded))
-        return arrive(instant(Math.min(...runs().map(startOfStory))));
+      if (pair !== undefined && isFirst && runs().every(hasEnded)) return arrive(startOfStories(runs()));
       const next = goal ?? stopAfter(runs());
       if (next === null) {
         // A run that never comes to rest has more to say than the page knows.

@@ -1,5 +1,4 @@
-import { instant } from '../../kernel/ids';
-import { startOfStory } from '../../player/beginning';
+import { startOfStories, startOfStory } from '../../player/beginning';
 import type { CommandProblem, ScenarioSource } from '../../player/contract';
 import { partedAt, twinsIn } from '../../player/differences';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
@@ -44,10 +43,10 @@ export function openBeside(player: PlayerStore, source: ScenarioSource, workshop
     putBeside(player, made.run, workshop);
     player.getState().toEnd();
   } else {
-    const start = Math.min(startOfStory(current), startOfStory(other));
+    const start = startOfStories([current, other]);
     current.openDialog(null);
     beginLockStep(made.run, clock);
-    player.getState().stopAt(instant(start));
+    player.getState().stopAt(start);
     if (!isStartByHand()) player.getState().play();
   }
   return null;
