@@ -5,6 +5,7 @@ import { at, last, slice } from '../../../../kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
+import { isTwoPhase } from '../../model/commit/participant';
 import type { Value } from '../../model/commit/state';
 import { needed } from '../../model/quorums';
 import { inVain } from '../in-vain';
@@ -23,10 +24,8 @@ export function claims(past: CommitPast): readonly Claim[] {
   return [...brokenClaims(past), latest ?? opening(past)];
 }
 
-/** Whether only the coordinator can finish, as in two-phase commit. */
-const isTwoPhase = ({ setup }: CommitPast): boolean => setup.config.acceptors.length === 1;
 const variant = (past: CommitPast): string =>
-  isTwoPhase(past) ? 'twoPhase' : past.setup.config.direct ? 'direct' : 'paxos';
+  isTwoPhase(past.setup) ? 'twoPhase' : past.setup.config.direct ? 'direct' : 'paxos';
 
 /** The values for a list of names. English joins two names with "and", and counts more than two. */
 const listOf = (past: CommitPast, ids: readonly ProcessId[]): Facts => {
@@ -77,10 +76,10 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       if (earlier(past, reached, isSame)) return null;
       const to = nameIn(past, facts.to as ProcessId);
       const waiting = past.setup.config.participants.filter((id) => isWaiting(world, id));
-      if (isTwoPhase(past) && !isRunning(processOf(world, facts.to as ProcessId)) && waiting.length > 0)
+      if (isTwoPhase(past.setup) && !isRunning(processOf(world, facts.to as ProcessId)) && waiting.length > 0)
         return claimOf('stillBlocked', process, { ...listOf(past, waiting), to }, { about: about(...waiting) });
       const hope = !acceptorsLeft(world).canFinish ? 'tooFew' : hasCutLink(world) ? 'cut' : 'paxos';
-      const kind = isTwoPhase(past) ? 'twoPhase' : hope;
+      const kind = isTwoPhase(past.setup) ? 'twoPhase' : hope;
       return claimOf('asksToFinish', process, { ...values, to, kind });
     }
     case 'prepared':
@@ -202,7 +201,8 @@ function tellDeath(past: CommitPast, act: Claim, process: ProcessId): Claim {
   const waiting = past.setup.config.participants.filter((id) => isWaiting(world, id));
   if (!leaders.includes(process) || waiting.length === 0) return act;
   const values = { ...listOf(past, waiting), name: nameIn(past, process) };
-  if (isTwoPhase(past)) return { ...act, ...claimOf('blocked', process, values, { chapter: say('chapter.blocked') }) };
+  if (isTwoPhase(past.setup))
+    return { ...act, ...claimOf('blocked', process, values, { chapter: say('chapter.blocked') }) };
   const { canFinish, ...left } = acceptorsLeft(world);
   // During a cut, the number of acceptors does not say whether they can finish.
   if (canFinish && hasCutLink(world)) return act;

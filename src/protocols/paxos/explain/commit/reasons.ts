@@ -1,6 +1,7 @@
 import type { Finding, Question } from '../../../../kernel/describe';
 import type { Facts } from '../../../../kernel/protocol';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import { isTwoPhase } from '../../model/commit/participant';
 import type { PaxosCommit } from '../../model/commit/state';
 import { countedAt } from '../explainer';
 import { findingOf, say } from '../story/parts';
@@ -30,7 +31,7 @@ export function reasons(world: World<PaxosCommit>, { about, kind }: Question): r
   // With this count, the page shows the votes below the answer.
   const count = { have: saved[0] ?? 0, need };
   const [only] = config.acceptors;
-  if (only !== undefined && config.acceptors.length === 1 && !isRunning(processOf(world, only)))
+  if (only !== undefined && isTwoPhase({ config }) && !isRunning(processOf(world, only)))
     return [because('onlyCoordinator', { name: nameIn(world, only) }, count)];
   if (!canFinish) return [{ ...findingOf(say('because.tooFewLeft', values), false), count }];
   if (enough) return [because('notTold', {}, count)];

@@ -8,7 +8,7 @@ import type { CommitConfig, Decision, Reports, Value, Vote } from './state';
 export const textOf = (vote: Vote | null): string => (vote === null ? '-' : `${vote.ballot}: ${vote.value}`);
 
 /** The acceptors that have this vote for an instance. */
-export const votersOf = (reports: Reports, instance: number, vote: Vote | null): readonly ProcessId[] =>
+const votersOf = (reports: Reports, instance: number, vote: Vote | null): readonly ProcessId[] =>
   reports.flatMap(({ from, votes }) => (vote !== null && textOf(votes[instance] ?? null) === textOf(vote) ? from : []));
 
 export const isEnough = ({ quorums, acceptors }: CommitConfig, phase: Phase, have: readonly ProcessId[]): boolean =>
