@@ -90,3 +90,8 @@ it('tells participants from acceptors in a group of eleven', () => {
   expect(cardsOf(text, measure({ width: 1440, height: 900 }, false), 'paxos-commit')).toContain('>prepared<');
   expect(cardsOf(text, projector, 'paxos-commit')).toMatch(/"card-name"[^>]*>A7</);
 });
+
+it('gives the promise and the missing vote a row each, if the disk has room for two', () => {
+  const text = '---\n---\nrun settled\nP1 propose x\nrun until P1 sends Accept\ndrop Accept P1 -> A3\nrun settled\n';
+  expect(cardsOf(text, measure({ width: 1440, height: 900 }, false))).toContain('>nothing accepted<');
+});
