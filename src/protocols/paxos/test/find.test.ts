@@ -10,6 +10,8 @@ describeSearch([
   ['What is the difference between Basic Paxos and Multi-Paxos?', 'paxos-or-multi-paxos'],
   ['Paxos 有哪些角色', 'paxos-one-value'],
   ['What are the roles in Paxos?', 'paxos-one-value'],
+  ['what happens if most acceptors die', 'paxos-majority-dies', 'Paxos'],
+  ['Paxos majority of acceptors dead', 'paxos-majority-dies'],
   ['Paxos 的过程', 'paxos-one-value'],
   ['How can a livelock in Paxos be avoided?', 'paxos-duel'],
   ['Paxos 中两个提议者同时提案会怎样？', 'paxos-duel'],
