@@ -37,10 +37,22 @@ function tell(past: FastPast, reached: Milestone): Claim | null {
     case 'accepted':
       return accepted(past, reached, values);
     case 'learned':
-      return firstToLearn(past, reached, { next: null });
+      return (
+        firstToLearn(past, reached, { next: null }) ??
+        (isLate(past, reached) ? claimOf('learned', process, values) : null)
+      );
     default:
       return null;
   }
+}
+
+/** Whether a process has proposed after somebody knew the value. The story has followed that attempt, so it must tell its end. */
+function isLate({ milestones }: FastPast, { process }: Milestone): boolean {
+  const all = [...slice(milestones)];
+  const since = all.slice(all.findIndex(({ milestone }) => milestone === 'learned'));
+  return since.some(
+    (each) => each.process === process && (each.milestone === 'prepared' || each.milestone === 'proposed'),
+  );
 }
 
 const happenedIn = (past: FastPast, { step }: Milestone, milestone: string): boolean =>

@@ -50,3 +50,9 @@ describe('the story of Fast Paxos', () => {
     expect(Math.max(...counts)).toBe(2);
   });
 });
+
+it('tells the end of a late attempt', () => {
+  const chosen = ['run settled', 'P2 propose x', 'run settled', 'restart P1', 'run 1ms'];
+  const { said } = told('protocol: fast-paxos', ...chosen, 'crash A1', 'P1 propose y', 'run settled');
+  expect(said.at(-2)).toBe('P1 knows that x is chosen.');
+});
