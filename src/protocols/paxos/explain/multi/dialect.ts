@@ -25,8 +25,8 @@ export const dialect: Dialect<MultiPaxos> = {
   requests: [form('propose VALUE', 'propose x', 'propose')],
   readRequest(words) {
     const read = readRequest(words);
-    if (!read.ok) return read;
-    return read.value.type === 'propose' ? { ok: true, value: read.value } : fail(0, 'scenario.oneOf propose');
+    if (read.ok && read.value.type === 'propose') return { ok: true, value: read.value };
+    return read.ok || words[0]?.toLowerCase() !== 'propose' ? fail(0, 'scenario.oneOf propose') : read;
   },
   writeRequest,
   expectations: [

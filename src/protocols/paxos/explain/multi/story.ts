@@ -11,7 +11,7 @@ import {
   type Tally,
   type Token,
 } from '../../../../kernel/story';
-import { at, last } from '../../../../kernel/vector';
+import { at, last, slice } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, ifDies, news, placeCache, plainPlace } from '../../../shared/story';
 import { nothing } from '../../model/multi/server';
@@ -169,7 +169,9 @@ function claims(past: MultiPast): readonly Claim[] {
           (act) => refused(past, act),
           writeRequest,
         );
-  return [...brokenClaims(past), latest ?? opening(past)];
+  const lost = lostValue(past);
+  const isNewer = lost !== null && (lost.step ?? 0) >= (latest?.step ?? 0);
+  return [...brokenClaims(past), isNewer ? lost : (latest ?? opening(past))];
 }
 
 const opening = ({ setup }: MultiPast): Claim =>
@@ -205,7 +207,9 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
   const { process, milestone, facts, step } = reached;
   const values = { ...facts, name: nameIn(past, process), quorums: past.setup.config.quorums.type };
   const context = contextOf(processOf(past.head.world, process));
-  if (context === null || facts.value === nothing || milestone === 'steppedDown') return null;
+  if (context === null || facts.value === nothing) return null;
+  if (milestone === 'steppedDown')
+    return hasLed(past, reached) ? claimOf('stepsDown', process, values, { because: say('because.givesUp') }) : null;
   if (milestone === 'accepted') return isChoice(past, reached) ? claimOf('slotChosen', process, values) : null;
   const dies = ifDies(past.head.world, process);
   if (milestone === 'chosen') return claimOf('slotKnown', process, values, { next: dies });
@@ -221,6 +225,22 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
   if (found?.type === 'because' && found.facts.value !== nothing)
     return claimOf('finishes', process, { ...values, ...found.facts }, { chapter });
   return claimOf('leadsAll', process, values, { chapter, next: dies });
+}
+
+const hasLed = ({ milestones }: MultiPast, { process, facts }: Milestone): boolean =>
+  [...slice(milestones)].some(
+    (each) => each.milestone === 'leads' && each.process === process && each.facts.ballot === facts.ballot,
+  );
+
+/** The last client that has lost its slot to the value of another leader. */
+function lostValue({ head: { world } }: MultiPast): Claim | null {
+  const lost = [...slice(world.requests)].flatMap(({ target: process, request, outcome }) =>
+    outcome?.type === 'answered' && outcome.result.error === 'LOST' ? [{ process, request, step: outcome.step }] : [],
+  );
+  const newest = lost.toSorted((a, b) => a.step - b.step).at(-1);
+  if (newest === undefined) return null;
+  const { process, request, step } = newest;
+  return claimOf('lost', process, { name: nameIn(world, process), value: request.value }, { step });
 }
 
 /** Whether this vote was the one that completed the first quorum of its slot. */

@@ -1,14 +1,28 @@
 import { expect, it } from 'vitest';
-import { chosenValue } from '../../explain/multi/cluster';
+import { toArray } from '../../../../kernel/vector';
+import { chosenValue, stateOf } from '../../explain/multi/cluster';
 import { story } from '../../explain/multi/story';
 import type { MultiPaxos } from '../../model/multi/state';
 import { chaos } from '../multi-fixture';
-import { isOutOfReach, reached } from './evidence';
+import { isOutOfReach, processNamed, reached } from './evidence';
 import { problemsIn, type Told } from './problems';
 import { told } from './told';
 
 const truths: Told<MultiPaxos> = {
-  ...{ story, wrongCards: () => [], lasting: { 'claim.inVain': isOutOfReach } },
+  ...{
+    story,
+    wrongCards: () => [],
+    lasting: {
+      'claim.inVain': isOutOfReach,
+      'claim.lost': ({ head }, { value }) =>
+        toArray(head.world.requests).some(
+          ({ request, outcome }) =>
+            request.value === value && outcome?.type === 'answered' && outcome.result.error === 'LOST',
+        ),
+      'claim.stepsDown': (past, { name }) =>
+        processNamed(past, name)?.status !== 'up' || stateOf(processNamed(past, name)) !== 'leading',
+    },
+  },
   first: {
     'claim.slotChosen': (past, { slot, value }) =>
       chosenValue(past.head.world, Number(slot)) === value &&
@@ -34,4 +48,30 @@ it('does not repeat a crash when a server gives up its ballot', () => {
   const { said } = told(setup, 'run 1ms', 'crash S3', 'timer S1 silence in 0ms', 'run 50ms');
   expect(said.filter((text) => text === 'S3 dies.')).toHaveLength(1);
   expect(said.at(-2)).toBe('S1 gives up ballot 1.');
+});
+
+it('tells the end of a split brain: the old leader steps down, and its client learns of the loss', () => {
+  const split = [
+    'run 1ms',
+    'timer S1 silence in 0ms',
+    'run settled',
+    'partition S1 S2 / S3 S4 S5',
+    'S1 propose a',
+    'run 600ms',
+  ];
+  const { said } = told(
+    'protocol: multi-paxos\nservers: 5',
+    ...split,
+    'leader propose c',
+    'run 100ms',
+    'heal',
+    'run settled',
+  );
+  expect(said.slice(said.indexOf('The network heals.')).join(' ')).toMatch(
+    /S1 no longer leads.*S1 tells its client that a is lost/,
+  );
+});
+
+it('offers no request that it does not take', () => {
+  expect(() => told('protocol: multi-paxos', 'S1 zzz')).toThrow(/"what":"propose"/);
 });
