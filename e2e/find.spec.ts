@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { openPage, stage } from './ensemble-page';
+import { openPage, pick, stage } from './ensemble-page';
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/');
@@ -196,4 +196,15 @@ test('a search for seven servers opens the form with seven', async ({ page }) =>
   await page.getByTestId('build').click();
   await page.keyboard.press('End');
   await expect(page.getByTestId('claim')).toHaveText('S7 leads epoch 1.');
+});
+
+test('a command that fitted the first letters does not stay in the list', async ({ page }) => {
+  await pick(page, 'rec-5');
+  const offer = page.getByText(/^What if S3 dies now/);
+  while (!(await offer.isVisible())) await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('/');
+  await page.getByTestId('find').fill('what');
+  await expect(page.getByTestId('find-command')).toHaveCount(2);
+  await page.getByTestId('find').fill('odd number');
+  await expect(page.getByTestId('find-command')).toHaveCount(0);
 });

@@ -39,7 +39,7 @@ export function Choices({ group, choices, registry, kind, isAnswered, active, ac
         {choices.map((choice, place) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field handles the keys
           <div
-            key={idOf(choice)}
+            key={typeof choice === 'string' ? choice : idOf(choice)}
             id={choiceId(place)}
             className={`find-choice is-${kind}`}
             role="option"
