@@ -104,6 +104,7 @@ describeSearch([
   ['Raft client sessions', 'raft-retry'],
   ['Raft 客户端会话', 'raft-retry'],
   ['Raft exactly once', 'raft-retry'],
+  ['What is the difference between an epoch and a term?', 'raft-same-crash'],
   ['Raft 幂等', 'raft-retry'],
   ['Raft 怎么保证已提交的日志不丢？', 'raft-leader-completeness'],
   ['Raft 提交的日志会丢吗', 'raft-leader-completeness'],

@@ -67,7 +67,6 @@ describe('the search over the shipped runs and the actions of the page', () => {
     '微服务网关限流',
     'Why does S1 ask for votes too?',
     'Why does A1 refuse x?',
-    'What is the difference between an epoch and a term?',
     'Why does the coordinator write to disk first?',
   ])('knows that it has no answer to "%s"', (query) => {
     expect(ask(query).isAnswer).toBe(false);
