@@ -72,6 +72,9 @@ export function besideOf(source: ScenarioSource, { entries, scenarios }: Registr
   return scenarios.find(({ id }) => id === wanted);
 }
 
+/** Whether only two runs together answer the question of this one. */
+export const isAboutBoth = ({ parts }: ScenarioSource): boolean => parts.fields.compares !== undefined;
+
 /** Whether two protocols are of one family, such as 2PC and 3PC. Only these have the same commands and words. */
 export const areAkin = (one: ProtocolEntry, other: ProtocolEntry | undefined): boolean =>
   one.portrait.catalogue === other?.portrait.catalogue;

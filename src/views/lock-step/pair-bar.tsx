@@ -6,6 +6,7 @@ import { sentenceOfAct } from '../../player/command-text';
 import type { PlayerState } from '../../player/contract';
 import { type Difference, isSameNetwork, type Two } from '../../player/differences';
 import { declineOffer, endLockStep, setMirrored, takeOffer } from '../../player/lock-step';
+import { isAboutBoth } from '../../player/opening';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
@@ -24,7 +25,6 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   // An embedded page has texts as on a projector.
   const hasControls = useStoryMeasures().kind !== 'projector';
   const { now, networks, parting, acts } = useDifferences(pair);
-  const isOver = usePlayer(() => pair.runs.every((run) => hasEnded(run.getState())));
   // An act in only one run is a difference too, even if no process shows it yet.
   const isActed = now?.length === 0 && isSameNetwork(networks) && acts.some(({ length }) => length > 0);
   return (
@@ -46,11 +46,8 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       ) : (
         <OfferText offer={pair.offer} />
       )}
-      {isOver && hasControls && parting === null ? (
-        <button type="button" data-testid="again" onClick={() => player.getState().play()}>
-          {t('lock-step.again')}
-        </button>
-      ) : parting === null || pair.offer !== null ? null : (
+      {hasControls ? <Again pair={pair} /> : null}
+      {parting === null || pair.offer !== null ? null : (
         <button type="button" data-testid="parting" onClick={() => player.getState().stopAt(parting)}>
           {t('lock-step.parting')}
         </button>
@@ -76,7 +73,8 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
 }
 
 /** What a speaker needs of the bar. */
-export function PairSigns({ pair: { offer } }: { readonly pair: Pair }): JSX.Element {
+export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
+  const { offer } = pair;
   const end = useWords()('lock-step.end');
   const isPlaying = usePlayer((state) => state.isPlaying);
   return (
@@ -96,13 +94,34 @@ export function PairSigns({ pair: { offer } }: { readonly pair: Pair }): JSX.Ele
       >
         ✕
       </button>
-      {offer === null ? null : (
+      {offer === null ? (
+        <Again pair={pair} className="pair-again button primary" />
+      ) : (
         <footer className="pair-bar pair-offer">
           <OfferText offer={offer} />
         </footer>
       )}
     </>
   );
+}
+
+/** A question about two runs opens at their results. This button tells how they got there. */
+function Again({
+  pair: { runs },
+  className,
+}: {
+  readonly pair: Pair;
+  readonly className?: string;
+}): JSX.Element | null {
+  const t = useWords();
+  const isShown = usePlayer(
+    () => isAboutBoth(runs[0].getState().scenario) && runs.every((run) => hasEnded(run.getState())),
+  );
+  return isShown ? (
+    <button type="button" className={className} data-testid="again" onClick={() => runs[0].getState().play()}>
+      {t('lock-step.again')}
+    </button>
+  ) : null;
 }
 
 function OfferText({ offer: { to, text } }: { readonly offer: Offer }): JSX.Element {

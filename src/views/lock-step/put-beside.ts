@@ -2,14 +2,11 @@ import { startOfStories, startOfStory } from '../../player/beginning';
 import type { CommandProblem, ScenarioSource } from '../../player/contract';
 import { partedAt, twinsIn } from '../../player/differences';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
-import { areAkin, besideOf } from '../../player/opening';
+import { areAkin, besideOf, isAboutBoth } from '../../player/opening';
 import { lockStep } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { isStartByHand, openAndPlay } from '../open-and-play';
-
-/** Whether only two runs together answer the question of this one. */
-const isAboutBoth = ({ parts }: ScenarioSource): boolean => parts.fields.compares !== undefined;
 
 /** Shows a second run next to the current one, at the same moment. */
 export function putBeside(player: PlayerStore, second: PlayerStore, { clock }: Workshop): void {

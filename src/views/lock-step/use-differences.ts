@@ -12,7 +12,7 @@ import {
   type Two,
   twinsIn,
 } from '../../player/differences';
-import { areAkin } from '../../player/opening';
+import { areAkin, isAboutBoth } from '../../player/opening';
 import type { Pair } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { currentTrace } from '../../player/selectors';
@@ -22,8 +22,8 @@ import { useRun } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
 
 /**
- * How the two runs differ now, and when they part. Null if they never do. Protocols of different families have nothing to
- * compare: `now` is null.
+ * How the two runs differ now, and when they part. Null if they never do. Runs of different protocols that answer a question
+ * together differ everywhere, and so do different families. Then `now` is null.
  */
 export function useDifferences({ runs: [first, second] }: Pair): {
   readonly now: readonly Difference[] | null;
@@ -36,9 +36,9 @@ export function useDifferences({ runs: [first, second] }: Pair): {
   const [ours, theirs] = [useRun(first, toldRun), useRun(second, toldRun)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lanes belong to the told runs
   const twins = useMemo(() => twinsIn([first.getState(), second.getState()]), [first, second, ours, theirs]);
-  const isComparable = areAkin(
-    useRun(first, ({ entry }) => entry),
-    useRun(second, ({ entry }) => entry),
+  const isComparable = useRun(
+    first,
+    ({ entry, scenario }) => areAkin(entry, second.getState().entry) && !isAboutBoth(scenario),
   );
   const done = [useCommands(first), useCommands(second)] as const;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the acts belong to the told runs
