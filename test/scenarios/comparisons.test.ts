@@ -37,11 +37,8 @@ it.each(comparisons)('the comparison $id opens at its result, and plays again wi
       const scenes = toArray(toldRun(state).telling.scenes);
       return scenes.filter((scene) => scene === currentScene(state) || scene.at > state.playhead);
     });
-  const left = later().length;
-  // The slower run of Fast Paxos's comparison has two more sentences. That is its result.
-  expect(left).toBeLessThanOrEqual(4);
-  player.getState().toEnd();
+  expect(later()).toHaveLength(2);
   player.getState().play();
-  expect(later().length).toBeGreaterThan(left);
+  expect(later().length).toBeGreaterThan(2);
   expect(later().map(({ claim }) => claim.says.id)).not.toContainEqual(expect.stringMatching(/act\.(slow|timer)/));
 });

@@ -30,15 +30,15 @@ export function openBeside(player: PlayerStore, source: ScenarioSource, workshop
   if (!made.ok) return made.problem;
   const other = made.run.getState();
   const isVersion = source.id === current.scenario.id || source === besideOf(current.scenario, registry);
-  if (isVersion && areAkin(current.entry, other.entry)) {
+  if (isVersion && (isAboutBoth(current.scenario) || isAboutBoth(source))) {
+    putBeside(player, made.run, workshop);
+    player.getState().toEnd();
+  } else if (isVersion && areAkin(current.entry, other.entry)) {
     putBeside(player, made.run, workshop);
     // At the beginning, two versions are the same. So show the result: the last moment when something becomes different.
     const parted = partedAt(twinsIn([player.getState(), made.run.getState()]));
     if (current.step < 0 || current.playhead === startOfStory(current))
       player.getState().stopAt(parted.at(-1) ?? current.playhead);
-  } else if (isVersion && (isAboutBoth(current.scenario) || isAboutBoth(source))) {
-    putBeside(player, made.run, workshop);
-    player.getState().toEnd();
   } else {
     const start = startOfStories([current, other]);
     current.openDialog(null);

@@ -3,7 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { entries } from '../../../cli/entries';
 import { shippedScenarios } from '../../../cli/shipped';
 import { createTranslator } from '../../../i18n/translator';
-import { slice } from '../../../kernel/vector';
+import { at, slice } from '../../../kernel/vector';
 import { createPlayer } from '../../../player/create-player';
 import { endLockStep } from '../../../player/lock-step';
 import { lockStep } from '../../../player/pair';
@@ -37,8 +37,8 @@ function openings(...ids: readonly [string, string]): readonly string[] {
 }
 
 it.each([
-  ['fast-paxos-any-value', 'paxos-leader-ahead', 'It took two message delays', 'nobody knows it yet'],
-  ['paxos-leader-ahead', 'fast-paxos-any-value', 'nobody knows it yet', 'It took two message delays'],
+  ['fast-paxos-any-value', 'paxos-leader-ahead', 'It took two message delays', 'It took three message delays'],
+  ['paxos-leader-ahead', 'fast-paxos-any-value', 'It took three message delays', 'It took two message delays'],
   ['paxos-or-multi-paxos', 'multi-paxos-log', 'took two round trips', 'took one round trip'],
   ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
   ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
@@ -46,6 +46,17 @@ it.each([
   ['raft-same-crash', 'zookeeper-same-crash', 'Raft loses', 'survives'],
 ])('the comparison of %s and %s opens with the results of both', (first, second, ...results) => {
   expect(openings(first, second)).toEqual(results.map((result) => expect.stringContaining(result)));
+});
+
+it('Basic Paxos and Multi-Paxos begin at the same time', () => {
+  const starts = ['paxos-or-multi-paxos', 'multi-paxos-log'].map((id) => {
+    const { trace } = perform(
+      scriptOf(readFileSync(new URL(`../scenarios/${id}.txt`, import.meta.url), 'utf8'), entries),
+    );
+    const step = [...slice(trace.milestones)].find(({ milestone }) => milestone === 'prepared')?.step;
+    return Math.round((at(trace.steps, step ?? -1)?.at ?? Number.NaN) / 1000);
+  });
+  expect(starts).toEqual([1, 1]);
 });
 
 it.each([
