@@ -81,3 +81,9 @@ describe('the story of Paxos Commit', () => {
     ]);
   });
 });
+
+it('does not rely on the acceptors after they have lost their disks', () => {
+  const chosen = ['run settled', 'P1 transfer 1', 'run until C sends Commit', 'drop all Commit', 'crash C'];
+  const { said } = told('protocol: paxos-commit', ...chosen, 'wipe A1 A2', 'start A1 A2', 'run settled');
+  expect(said.join(' ')).toMatch(/proposes No\. (?!If a Yes were chosen)/);
+});
