@@ -5,6 +5,7 @@ import { nameIn, processOf, type Setup } from '../../../../kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import { upcoming } from '../../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, same, type Words } from '../../../shared/words';
+import { nothing } from '../../model/multi/server';
 import { slotsFrom, voteIn } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { readRequest, writeRequest } from '../dialect/request-words';
@@ -25,6 +26,7 @@ export const dialect: Dialect<MultiPaxos> = {
   requests: [form('propose VALUE', 'propose x', 'propose')],
   readRequest(words) {
     const read = readRequest(words);
+    if (words[1] === nothing) return fail(1, 'paxos.scenario.notNothing');
     if (read.ok && read.value.type === 'propose') return { ok: true, value: read.value };
     return read.ok || words[0]?.toLowerCase() !== 'propose' ? fail(0, 'scenario.oneOf propose') : read;
   },

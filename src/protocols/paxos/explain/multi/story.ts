@@ -222,8 +222,10 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
     (effect) => effect.type === 'because' && effect.rule === 'finishes-votes',
   );
   const chapter = say('chapter.leads', values);
+  const gap = at(past.steps, step)?.effects.find((effect) => effect.type === 'because' && effect.rule === 'fills-gaps');
+  const more = gap?.type === 'because' ? { chapter, because: say('because.gap', gap.facts) } : { chapter };
   if (found?.type === 'because' && found.facts.value !== nothing)
-    return claimOf('finishes', process, { ...values, ...found.facts }, { chapter });
+    return claimOf('finishes', process, { ...values, ...found.facts }, more);
   return claimOf('leadsAll', process, values, { chapter, next: dies });
 }
 

@@ -75,3 +75,10 @@ it('tells the end of a split brain: the old leader steps down, and its client le
 it('offers no request that it does not take', () => {
   expect(() => told('protocol: multi-paxos', 'S1 zzz')).toThrow(/"what":"propose"/);
 });
+
+it('explains the no-op in a gap, and lets no client propose it', () => {
+  const setup = 'protocol: multi-paxos\ndisks: {S1: {accepted: {2: {ballot: 1, value: b}}}}';
+  const { said } = told(setup, 'run 1ms', 'timer S1 silence in 0ms', 'run settled');
+  expect(said.join(' ')).toContain('S1 finishes slot 2: b. It may be chosen. Nobody reported slot 1');
+  expect(() => told(setup, 'S1 propose -')).toThrow('notNothing');
+});
