@@ -2,6 +2,7 @@ import type { Story, Token } from '../../../../kernel/story';
 import { nameIn } from '../../../../kernel/world';
 import type { Paxos, PaxosMessage } from '../../model/state';
 import { contextOf } from '../group';
+import { hopelessPhase } from '../in-vain';
 import { withBallotColours } from './ballot-colours';
 import { claims } from './claims';
 import { ballotToken, proposalToken, say, token } from './parts';
@@ -11,7 +12,12 @@ import { tallies } from './tallies';
 /** The story of Paxos, with ballots as eras. */
 export const plainStory: Story<Paxos> = {
   ...{ claims, place, tokens },
-  tallies: (world) => tallies(world).filter(({ by }) => canSucceed(by, world)),
+  /** While a proposer asks the acceptors to accept, the sentences are about it, and not about the promises of its rival. */
+  tallies(world) {
+    const open = tallies(world).filter(({ by }) => canSucceed(by, world));
+    const proposing = open.filter(({ by, value }) => value !== null && by !== 'nobody' && !hopelessPhase(world, by));
+    return proposing.length > 0 ? proposing : open;
+  },
   period(world) {
     const ballots = world.processes.map((process) =>
       Math.max(process.disk.stable.promised, contextOf(process)?.proposer.ballot ?? 0),

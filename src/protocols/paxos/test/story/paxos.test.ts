@@ -66,6 +66,11 @@ describe('a duel', () => {
     expect(said.slice(said.indexOf(end)).filter(isDuel)).toEqual([]);
   });
 
+  it('counts for the proposer that has reached phase 2, although its rival has a newer ballot', () => {
+    const { trace } = told(setup, ...slow, 'P1 propose x', 'run 15ms', 'P2 propose y', 'run until P1 sends Accept');
+    expect(story.tallies(trace.head.world as never).map(({ of }) => of.values.name)).toEqual(['P1']);
+  });
+
   it('is not to blame if too few acceptors are left', () => {
     const flexible = 'protocol: paxos\nacceptors: 5\nquorums: {promise: 2, accept: 4}';
     const { said } = told(flexible, 'run 1ms', 'crash A1 A2', 'P1 propose x', 'run 150ms', 'P2 propose y', 'run 600ms');
