@@ -33,13 +33,21 @@ function memberFigure(member: Member): ProcessFigure {
       : [tag('learned', context?.learned ?? null)];
   if (context === null) return { ...figure, tags };
   const { ballot, wanted, proposal, promises, acceptedBy } = context.proposer;
-  const fields = fieldsOf([
+  const asAcceptor = fieldsOf([
+    ['promised', promised],
+    ['accepted', accepted && textOf(accepted)],
+  ]);
+  const asProposer = fieldsOf([
     ['ballot', ballot],
     ['wants', wanted],
     ['proposes', proposal && textOf(proposal)],
     ['promises', promises.length],
     ['acceptedBy', acceptedBy.length],
-    ['learned', context.learned],
   ]);
+  const fields = [
+    ...(hasRole(member, 'acceptor') ? asAcceptor : []),
+    ...(hasRole(member, 'proposer') ? asProposer : []),
+    ...fieldsOf([['learned', context.learned]]),
+  ];
   return { ...figure, tags, fields };
 }

@@ -95,3 +95,9 @@ it('gives the promise and the missing vote a row each, if the disk has room for 
   const text = '---\n---\nrun settled\nP1 propose x\nrun until P1 sends Accept\ndrop Accept P1 -> A3\nrun settled\n';
   expect(cardsOf(text, measure({ width: 1440, height: 900 }, false))).toContain('>nothing accepted<');
 });
+
+it('shows in the Workbench what an acceptor has promised and accepted, and no fields of a proposer', () => {
+  const { world } = told('protocol: paxos', 'run 1ms', 'P1 propose x', 'run settled').trace.head;
+  const { fields } = portrait.process(world.processes[1] as never, world as never);
+  expect(fields.map(({ key, value }) => `${key} ${value}`)).toEqual(['promised 1', 'accepted 1: x', 'learned -']);
+});
