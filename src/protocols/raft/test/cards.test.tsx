@@ -71,6 +71,12 @@ it('has one row of text on a phone if the indexes stand above the log', () => {
   expect(markup).not.toContain('>voted');
 });
 
+it('labels the card of a removed server, because a majority no longer counts it', () => {
+  const text =
+    '---\nprotocol: raft\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\nS1 remove S4\nrun settled';
+  expect(cardsOf(text, { width: 1440, height: 900 }).match(/>No vote</g)).toHaveLength(1);
+});
+
 it('labels the card of each learner', () => {
   const cards = cardsOf('---\nprotocol: raft\nservers: 3\nlearners: 2\n---\nrun settled', { width: 1440, height: 900 });
   expect(cards.match(/>Learner</g)).toHaveLength(2);

@@ -21,7 +21,7 @@ export function place(server: Server, world: World<Raft>): Place {
   const isLearner = overview.members.learners.includes(server.id);
   const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${isLearner}`;
   return cached(server, outside, () => ({
-    ...{ ...plainPlace, group, called: isLearner ? say('called.learner') : null },
+    ...{ ...plainPlace, group, called: group === '' ? null : say(isLearner ? 'called.learner' : 'called.outside') },
     ...placeNow(server, world, overview, committed),
   }));
 }
