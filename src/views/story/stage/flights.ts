@@ -94,7 +94,9 @@ export function flightsIn(sky: Sky, now: number): Flights {
       way = { ...way, at: (share) => at(Math.min(share, stopsAt)) };
       losses.push({ x, y: at(stopsAt).y });
     }
-    const caption = text === 'caption' ? captionPlace(way, size, measures) : null;
+    // On a phone, a caption would run through the cut.
+    const hasRoom = measures.kind !== 'phone' || row.cuts.length === 0;
+    const caption = text === 'caption' && hasRoom ? captionPlace(way, size, measures) : null;
     const between: Edges = isFaint ? [0, measures.width] : edgesFor(tokens, sky);
     const flight = { id, type, to, sentAt, at: end, sunkAt: end, tokens, way, between, caption };
     if (isFaint) crowd.push(flight);
