@@ -95,7 +95,7 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
         ✕
       </button>
       {offer === null ? (
-        <Again pair={pair} className="pair-again button primary" />
+        <Again pair={pair} />
       ) : (
         <footer className="pair-bar pair-offer">
           <OfferText offer={offer} />
@@ -106,19 +106,13 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
 }
 
 /** A question about two runs opens at their results. This button tells how they got there. */
-function Again({
-  pair: { runs },
-  className,
-}: {
-  readonly pair: Pair;
-  readonly className?: string;
-}): JSX.Element | null {
+function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null {
   const t = useWords();
   const isShown = usePlayer(
     () => isAboutBoth(runs[0].getState().scenario) && runs.every((run) => hasEnded(run.getState())),
   );
   return isShown ? (
-    <button type="button" className={className} data-testid="again" onClick={() => runs[0].getState().play()}>
+    <button type="button" className="pair-again button primary" data-testid="again" onClick={runs[0].getState().play}>
       {t('lock-step.again')}
     </button>
   ) : null;

@@ -70,6 +70,7 @@ export function Disk(props: CardProps): JSX.Element {
   const twoRows = isTextOnly ? (bottom - line) / 2 : Math.max(20, sizes.kept);
   const fromBottom = texts.length > 1 ? height / 2 + 3 : 26;
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? fromBottom : (bottom - line) / 2);
+  const [indexY, indexSize] = [y - cells.height / 2 - 3, isStacked ? 12 : sizes.kept * 0.7];
   const x = isStacked ? middleOf(box) - Math.max(cells.width, marks.width) / 2 : box.x + sizes.pad;
   const textX = isStacked ? middleOf(box) : hasTwoLines ? x + 2 : box.x + box.width - sizes.pad;
   const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? twoRows : 23) : y;
@@ -103,14 +104,7 @@ export function Disk(props: CardProps): JSX.Element {
       ))}
       <Pieces line={marks} x={cells.width === 0 ? x : x + cells.width + apart} y={y} />
       {numbered.map(({ cell: { slot }, x: middle }) => (
-        <text
-          key={slot}
-          className="card-kept"
-          x={x + middle}
-          y={y - cells.height / 2 - 3}
-          fontSize={isStacked ? 12 : sizes.kept * 0.7}
-          textAnchor="middle"
-        >
+        <text key={slot} className="card-kept" x={x + middle} y={indexY} fontSize={indexSize} textAnchor="middle">
           {slot + 1}
         </text>
       ))}

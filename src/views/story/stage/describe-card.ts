@@ -12,12 +12,10 @@ export function describeCard(name: string, place: Place, words: Translate): stri
 
 /** What is on disk and in the log, such as "epoch 1" and "1.1", or "1.1 /a" in full. */
 export function describeDisk({ kept, cells }: Place, words: Translate, isFull = false): readonly string[] {
-  const log = cells
-    .filter(({ where }) => where !== 'missing')
-    .map(({ label: name, committed, writes }) => {
-      const label = isFull && writes !== undefined ? `${name} ${writes}` : name;
-      return committed ? label : words('story.stage.uncommitted', { label });
-    });
+  const log = cells.flatMap(({ label: name, committed, writes, where }) => {
+    const label = isFull && writes !== undefined ? `${name} ${writes}` : name;
+    return where === 'missing' ? [] : committed ? label : words('story.stage.uncommitted', { label });
+  });
   return [...(kept ?? []).map((part) => say(part, words)), ...log];
 }
 
