@@ -49,7 +49,7 @@ export function toldCampaign(event: Event, term: number): Claim {
   const cause = whyVain(world, actor);
   // If nothing has changed since its last attempt, the page has already said why it fails.
   const vain = cause !== null && last !== undefined && last.step > lastActBefore(event) ? say('because.tooFew') : cause;
-  if (isRival && vain === null)
+  if (isRival && vain === null && world.processes.every((each) => termOf(each) <= term))
     return claim(say('claim.rivals', values), news, { ...more, because: unlessOff(world, 'rivals', values) });
   const { preVote, checkQuorum } = world.setup.config;
   // The dissertation (section 9.6) never lets a server agree to replace a leader that it hears. etcd does so only with check-quorum.

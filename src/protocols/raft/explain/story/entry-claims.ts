@@ -15,7 +15,7 @@ import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '
 import { entryName, shortened, shortRequest } from './entry-name';
 import { clockOf, type Event, lostDisk, unlessOff } from './event';
 import { lostWrites } from './lost-writes';
-import { areEnough, disksWith, overviewOf } from './overview';
+import { areEnough, disksWith, isUp, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
 import { ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
@@ -52,9 +52,13 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   if (!isWrite(command))
     return claim(say('claim.older', values), news, { ...more, because: unlessOff(world, 'older'), isKey: true });
   const hasSnapshot = step.effects.some((effect) => effect.type === 'reach' && effect.milestone === 'snapshotTaken');
+  // The leader may already have left a joint change. The others count both groups until they hear of that.
+  const isJoint =
+    members.outgoing.length > 0 ||
+    world.processes.some((each) => isUp(each) && membersOf(world, each.id).outgoing.length > 0);
   const because = hasSnapshot
     ? say('because.snapshotTaken', { name: nameIn(world, actor) })
-    : unlessOff(world, members.outgoing.length > 0 ? 'committedJoint' : 'committed', { need: majority(voters.length) });
+    : unlessOff(world, isJoint ? 'committedJoint' : 'committed', { need: majority(voters.length) });
   return claim(say('claim.committed', values), news, {
     ...more,
     because,

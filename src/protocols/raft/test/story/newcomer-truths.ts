@@ -52,5 +52,8 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
     processes.some((each) => knownBy(each).log.memberships.some(({ index }) => index > 0)),
   ),
   'raft.story.claim.membersCommitted': inWorld((world) => !isChanging(world)),
+  'raft.story.because.committedJoint': inWorld((world) =>
+    world.processes.some(({ id }) => membersNow(world, id).outgoing.length > 0),
+  ),
   'raft.story.because.nextChange': relyOn('one-change-at-a-time'),
 };

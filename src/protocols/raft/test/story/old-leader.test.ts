@@ -125,3 +125,20 @@ it('shows the message that tells a follower of a commit, also after its sender h
 it('shortens the key of a long write before its value', () => {
   expect(said('---\nrun settled\nleader set colour red\nrun settled').at(-1)).toMatch(/^col… = red is committed/);
 });
+
+it('counts both groups while only the leader has left a joint change', () => {
+  const change = 'S1 joint remove S1 remove S2 remove S3 remove S4\nrun 3ms\nS1 set x 1\nrun until committed 3';
+  const all = said(
+    `timing: {latency: 5ms, disk: 1ms}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n${change}`,
+  );
+  expect(all.at(-1)).toMatch(/^x = 1 is committed at index 3. Every old and every new majority/);
+});
+
+it('does not speak of split votes in a term that others have left', () => {
+  const change =
+    'S1 joint remove S1 remove S2 remove S3 remove S4\nrun 3ms\nS1 set x 1\nrun 12ms\ncrash S6 S7\nrun 600ms\nstart S7\nrun 700ms';
+  const all = said(
+    `timing: {latency: 5ms, disk: 1ms}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n${change}`,
+  );
+  expect(all.join()).toContain('S1 tries again in term 8.');
+});

@@ -339,7 +339,6 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     const own = contextOf(world, name);
     return own !== null && !membersIn(own.stable.log).voters.includes(own.self);
   }),
-  'because.committedJoint': inWorld((world) => membersNow(world).outgoing.length > 0),
   'because.snapshotTaken': inWorld(
     (world, { name, index }) => (contextOf(world, name)?.stable.log.base.index ?? 0) >= Number(index),
   ),
