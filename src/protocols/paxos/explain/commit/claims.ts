@@ -61,7 +61,7 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       if (member === undefined || !isInDoubt(member)) return null;
       const [coordinator] = past.setup.config.leaders;
       return claimOf('saidYes', process, values, {
-        ...(isRepeated() ? { because: null } : {}),
+        ...(isRepeated() || !(isTwoPhase(past.setup) || acceptorsLeft(world).canFinish) ? { because: null } : {}),
         ...{ next: coordinator === undefined ? null : ifDies(world, coordinator) },
       });
     }

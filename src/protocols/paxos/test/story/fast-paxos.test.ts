@@ -39,7 +39,7 @@ describe('the story of Fast Paxos', () => {
       ...['run settled', 'P1 propose x', ...late('P1', 'A2', 'A3', 'A4'), 'P2 propose y', ...late('P2', 'A3', 'A4')],
       ...['P3 propose z', 'run until proposed'],
     );
-    expect(said.at(-1)).toBe('No value can have been chosen there, so any value is safe.');
+    expect(said.at(-1)).toBe('No value can have been chosen before, so any value is safe.');
   });
 
   it('counts each value of a fast ballot for itself', () => {

@@ -87,3 +87,9 @@ it('does not rely on the acceptors after they have lost their disks', () => {
   const { said } = told('protocol: paxos-commit', ...chosen, 'wipe A1 A2', 'start A1 A2', 'run settled');
   expect(said.join(' ')).toMatch(/proposes No\. (?!If a Yes were chosen)/);
 });
+
+it('does not promise that too few acceptors can finish', () => {
+  const { said } = told('protocol: paxos-commit', 'run settled', 'crash A1 A2', 'P1 transfer 1', 'run settled');
+  expect(said).toContain('P1 has said Yes. Its row stays locked.');
+  expect(said.join()).not.toContain('can finish');
+});
