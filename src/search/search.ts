@@ -157,6 +157,7 @@ const asksMeaning = /\bwhat( i|'|’)?s\b|stands? for|full name|是?什么(意�
 
 const comparing =
   /\b(vs|versus|against|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|关系|[不异]同|对比|比较/i;
+const isComparison = (question: string): boolean => comparing.test(question) || /\bthan\b/.test(question);
 const mostComparisons = 3;
 
 /**
@@ -196,7 +197,7 @@ function comparisons(index: SearchIndex, query: string, found: readonly string[]
   const idsOf = (fits: (findable: Findable) => boolean): readonly string[] =>
     findables.filter(fits).map(({ id }) => id);
   const both = idsOf(({ names, texts }) => isAbout(names.length > 0 ? names : texts.slice(0, 2).flat()));
-  const made = idsOf(({ protocol, texts }) => asked.includes(protocol ?? '') && comparing.test(`${texts[0]}`));
+  const made = idsOf(({ protocol, texts }) => asked.includes(protocol ?? '') && isComparison(`${texts[0]}`));
   // A table of all protocols says less about two of them than a run does.
   const wide = idsOf(
     ({ protocol, texts }) => protocol === undefined && namesIn(`${texts}`, protocolsIn(index)).length > 3,

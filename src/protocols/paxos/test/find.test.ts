@@ -14,6 +14,8 @@ describeSearch([
   ['Paxos majority of acceptors dead', 'paxos-majority-dies'],
   ['multi paxos是什么', 'multi-paxos-log'],
   ['Paxos两个阶段分别干什么', 'paxos-one-value'],
+  ['Paxos compared with Fast Paxos', 'fast-paxos-any-value'],
+  ['Paxos vs Fast Paxos', 'fast-paxos-any-value'],
   ['Paxos 的过程', 'paxos-one-value'],
   ['How can a livelock in Paxos be avoided?', 'paxos-duel'],
   ['Paxos 中两个提议者同时提案会怎样？', 'paxos-duel'],
