@@ -27,6 +27,11 @@ export function claims(past: CommitPast): readonly Claim[] {
 const variant = (past: CommitPast): string =>
   isTwoPhase(past.setup) ? 'twoPhase' : past.setup.config.direct ? 'direct' : 'paxos';
 
+/** To how many acceptors a participant sends its vote. */
+const routeOf = ({ setup: { config } }: CommitPast): Facts => ({
+  ...{ voteTo: config.voteTo, need: needed(config.quorums, config.acceptors, 'accept') },
+});
+
 /** The values for a list of names. English joins two names with "and", and counts more than two. */
 const listOf = (past: CommitPast, ids: readonly ProcessId[]): Facts => {
   const [who1 = '', who2 = ''] = ids.map((id) => nameIn(past, id));
@@ -53,7 +58,7 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
     case 'requested':
       return past.setup.config.participants.length === 1 || isRepeated()
         ? null
-        : claimOf('requested', process, values, { chapter: say('chapter.votes') });
+        : claimOf('requested', process, { ...values, ...routeOf(past) }, { chapter: say('chapter.votes') });
     case 'voted': {
       if (facts.value === 'aborted') return claimOf('saidNo', process, values);
       // The outcome can come before the disk has the vote.

@@ -92,4 +92,6 @@ it('does not promise that too few acceptors can finish', () => {
   const { said } = told('protocol: paxos-commit', 'run settled', 'crash A1 A2', 'P1 transfer 1', 'run settled');
   expect(said).toContain('P1 has said Yes. Its row stays locked.');
   expect(said.join()).not.toContain('can finish');
+  // So the reader knows why A3 stays empty.
+  expect(said).toContain('Each vote goes only to the first two acceptors, because a quorum is enough.');
 });
