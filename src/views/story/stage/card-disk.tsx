@@ -76,8 +76,9 @@ export function Disk(props: CardProps): JSX.Element {
   const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? twoRows : 23) : y;
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
-  // A narrow card has no words meanwhile, so the entry can move away from the name.
-  const aside = row.form === 'narrow' ? Math.max(0, Math.min(2.3 * sizes.name, room - height * 0.7) - written) : 0;
+  // A narrow card has no words meanwhile, and a very wide one has room before them. So the entry can move away from the name.
+  const canMove = row.form === 'narrow' || (hasTwoLines && !isStacked && box.width > 8 * sizes.name);
+  const aside = canMove ? Math.max(0, Math.min(2.3 * sizes.name, room - height * 0.7) - written) : 0;
   const isBetween = aside > 0 || (written > 2 * sizes.name && written < 0.4 * box.width);
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);
   const way = hasTwoLines && !isStacked && texts.length > 0 ? textY + sizes.kept * 0.6 : line;
