@@ -12,7 +12,8 @@ import type {
   Value,
   Votes,
 } from '../../model/commit/state';
-import { decisionFrom, isEnough } from '../../model/commit/votes';
+import { decisionFrom } from '../../model/commit/votes';
+import { isEnough } from '../../model/is-enough';
 import { needed } from '../../model/quorums';
 
 export type Member = Process<PaxosCommit>;

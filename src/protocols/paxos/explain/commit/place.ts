@@ -3,7 +3,8 @@ import { lifeOf } from '../../../../kernel/story';
 import { isRunning, type World } from '../../../../kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { Decision, PaxosCommit, Value } from '../../model/commit/state';
-import { chosenFrom, isEnough } from '../../model/commit/votes';
+import { chosenFrom } from '../../model/commit/votes';
+import { isEnough } from '../../model/is-enough';
 import { keptPromise, say, token } from '../story/parts';
 import { contextOf, type Member, placeOf, savedVotes } from './group';
 

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import { isRunning, type Process, type Reached, type World } from '../../../../kernel/world';
-import { isEnough } from '../../model/multi/is-enough';
+import { isEnough } from '../../model/is-enough';
 import { type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';
 import { reachedBy } from '../reached-by';

@@ -3,8 +3,8 @@ import type { Auditor, Invariant } from '../../../../kernel/protocol';
 import { actorOf } from '../../../../kernel/run';
 import { processOf } from '../../../../kernel/world';
 import { type Audited, audited } from '../../../shared/audit';
+import { isEnough } from '../is-enough';
 import type { Decision, PaxosCommit, Vote } from './state';
-import { isEnough } from './votes';
 
 export const invariants: readonly Invariant[] = [
   { id: 'same-outcome', source: 'Gray and Lamport 2006, section 2, Consistency (TCConsistent)' },

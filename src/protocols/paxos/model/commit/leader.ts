@@ -1,9 +1,10 @@
 import { ballotAfter, newestOf } from '../ballots';
+import { isEnough } from '../is-enough';
 import { decisionHeard, isTwoPhase } from './participant';
 import { holds } from './rules';
 import type { Arrival, CommitContext, CommitEvent, Value, Vote } from './state';
 import { because, know, reach, send, sendOnceSaved, startTimer, stopTimer, type Turn, write } from './turn';
-import { decisionFrom, isEnough } from './votes';
+import { decisionFrom } from './votes';
 
 // Guards
 

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import type { RuleId } from '../../../../kernel/protocol';
-import { isQuorum, type Phase } from '../quorums';
+import { isEnough } from '../is-enough';
 import { holds } from './rules';
 import type { CommitConfig, Decision, Reports, Value, Vote } from './state';
 
@@ -10,9 +10,6 @@ export const textOf = (vote: Vote | null): string => (vote === null ? '-' : `${v
 /** The acceptors that have this vote for an instance. */
 const votersOf = (reports: Reports, instance: number, vote: Vote | null): readonly ProcessId[] =>
   reports.flatMap(({ from, votes }) => (vote !== null && textOf(votes[instance] ?? null) === textOf(vote) ? from : []));
-
-export const isEnough = ({ quorums, acceptors }: CommitConfig, phase: Phase, have: readonly ProcessId[]): boolean =>
-  isQuorum(quorums, acceptors, phase, have);
 
 /** The vote that an instance has chosen: a quorum has accepted the value in the same ballot. */
 export const chosenVote = (config: CommitConfig, reports: Reports, instance: number): Vote | null =>

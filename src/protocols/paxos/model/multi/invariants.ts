@@ -4,9 +4,9 @@ import type { Auditor } from '../../../../kernel/protocol';
 import { actorOf, milestoneOf } from '../../../../kernel/run';
 import { isRunning, processOf, type World } from '../../../../kernel/world';
 import { type Audited, audited, type Report } from '../../../shared/audit';
+import { isEnough } from '../is-enough';
 import { type Voters, votersFor, withVoter } from '../quorums';
 import type { Proposal } from '../state';
-import { isEnough } from './is-enough';
 import { type Slots, slotsFrom } from './slots';
 import type { MultiPaxos } from './state';
 

@@ -3,7 +3,7 @@ import { mapGet, mapSet } from '../../../../kernel/persistent-map';
 import type { Facts } from '../../../../kernel/protocol';
 import * as shared from '../../../shared/turn';
 import { ballotAfter, newestOf } from '../ballots';
-import { isEnough } from './is-enough';
+import { isEnough } from '../is-enough';
 import { holds, type MultiRule } from './rules';
 import { slotsFrom, type Vote, voteIn, votesFrom, withVote } from './slots';
 import type { Arrival, Asked, Lead, MultiContext, MultiEvent, MultiPaxos } from './state';

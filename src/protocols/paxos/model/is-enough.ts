@@ -1,0 +1,16 @@
+import type { ProcessId } from '../../../kernel/ids';
+import { isQuorum, type Phase, type Quorums } from './quorums';
+
+interface Group {
+  readonly quorums: Quorums;
+  readonly acceptors: readonly ProcessId[];
+}
+
+/** Whether these processes include a quorum. A leader that is no acceptor must not count itself. */
+export const isEnough = ({ quorums, acceptors }: Group, phase: Phase, ids: readonly ProcessId[]): boolean =>
+  isQuorum(
+    quorums,
+    acceptors,
+    phase,
+    ids.filter((id) => acceptors.includes(id)),
+  );
