@@ -105,6 +105,7 @@ describeSearch([
   ['Raft 客户端会话', 'raft-retry'],
   ['Raft exactly once', 'raft-retry'],
   ['What is the difference between an epoch and a term?', 'raft-same-crash'],
+  ['Raft选举平票怎么办', 'raft-split-vote'],
   ['Raft 幂等', 'raft-retry'],
   ['Raft 怎么保证已提交的日志不丢？', 'raft-leader-completeness'],
   ['Raft 提交的日志会丢吗', 'raft-leader-completeness'],

@@ -4,6 +4,7 @@ import { describeRunQuestions, describeSearch, searchRuns } from '../../shared/t
 import { explanations } from '../explain';
 
 describeSearch([
+  ['zk崩溃恢复时没提交的事务怎么办', 'rec-2-trunc'],
   ['network split client writes on the wrong side', 'rec-5', 'ZooKeeper'],
   ['client writes on the wrong side of a network split', 'rec-5', 'ZooKeeper'],
   ['选举过程', 'fle-1'],
