@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { RequestId } from '../../../kernel/ids';
 import { processId } from '../../../kernel/ids';
 import { toArray } from '../../../kernel/vector';
 import { perform } from '../../../scenario/play';
@@ -125,15 +126,15 @@ describe('a server of multi-paxos', () => {
   });
 
   it.each([
-    ['a', null],
-    ['b', 'LOST'],
-  ])('tells its client what became of value a if the next leader gets %s chosen', (value, error) => {
+    [1, null],
+    [2, 'LOST'],
+  ])('answers request 1 if the next leader gets request %i chosen', (id, error) => {
     const server = started();
     server.ring('silence');
     server.save();
     server.hear(3, { type: 'Promise', ballot: 1, open: 1, votes: [] });
     server.ask({ type: 'propose', value: 'a' });
-    server.hear(2, { type: 'Accept', ballot: 2, slot: 1, value, open: 1 });
+    server.hear(2, { type: 'Accept', ballot: 2, slot: 1, value: 'a', request: id as RequestId, open: 1 });
     expect(server.answers()).toEqual([]);
     server.hear(2, { type: 'Heartbeat', ballot: 2, open: 2 });
     expect(server.answers()).toMatchObject([{ error }]);

@@ -116,7 +116,7 @@ function tokens(message: MultiMessage): readonly Token[] {
     case 'Accepted':
       return [token('yes', '', ballot)];
     case 'Chosen': {
-      const { values } = message;
+      const values = message.commands.map(({ value }) => value);
       return [token('entry', values.length > 1 ? `+${values.length}` : values.join(), ballot, true)];
     }
     case 'Heartbeat':

@@ -5,7 +5,7 @@ import * as shared from '../../../shared/turn';
 import { ballotAfter, newestOf } from '../ballots';
 import { isEnough } from '../is-enough';
 import { holds, type MultiRule } from './rules';
-import { slotsFrom, type Vote, voteIn, votesFrom, withVote } from './slots';
+import { type Command, slotsFrom, type Vote, voteIn, votesFrom, withVote } from './slots';
 import type { Arrival, Asked, Lead, MultiContext, MultiEvent, MultiPaxos } from './state';
 
 export type Turn = shared.Turn<MultiPaxos, MultiContext>;
@@ -14,6 +14,8 @@ const because = (turn: Turn, rule: MultiRule, facts: Facts): void => shared.beca
 
 /** The no-op of Lamport 2001, section 3. It fills a gap in the log that the new leader closes. */
 export const nothing = '-';
+const commandOf = (from: Command | null): Command =>
+  from?.request === undefined ? { value: from?.value ?? nothing } : { value: from.value, request: from.request };
 
 const others = ({ config, self }: MultiContext): readonly ProcessId[] => config.servers.filter((id) => id !== self);
 const otherAcceptors = ({ config, self }: MultiContext): readonly ProcessId[] =>
@@ -80,7 +82,9 @@ export function answerAccept(turn: Turn, { from, message }: Arrival<'Accept'>): 
   because(turn, 'accepts', { from, ballot, slot, value });
   // A chosen value never changes. A new vote would only erase the mark.
   const isChosen = voteIn(stable.slots, slot)?.chosen === true;
-  const slots = isChosen ? stable.slots : withVote(stable.slots, slot, { ballot, value, chosen: false });
+  const slots = isChosen
+    ? stable.slots
+    : withVote(stable.slots, slot, { ...commandOf(message), ballot, chosen: false });
   write(turn, { promised: Math.max(ballot, stable.promised), slots });
   markChosen(turn, message);
   // The leader counts this answer, so a crash must not erase the vote.
@@ -117,10 +121,10 @@ function markChosen(turn: Turn, { ballot, open }: { readonly ballot: number; rea
 
 /** The leader sends what the server has missed. */
 export function takeChosen(turn: Turn, { from, message }: Arrival<'Chosen'>): void {
-  const { ballot, slot, values } = message;
+  const { ballot, slot, commands } = message;
   hear(turn, from);
-  const slots = values.reduce(
-    (known, value, i) => (slot + i < known.open ? known : withVote(known, slot + i, { ballot, value, chosen: true })),
+  const slots = commands.reduce(
+    (known, each, i) => (slot + i < known.open ? known : withVote(known, slot + i, { ...each, ballot, chosen: true })),
     turn.context.stable.slots,
   );
   write(turn, { slots });
@@ -202,7 +206,7 @@ export function lead(turn: Turn): void {
     // No acceptor in this quorum has voted here, so no value has been chosen. But a gap would block all later slots.
     if (taken === null) because(turn, 'fills-gaps', { slot });
     else because(turn, 'finishes-votes', { slot, value: taken.value, ballot: taken.ballot });
-    propose(turn, slot, taken?.value ?? nothing);
+    propose(turn, slot, commandOf(taken));
   }
   for (const asked of turn.context.early) takeRequest(turn, asked);
   know(turn, { early: [] });
@@ -210,21 +214,21 @@ export function lead(turn: Turn): void {
 }
 
 /** Phase 2a for one slot. The promises of phase 1 are for all slots, so a command takes only one round trip. */
-function propose(turn: Turn, slot: number, value: string): void {
+function propose(turn: Turn, slot: number, command: Command): void {
   const { stable, lead: own } = turn.context;
   if (own === null) return;
   const { ballot } = own;
-  write(turn, { slots: withVote(stable.slots, slot, { ballot, value, chosen: false }) });
+  write(turn, { slots: withVote(stable.slots, slot, { ...command, ballot, chosen: false }) });
   const { open } = turn.context.stable.slots;
   // The others can write at the same time. The leader counts its own vote later, in `countOwn`.
-  for (const id of otherAcceptors(turn.context)) send(turn, id, { type: 'Accept', ballot, slot, value, open });
+  for (const id of otherAcceptors(turn.context)) send(turn, id, { type: 'Accept', ballot, slot, ...command, open });
 }
 
 export function takeRequest(turn: Turn, { id, request }: Asked): void {
   // Does not wait for earlier slots: any number of commands can be in flight.
   const slot = turn.context.stable.slots.votes.length + 1;
-  know(turn, { waiting: [...turn.context.waiting, { request: id, slot, value: request.value }] });
-  propose(turn, slot, request.value);
+  know(turn, { waiting: [...turn.context.waiting, { request: id, slot }] });
+  propose(turn, slot, { value: request.value, request: id });
 }
 
 export function nextHeartbeat(turn: Turn): void {
@@ -246,7 +250,7 @@ function sendAgain(turn: Turn): void {
   for (const [slot, vote] of slotsFrom(stable.slots, open)) {
     if (vote === null || vote.chosen || vote.ballot !== own.ballot) continue;
     const missing = otherAcceptors(turn.context).filter((id) => !accepters(own, slot).includes(id));
-    for (const id of missing) send(turn, id, { type: 'Accept', ballot: own.ballot, slot, value: vote.value, open });
+    for (const id of missing) send(turn, id, { type: 'Accept', ballot: own.ballot, slot, ...commandOf(vote), open });
   }
 }
 
@@ -283,9 +287,9 @@ function answerClients(turn: Turn): void {
   const { waiting, stable } = turn.context;
   const { open } = stable.slots;
   // Slots can be chosen out of order, but `open` stops at the first one that is not chosen.
-  for (const { request, slot, value } of waiting.filter((client) => client.slot < open)) {
-    // Another leader may have put its own value into this slot.
-    const isSame = voteIn(stable.slots, slot)?.value === value;
+  for (const { request, slot } of waiting.filter((client) => client.slot < open)) {
+    // Another leader may have put the command of another client into this slot, even one with the same value.
+    const isSame = voteIn(stable.slots, slot)?.request === request;
     reply(turn, request, { error: isSame ? null : 'LOST', value: isSame ? String(slot) : null });
   }
   know(turn, { waiting: waiting.filter(({ slot }) => slot >= open) });
@@ -307,8 +311,7 @@ export function update(
   )
     return;
   because(turn, 'brings-up-to-date', { to: from, slot: message.open });
-  const values = missed.map((vote) => vote?.value ?? nothing);
-  send(turn, from, { type: 'Chosen', ballot: own.ballot, slot: message.open, values });
+  send(turn, from, { type: 'Chosen', ballot: own.ballot, slot: message.open, commands: missed.map(commandOf) });
 }
 const isOwn = (own: Lead, vote: Vote, from: ProcessId, slot: number): boolean =>
   vote.ballot === own.ballot && accepters(own, slot).includes(from);

@@ -1,9 +1,15 @@
+import type { RequestId } from '../../../../kernel/ids';
 import { at, emptyVector, push, set, slice, type Vector } from '../../../../kernel/vector';
 
-/** What a server has accepted for a slot of the log. */
-export interface Vote {
-  readonly ballot: number;
+/** What a slot decides. Two clients can ask for the same value, so it names its request. A no-op has none, nor has a starting disk. */
+export interface Command {
   readonly value: string;
+  readonly request?: RequestId;
+}
+
+/** What a server has accepted for a slot of the log. */
+export interface Vote extends Command {
+  readonly ballot: number;
   /** Whether the server knows that the value is chosen. */
   readonly chosen: boolean;
   /** The older ballots in which it accepted the same value. Only pictures read this: a chosen value stays chosen. */

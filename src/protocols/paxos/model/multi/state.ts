@@ -4,7 +4,7 @@ import type { ChartEvent } from '../../../shared/machine';
 import type { Knowledge } from '../../../shared/turn';
 import type { Quorums } from '../quorums';
 import type { Role } from '../state';
-import type { Slots, Vote } from './slots';
+import type { Command, Slots, Vote } from './slots';
 
 /** Every server knows the configuration. Times are in milliseconds. */
 export interface MultiConfig {
@@ -37,19 +37,13 @@ export type MultiMessage =
       readonly votes: readonly (Vote | null)[];
     }
   | { readonly type: 'Refused'; readonly ballot: number; readonly promised: number }
-  | {
-      readonly type: 'Accept';
-      readonly ballot: number;
-      readonly slot: number;
-      readonly value: string;
-      readonly open: number;
-    }
+  | ({ readonly type: 'Accept'; readonly ballot: number; readonly slot: number; readonly open: number } & Command)
   | { readonly type: 'Accepted'; readonly ballot: number; readonly slot: number; readonly open: number }
   /** Keeps the others from trying to lead. `open` also tells them which of their votes are chosen. */
   | { readonly type: 'Heartbeat'; readonly ballot: number; readonly open: number }
   | { readonly type: 'HeartbeatReply'; readonly ballot: number; readonly open: number }
   /** Values from `slot` on that the receiver has missed. */
-  | { readonly type: 'Chosen'; readonly ballot: number; readonly slot: number; readonly values: readonly string[] };
+  | { readonly type: 'Chosen'; readonly ballot: number; readonly slot: number; readonly commands: readonly Command[] };
 
 export interface MultiContext extends Knowledge<MultiPaxos> {
   /** Null: unknown, for example after a promise to a server that does not lead yet. */
@@ -59,7 +53,7 @@ export interface MultiContext extends Knowledge<MultiPaxos> {
   /** Null: this server follows. */
   readonly lead: Lead | null;
   /** Clients, with the slot of their command. */
-  readonly waiting: readonly { readonly request: RequestId; readonly slot: number; readonly value: string }[];
+  readonly waiting: readonly { readonly request: RequestId; readonly slot: number }[];
   /** Requests that wait for the end of phase 1. */
   readonly early: readonly Asked[];
 }
