@@ -110,6 +110,8 @@ export interface Cell {
   readonly committed: boolean;
   /** What it writes, such as `/a`. In another run, the same label can mean another write. */
   readonly writes?: string;
+  /** What a sentence calls it, if its label does not say which entry it is. The page shows that when it points at the entry. */
+  readonly called?: Sentence;
 }
 
 /** A mark that a message carries and leaves on the card of its receiver. */

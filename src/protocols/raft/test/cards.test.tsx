@@ -111,3 +111,11 @@ it('numbers the entries on a laptop too, while the sentence speaks of an index',
   const text = '---\nprotocol: raft\n---\nrun settled\nleader set x 1\nrun committed';
   expect(cardsOf(text, { width: 1440, height: 900 })).toMatch(/"card-kept"[^>]*>2</);
 });
+
+it('rings the entry that the sentence is about on every disk, and shows its value', () => {
+  const markup = cardsOf('---\nprotocol: raft\nservers: 3\n---\nrun settled\nleader set x 1\nrun settled', {
+    width: 1280,
+    height: 900,
+  });
+  expect(markup.match(/class="token-text"[^>]*>x = 1<\/text><\/g><rect class="card-outline"/g)).toHaveLength(3);
+});

@@ -15,8 +15,13 @@ const widths = { margin: 56, epoch: 150, name: 180, full: 221 };
 
 /** The lower half of a card: the log, and what else is on disk. */
 export function Disk(props: CardProps): JSX.Element {
-  const { box, row, sizes, place, words, columns = null, isNumbered = false } = props;
+  const { box, row, sizes, place, words, columns = null, pointed = null } = props;
   if (row.form === 'column') return <ColumnCells {...props} />;
+  const isNumbered = pointed !== null;
+  const isPointed = ({ slot, era }: Cell): boolean => slot === pointed?.slot && era === (pointed.era ?? era);
+  const named = place.cells.map((cell) =>
+    cell.called && isPointed(cell) ? { ...cell, label: words(cell.called.id, cell.called.values) } : cell,
+  );
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';
   const hasTwoLines = bottom - line > 70;
@@ -44,10 +49,12 @@ export function Disk(props: CardProps): JSX.Element {
       (hasTwoLines || texts === undefined ? 0 : (texts[0]?.width ?? 0) + apart) +
       (marks.width === 0 ? 0 : marks.width + apart);
     const fits = texts !== undefined || count === 0;
-    const cells =
-      columns === null
-        ? cellsWithin(place.cells, place.earlier, room - taken, height, isStacked ? 2 : 1)
-        : cellsIn(columns, place);
+    const rowOf = (cells: readonly Cell[]) =>
+      cellsWithin(cells, place.earlier, room - taken, height, isStacked ? 2 : 1);
+    const [plain, long] = columns === null ? [rowOf(place.cells), rowOf(named)] : [cellsIn(columns, place)];
+    // The name of an entry must not push the entry itself out, or the one before it.
+    const least = Math.min(plain.places.length, 1 + place.cells.length - place.cells.findIndex(isPointed));
+    const cells = long !== undefined && long.places.length >= least && long.width <= room - taken ? long : plain;
     return { fits, texts: texts ?? [], taken, cells };
   };
   // A narrow card leaves out the last sentences, so that they do not cover the log. Two entries tell more than a term.
@@ -70,7 +77,7 @@ export function Disk(props: CardProps): JSX.Element {
   const twoRows = isTextOnly ? (bottom - line) / 2 : Math.max(20, sizes.kept);
   const fromBottom = texts.length > 1 ? height / 2 + 3 : 26;
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? fromBottom : (bottom - line) / 2);
-  const [indexY, indexSize] = [y - cells.height / 2 - 3, isStacked ? 12 : sizes.kept * 0.7];
+  const [indexY, indexSize] = [y - cells.height / 2 - (isStacked ? 4 : 6), isStacked ? 12 : sizes.kept * 0.7];
   const x = isStacked ? middleOf(box) - Math.max(cells.width, marks.width) / 2 : box.x + sizes.pad;
   const textX = isStacked ? middleOf(box) : hasTwoLines ? x + 2 : box.x + box.width - sizes.pad;
   const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? twoRows : 23) : y;
@@ -109,7 +116,7 @@ export function Disk(props: CardProps): JSX.Element {
           {slot + 1}
         </text>
       ))}
-      <Cells {...{ cells, x, y, line, way, aside }} {...aboveLine(cells.height, free)} />
+      <Cells {...{ cells, x, y, line, way, aside, isPointed }} {...aboveLine(cells.height, free)} />
     </>
   );
 }
@@ -133,17 +140,28 @@ interface CellsProps {
   /** The size of an entry that is still being written, and how far its centre is above the line. */
   readonly size: number;
   readonly up: number;
+  readonly isPointed: (cell: Cell) => boolean;
 }
 
 /** An entry that is still being written has a dotted way down. */
-const Cells = ({ cells: { places, earlier, height }, x, y, line, way, aside, size, up }: CellsProps): JSX.Element => (
+const Cells = ({
+  cells: { places, earlier, height },
+  x,
+  y,
+  line,
+  way,
+  aside,
+  size,
+  up,
+  isPointed,
+}: CellsProps): JSX.Element => (
   <>
     {earlier > 0 && (
       <text className="card-kept" x={x} y={y + height * 0.2} fontSize={height * 0.6}>
         {earlierMark}
       </text>
     )}
-    {places.map(({ cell, x: middle }) => (
+    {places.map(({ cell, x: middle, width }) => (
       <At
         key={`${cell.slot} ${cell.where === 'missing'}`}
         x={x + middle + (cell.where === 'memory' ? aside : 0)}
@@ -156,6 +174,16 @@ const Cells = ({ cells: { places, earlier, height }, x, y, line, way, aside, siz
           />
         )}
         <Mark {...entryOf(cell)} height={cell.where === 'memory' ? size : height} />
+        {cell.where === 'disk' && isPointed(cell) && (
+          <rect
+            className="card-outline"
+            x={-width / 2 - 2.5}
+            y={-height / 2 - 2.5}
+            width={width + 5}
+            height={height + 5}
+            rx={7}
+          />
+        )}
       </At>
     ))}
   </>

@@ -7,6 +7,7 @@ import { Memory } from './card-memory';
 import { eraClass } from './mark';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
+import type { Pointed } from './use-pointed';
 
 export interface CardProps {
   readonly box: Box;
@@ -18,8 +19,7 @@ export interface CardProps {
   readonly before: string | null;
   readonly words: Translate;
   readonly columns?: Columns | null;
-  /** Whether the sentence speaks of an index. */
-  readonly isNumbered?: boolean;
+  readonly pointed?: Pointed | null;
 }
 
 /** A process: memory above the line, the disk below it. */

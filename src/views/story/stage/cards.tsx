@@ -7,13 +7,13 @@ import type { AnyWorld } from '../../../player/contract';
 import type { ToldRun } from '../../../player/told-run';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import type { Measures } from '../measures';
-import { useScene } from '../use-story';
 import { voteBefore } from './before';
 import { Card, stepOf } from './card';
 import { columnsOf } from './card-cells';
 import { describeCard } from './describe-card';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
+import { usePointed } from './use-pointed';
 import { useSlide } from './use-slide';
 
 interface CardsProps {
@@ -34,7 +34,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   const step = usePlayer((state) => state.step);
   const picture = useRef<SVGSVGElement>(null);
   useSlide(picture, row);
-  const isNumbered = useScene()?.claim.says.values.index !== undefined;
+  const pointed = usePointed(world, places);
   const room = (row.boxes[0]?.width ?? 0) - 4;
   const columns = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
   const choose = (id: ProcessId): void =>
@@ -77,7 +77,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
             data-life={place.life}
             data-era={place.era}
           >
-            <Card {...{ box, row, sizes, name, place, before, words, columns, isNumbered }} />
+            <Card {...{ box, row, sizes, name, place, before, words, columns }} pointed={pointed} />
             {box.id === chosen?.id && <Outline box={box} {...edgesOf(place, row, sizes)} />}
           </g>
         );

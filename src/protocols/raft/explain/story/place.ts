@@ -6,7 +6,7 @@ import { agreeAt, entryAt, lastIndex, termAt } from '../../model/log';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, type Server, stableOf, stateOf } from '../cluster';
-import { writeText } from './entry-name';
+import { entryName, writeText } from './entry-name';
 import { committedIn, learnedBy, type Overview, overviewOf } from './overview';
 import { say } from './say';
 
@@ -84,6 +84,7 @@ function cellsOf(server: Server, committed: number, world: World<Raft>): Pick<Pl
       ...{ slot: index - 1, label: String(term), era: term },
       where: agreeAt(server.disk.stable.log, log, index) ? 'disk' : 'memory',
       committed: index <= known,
+      called: say('block', entryName(entryAt(log, index)?.command, term)),
       ...(write === null ? {} : { writes: writeText(write) }),
     };
   });

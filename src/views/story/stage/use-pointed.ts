@@ -1,0 +1,23 @@
+import { useMemo } from 'react';
+import type { Era, Place } from '../../../kernel/story';
+import type { AnyWorld } from '../../../player/contract';
+import { usePlayer } from '../../../player/use-player';
+import { shownTally } from '../talk/places-of';
+import { useScene } from '../use-story';
+
+/** An entry of the logs. Without an era, it is whichever entry has the slot. */
+export interface Pointed {
+  readonly slot: number;
+  readonly era: Era | null;
+}
+
+/** The entry that the sentence is about, or else the one that is being counted. Null if the labels already say which is which. */
+export function usePointed(world: AnyWorld, places: readonly Place[]): Pointed | null {
+  const story = usePlayer((state) => state.entry.story);
+  const { index, term } = useScene()?.claim.says.values ?? {};
+  const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
+  const { tally } = shownTally(needsHelp && index === undefined ? story.tallies(world) : []);
+  const slot = needsHelp && typeof index === 'number' ? index - 1 : (tally?.slot ?? null);
+  const era = tally?.era ?? (typeof term === 'number' ? term : null);
+  return useMemo(() => (slot === null ? null : { slot, era }), [slot, era]);
+}
