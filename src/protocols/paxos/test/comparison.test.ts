@@ -4,6 +4,7 @@ import { entries } from '../../../cli/entries';
 import { shippedScenarios } from '../../../cli/shipped';
 import { createTranslator } from '../../../i18n/translator';
 import { at, slice } from '../../../kernel/vector';
+import { nameIn } from '../../../kernel/world';
 import { createPlayer } from '../../../player/create-player';
 import { endLockStep } from '../../../player/lock-step';
 import { lockStep } from '../../../player/pair';
@@ -12,6 +13,7 @@ import { stillClock } from '../../../player/player-fixture';
 import { sourceOf } from '../../../player/source-fixture';
 import { toldRun } from '../../../player/told-run';
 import { perform } from '../../../scenario/play';
+import { tell } from '../../../story/telling';
 import { openBeside } from '../../../views/lock-step/put-beside';
 import { scriptOf } from '../../shared/test/script';
 import { journeyOf } from '../explain/story/parts';
@@ -37,8 +39,8 @@ function openings(...ids: readonly [string, string]): readonly string[] {
 }
 
 it.each([
-  ['fast-paxos-any-value', 'paxos-leader-ahead', 'It took two message delays', 'It took three message delays'],
-  ['paxos-leader-ahead', 'fast-paxos-any-value', 'It took three message delays', 'It took two message delays'],
+  ['fast-paxos-any-value', 'paxos-leader-ahead', 'two message delays: 11 ms', 'three message delays: 16 ms'],
+  ['paxos-leader-ahead', 'fast-paxos-any-value', 'three message delays: 16 ms', 'two message delays: 11 ms'],
   ['paxos-or-multi-paxos', 'multi-paxos-log', 'took two round trips', 'took one round trip'],
   ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
   ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
@@ -48,13 +50,11 @@ it.each([
   expect(openings(first, second)).toEqual(results.map((result) => expect.stringContaining(result)));
 });
 
-it('Basic Paxos and Multi-Paxos begin at the same time', () => {
+it('Basic Paxos and Multi-Paxos begin their first ballots at the same time on their time lines', () => {
   const starts = ['paxos-or-multi-paxos', 'multi-paxos-log'].map((id) => {
-    const { trace } = perform(
-      scriptOf(readFileSync(new URL(`../scenarios/${id}.txt`, import.meta.url), 'utf8'), entries),
-    );
-    const step = [...slice(trace.milestones)].find(({ milestone }) => milestone === 'prepared')?.step;
-    return Math.round((at(trace.steps, step ?? -1)?.at ?? Number.NaN) / 1000);
+    const script = scriptOf(readFileSync(new URL(`../scenarios/${id}.txt`, import.meta.url), 'utf8'), entries);
+    const [{ trace }, { entry }] = [perform(script), script];
+    return Math.round((at(tell(trace, entry.story).periods, 1)?.at ?? Number.NaN) / 1000);
   });
   expect(starts).toEqual([1, 1]);
 });
@@ -67,4 +67,17 @@ it.each([
   const { trace } = perform(scriptOf(text, entries));
   const answers = [...slice(trace.head.world.requests)].flatMap(({ outcome }) => outcome?.step ?? []);
   expect(answers.map((step) => (journeyOf(trace, step)?.length ?? 0) - 1)).toEqual(delays);
+});
+
+it.each([
+  ['fast-paxos-any-value', 11],
+  ['paxos-leader-ahead', 16],
+])('the note of %s names the time until the learner knows', (wanted, ms) => {
+  const { trace } = perform(
+    scriptOf(readFileSync(new URL(`../scenarios/${wanted}.txt`, import.meta.url), 'utf8'), entries),
+  );
+  const step = [...slice(trace.milestones)].find(
+    ({ milestone, process }) => milestone === 'learned' && nameIn(trace, process) === 'L1',
+  )?.step;
+  expect(Math.round((at(trace.steps, step ?? -1)?.at ?? 0) / 1000) - 20).toBe(ms);
 });

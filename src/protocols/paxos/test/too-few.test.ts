@@ -19,6 +19,6 @@ it('does not wait for answers that cannot be enough', () => {
 it('does not say that any acceptor can finish a transaction during a partition', () => {
   const split = ['run until P2 prepared', 'partition C A1 P1 / A2 A3 P2 P3', 'run 300ms'];
   const { said } = told('protocol: paxos-commit', 'run settled', 'P1 transfer 10', ...split);
-  expect(said).toContain('P1 has waited long enough, and asks A1.');
+  expect(said).toContain('P1 has waited long enough, and asks A1 to finish.');
   expect(said.join()).not.toContain('any acceptor');
 });

@@ -41,11 +41,15 @@ const shownCells = 8;
 const plain: Story<MultiPaxos> = {
   ...{ claims, place, tokens, tallies },
   period(world) {
-    const leader = leaderOf(world);
-    const ballot = leader === null ? null : (contextOf(processOf(world, leader))?.lead?.ballot ?? null);
-    return leader === null || ballot === null || !reachesQuorum(world, leader)
-      ? say('period.vacant')
-      : say('period.ballot', { ballot, name: nameIn(world, leader) });
+    // A ballot begins with its phase 1, as in Basic Paxos. Otherwise the clocks of a comparison would differ.
+    const [newest] = world.processes
+      .flatMap((server) => {
+        const ballot = contextOf(server)?.lead?.ballot;
+        const isAble = ballot !== undefined && !isReplaced(world, ballot) && reachesQuorum(world, server.id);
+        return isAble ? [{ ballot, name: nameIn(world, server.id) }] : [];
+      })
+      .toSorted((a, b) => b.ballot - a.ballot);
+    return newest === undefined ? say('period.vacant') : say('period.ballot', newest);
   },
   sequel({ head: { world } }) {
     const leader = leaderOf(world);
