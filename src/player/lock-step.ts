@@ -6,7 +6,7 @@ import { changePair, lockStep, lookAt, type Offer, otherSide, type Pair, type Si
 import type { Clock } from './playback';
 import { firstRun, type PlayerStore, switchTo } from './player';
 import { currentTrace } from './selectors';
-import { stopAfter, stopBefore } from './stops';
+import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { toldRun } from './told-run';
 import { createTransports, hasEnded } from './transport';
 
@@ -76,7 +76,7 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
   };
   return {
     nextScene: () => {
-      const next = stopAfter(states());
+      const next = startOfComparison() ?? stopAfter(states());
       // A run that never comes to rest has more to say than the page knows.
       if (next === null && !states().every(hasEnded)) runs[0].getState().play();
       goTo(next);

@@ -1,8 +1,11 @@
 import type { Instant } from '../kernel/ids';
+import { startOfStories } from './beginning';
 import type { PlayerState } from './contract';
+import { lockStep } from './pair';
 import { currentTrace } from './selectors';
 import { endOf } from './timeline';
 import { sceneAt, stopOf, toldRun } from './told-run';
+import { hasEnded } from './transport';
 
 /** The next sentence of any of the runs, and after the last one the end. Null if all runs are there. */
 export function stopAfter(runs: readonly PlayerState[]): Instant | null {
@@ -16,6 +19,17 @@ export const stopBefore = (runs: readonly PlayerState[]): Instant | null =>
   sorted([...scenesBeside(runs, 0), ...scenesBeside(runs, -1)]).findLast((when) =>
     runs.every(({ playhead }) => when < playhead),
   ) ?? null;
+
+const begun = new WeakSet<object>();
+
+/** A comparison opens at its result, so the first step forward goes to where its stories begin. Null for every other step. */
+export function startOfComparison(): Instant | null {
+  const runs = lockStep.getState().pair?.runs;
+  if (runs === undefined || begun.has(runs)) return null;
+  begun.add(runs);
+  const states = runs.map((run) => run.getState());
+  return states.every(hasEnded) ? startOfStories(states) : null;
+}
 
 const scenesBeside = (runs: readonly PlayerState[], offset: number): readonly Instant[] =>
   runs.flatMap((state) => stopOf(state, sceneAt(toldRun(state), state.step) + offset) ?? []);

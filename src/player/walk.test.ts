@@ -164,19 +164,23 @@ describe('a talk', () => {
     expect([...seen]).toEqual(instants);
   });
 
-  it('goes from the result of a comparison to its beginning, but only at the first press', () => {
-    const clock = stillClock();
-    const first = playerOf(text, clock);
-    installPlayer(first);
-    beginLockStep(playerOf(text, clock), clock);
-    const walk = walkOver(player, () => true);
-    const isOverAfterPress = [1, 2].map(() => {
-      first.getState().toEnd();
-      walk.on();
-      return hasEnded(first.getState());
-    });
-    walk.end();
-    endLockStep();
-    expect(isOverAfterPress).toEqual([false, true]);
-  });
+  it.each(['clicker', 'arrow'])(
+    'goes from the result of a comparison to its beginning at the first press: %s',
+    (key) => {
+      const clock = stillClock();
+      const first = playerOf(text, clock);
+      installPlayer(first);
+      beginLockStep(playerOf(text, clock), clock);
+      const walk = walkOver(player, () => true);
+      const isOverAfterPress = [1, 2].map(() => {
+        first.getState().toEnd();
+        if (key === 'arrow') first.getState().nextScene();
+        else walk.on();
+        return hasEnded(first.getState());
+      });
+      walk.end();
+      endLockStep();
+      expect(isOverAfterPress).toEqual([false, true]);
+    },
+  );
 });

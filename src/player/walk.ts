@@ -1,10 +1,9 @@
 import type { Instant } from '../kernel/ids';
-import { startOfStories } from './beginning';
 import type { PlayerState } from './contract';
 import { deedIn } from './lock-step';
 import { lockStep } from './pair';
 import type { PlayerStore } from './player';
-import { stopAfter, stopBefore } from './stops';
+import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { hasEnded } from './transport';
 
 /** Moves a talk from stop to stop. After an act, the run plays to the next one too. */
@@ -27,7 +26,6 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   };
   const runs = (): readonly PlayerState[] => (lockStep.getState().pair?.runs ?? [player]).map((run) => run.getState());
   let hasActed = false;
-  let walked: readonly PlayerStore[] | undefined;
   const stop = player.subscribe((state, before) => {
     const { playhead, isPlaying, step } = state;
     // It would cover the chapters, and it means nothing to an audience.
@@ -46,11 +44,8 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   });
   return {
     on: () => {
-      const pair = lockStep.getState().pair?.runs;
-      const isFirst = pair !== walked;
-      walked = pair;
-      // A comparison opens at its result. The first press goes to where its story begins.
-      if (pair !== undefined && isFirst && runs().every(hasEnded)) return arrive(startOfStories(runs()));
+      const start = startOfComparison();
+      if (start !== null) return arrive(start);
       const next = goal ?? stopAfter(runs());
       if (next === null) {
         // A run that never comes to rest has more to say than the page knows.
