@@ -34,6 +34,11 @@ describe('what the page says', () => {
     expect(saidIn([starts], [starts, votes], [starts])).toEqual(['starts', 'votes', 'starts']);
   });
 
+  it('prefers a lighter claim to an event that it has told', () => {
+    const [dies, stuck, vacant] = [event('dies', 0), situation('stuck'), situation('vacant', 0)];
+    expect(saidIn([dies, vacant], [dies, stuck, vacant], [dies, vacant])).toEqual(['dies', 'stuck', 'vacant']);
+  });
+
   it('is an event again if it happens again', () => {
     const votes = situation('votes');
     expect(saidIn([event('dies', 0)], [event('dies', 0), votes], [event('dies', 2), votes])).toEqual([

@@ -29,6 +29,8 @@ export function speak(
   // But a situation that is over must not stay the headline.
   const isOver = said !== null && said.step === undefined && !since.has(keyOf(said));
   if (best === null || (told.includes(keyOf(best)) && !isOver)) return { since, told, said };
+  if (best.step !== undefined && told.includes(keyOf(best)))
+    best = claims.find((claim) => !told.includes(keyOf(claim))) ?? best;
   const isSame = said !== null && textOf(said) === textOf(best);
   return { since, told: [...told, keyOf(best)], said: isSame ? said : best };
 }

@@ -7,7 +7,7 @@ import { about, claim, news } from '../../../shared/story';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { brokenClaim } from './broken-claim';
-import { latestNews } from './news';
+import { latestNews, standing } from './news';
 import { overviewOf } from './overview';
 import { say } from './say';
 import { situationIn } from './situation';
@@ -18,7 +18,11 @@ export function claims(past: Past<Raft>): readonly Claim[] {
   if (past.steps.length === 0) return [opening(past.head.world)];
   const news = latestNews(past);
   const told = news === null ? null : { ...news.claim, step: news.step };
-  return [brokenClaim(past), told, ...situation(past)].filter((each) => each !== null);
+  // If a situation ends without news, the page says that nobody leads. Otherwise it would tell the last act again.
+  const isAct = news !== null && at(past.steps, news.step)?.occurrence.type === 'act';
+  const rest =
+    isAct && overviewOf(past.head.world).leader === null ? { ...standing(past.head.world), weight: 0 } : null;
+  return [brokenClaim(past), told, ...situation(past), rest].filter((each) => each !== null);
 }
 
 function opening(world: World<Raft>): Claim {

@@ -236,7 +236,7 @@ function isOutdated(world: World<Raft>, { says: { id, values }, because }: Claim
 }
 
 /** Who leads now, or that nobody does. */
-function standing(world: World<Raft>): Claim {
+export function standing(world: World<Raft>): Claim {
   const { leader } = overviewOf(world);
   return leader === null
     ? claim(say('claim.vacant'), news, { because: whyVain(world, null) ?? say('because.vacant') })

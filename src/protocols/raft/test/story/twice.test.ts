@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { toArray } from '../../../../kernel/vector';
+import { perform } from '../../../../scenario/play';
+import { tell } from '../../../../story/telling';
+import { scriptOf } from '../../../shared/test/script';
+import { entries } from '../../entries';
+
+it('tells a death only once, even if too few servers are left until the new members arrive', () => {
+  const commands = [
+    ...['run 1ms', 'timer S1 electionTimeout in 0ms', 'run settled', 'S1 joint remove S2 remove S3', 'run 10ms'],
+    ...['crash S1', 'crash S2', 'crash S3', 'run 1s'],
+  ];
+  const script = scriptOf(['---', 'protocol: raft', '---', ...commands].join('\n'), entries);
+  const { scenes } = tell(perform(script).trace, script.entry.story);
+  const said = toArray(scenes).map(({ claim }) => claim.says.id.split('.').at(-1));
+  expect(said.slice(said.indexOf('tooFew'), said.indexOf('tooFew') + 2)).toEqual(['tooFew', 'vacant']);
+});
