@@ -48,7 +48,7 @@ it('a narrow card has no word where it shows an entry that is being written', ()
 
 it.each([3, 5, 7, 9])('the card of a leader that the others have replaced has a word, with %i servers', (servers) => {
   const replaced = `---\nservers: ${servers}\n---\nrun settled\nisolate leader\nrun serving\n`;
-  expect(stageOf(replaced)).toMatch(/>(Ex-leader|thinks it leads)</);
+  expect(stageOf(replaced)).toMatch(/>(Stale leader|thinks it leads)</);
 });
 
 it.each([
