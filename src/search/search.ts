@@ -147,6 +147,7 @@ function spelledOut(index: SearchIndex, typed: string): string {
   const query = typed
     .replace(/啥/g, '什么')
     .replace(/咋/g, '怎么')
+    .replace(/快速\s*(?=paxos)/i, 'Fast ')
     // The two phases of a named protocol are not two-phase commit.
     .replace(/(?<=[a-z]\s*的?)[两二]阶段(?!提交)/i, '两个阶段');
   const names = namesIn(query, protocolsIn(index));

@@ -11,6 +11,8 @@ import { scriptOf } from '../../shared/test/script';
 import { explanations } from '../explain';
 
 describeSearch([
+  ['lastLogTerm', 'raft-voting'],
+  ['Raft 怎么比较日志新旧', 'raft-voting'],
   ['Raft 日志以 Leader 为准', 'raft-log-repair'],
   ['nextIndex', 'raft-log-repair'],
   ["Raft: the leader's log wins", 'raft-log-repair'],
