@@ -6,7 +6,7 @@ import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about, claim, news } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
-import { isVoter } from '../../model/members';
+import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, stableOf, stateOf, termOf } from '../cluster';
 import { type Event, unlessOff } from './event';
@@ -37,7 +37,8 @@ export function toldCampaign(event: Event, term: number): Claim {
   }
   const change = leader?.context.stable.log.memberships.at(-1);
   const isDecided = change !== undefined && leader !== null && change.index <= leader.context.commitIndex;
-  if (isDecided && !isVoter(members, actor))
+  // A learner can vote by a change in its own log that the leader does not have. Nobody has removed it.
+  if (isDecided && !everyone(members).includes(actor))
     return claim(say('claim.removed', values), news, { ...more, because: say('because.removed') });
   // Only candidates that can both win can split the votes.
   const isRival = world.processes.some(
@@ -49,7 +50,7 @@ export function toldCampaign(event: Event, term: number): Claim {
   const cause = whyVain(world, actor);
   // If nothing has changed since its last attempt, the page has already said why it fails.
   const vain = cause !== null && last !== undefined && last.step > lastActBefore(event) ? say('because.tooFew') : cause;
-  if (isRival && vain === null && world.processes.every((each) => termOf(each) <= term))
+  if (isRival && isVoter(members, actor) && vain === null && world.processes.every((each) => termOf(each) <= term))
     return claim(say('claim.rivals', values), news, { ...more, because: unlessOff(world, 'rivals', values) });
   const { preVote, checkQuorum } = world.setup.config;
   // The dissertation (section 9.6) never lets a server agree to replace a leader that it hears. etcd does so only with check-quorum.

@@ -1,11 +1,12 @@
 import { type Cell, lifeOf, type Place } from '../../../../kernel/story';
 import { nameIn, type World } from '../../../../kernel/world';
+import { majority } from '../../../shared/quorum';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';
 import { agreeAt, entryAt, lastIndex, termAt } from '../../model/log';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
-import { contextOf, type Server, stableOf, stateOf } from '../cluster';
+import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, writeText } from './entry-name';
 import { committedIn, learnedBy, type Overview, overviewOf } from './overview';
 import { say } from './say';
@@ -19,9 +20,10 @@ export function place(server: Server, world: World<Raft>): Place {
   const group = isVoter(overview.members, server.id) ? '' : 'others';
   const committed = committedIn(overview, stableOf(server).log);
   const isLearner = overview.members.learners.includes(server.id);
-  const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${isLearner}`;
+  const called = !isLearner ? 'outside' : isVoter(membersOf(world, server.id), server.id) ? 'ownVoter' : 'learner';
+  const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${called}`;
   return cached(server, outside, () => ({
-    ...{ ...plainPlace, group, called: group === '' ? null : say(isLearner ? 'called.learner' : 'called.outside') },
+    ...{ ...plainPlace, group, called: group === '' ? null : say(`called.${called}`) },
     ...placeNow(server, world, overview, committed),
   }));
 }
@@ -62,13 +64,16 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
 
 /**
  * Up to which entry a server knows that its log is committed. That is only in memory (figure 2 of the Raft paper), so a server that starts
- * again does not know it. A dead one keeps the look that it had. At the beginning of a run, the servers know what they began with.
+ * again does not know it. A dead one keeps the look that it had. At the beginning of a run, the servers know what a majority began with.
  */
 function knownTo(server: Server, { setup }: World<Raft>): number {
   const then = contextOf(server) === null ? (server.earlier ?? server) : server;
   if (then.earlier !== null) return contextOf(then)?.commitIndex ?? 0;
-  const first = setup.processes.find(({ id }) => id === server.id);
-  return learnedBy(server) || (first === undefined ? 0 : lastIndex(first.stable.log));
+  const logs = setup.processes.map(({ stable }) => stable.log);
+  const first = setup.processes.find(({ id }) => id === server.id)?.stable.log;
+  let index = first === undefined ? 0 : lastIndex(first);
+  while (first && index > 0 && logs.filter((log) => agreeAt(log, first, index)).length < majority(logs.length)) index--;
+  return learnedBy(server) || index;
 }
 
 /** Committed entries are solid. A follower shows that only when its leader has told it. */

@@ -5,7 +5,7 @@ import type { Claim } from '../../../../kernel/story';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
 import type { Raft, RaftRequest } from '../../model/state';
-import { contextOf, newcomersOf, stateOf } from '../cluster';
+import { contextOf, membersOf, newcomersOf, stateOf } from '../cluster';
 import { answered, toldMembers } from './entry-claims';
 import { type Event, unlessOff } from './event';
 import { copyFirst } from './newcomer-claims';
@@ -44,13 +44,16 @@ export function requestClaim(
       because: canCommit(world, actor)
         ? request.type === 'numbered'
           ? whyNumbered(world, request)
-          : unlessOff(world, 'proposes', { kind: request.type })
+          : whyProposed(world, actor, request)
         : say('because.noMajority', { name }),
     };
   const newcomers = newcomersOf(world, actor);
   if (newcomers.length > 0) return copyFirst(world, newcomers);
   return toldMembers(world, actor);
 }
+
+const whyProposed = (world: World<Raft>, leader: ProcessId, { type }: RaftRequest): Sentence =>
+  membersOf(world, leader).outgoing.length > 0 ? say('because.joint') : unlessOff(world, 'proposes', { kind: type });
 
 const named = (world: World<Raft>, leader: ProcessId | null): Sentence =>
   leader === null

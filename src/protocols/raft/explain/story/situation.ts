@@ -34,7 +34,7 @@ export function tooFew(world: World<Raft>): Claim | null {
   if (members === undefined || lists.some((each) => areEnough(each, all))) return null;
   const voters = votersOf(members);
   const up = voters.filter((id) => all.includes(id));
-  const values = { have: up.length, count: voters.length };
+  const values = { have: up.length, count: voters.length, of: up.length < all.length ? 'voters' : 'servers' };
   return claim(say(all.length === 0 ? 'claim.noneUp' : 'claim.tooFew', values), news, {
     because: all.length === 0 ? say('because.noneUp') : whyMajority(members),
     ...{ about: about(...up), next: remedy(world) },

@@ -131,7 +131,7 @@ it('counts both groups while only the leader has left a joint change', () => {
   const all = said(
     `timing: {latency: 5ms, disk: 1ms}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n${change}`,
   );
-  expect(all.at(-1)).toMatch(/^x = 1 is committed at index 3. Every old and every new majority/);
+  expect(all.at(-1)).toMatch(/^x = 1 is committed at index 3. Any servers that can elect a leader/);
 });
 
 it('does not speak of split votes in a term that others have left', () => {

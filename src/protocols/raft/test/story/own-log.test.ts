@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { toArray } from '../../../../kernel/vector';
+import { perform } from '../../../../scenario/play';
+import { tell } from '../../../../story/telling';
+import { scriptOf } from '../../../shared/test/script';
+import { entries } from '../../entries';
+import { story } from '../../explain/story/story';
+
+const elected = ['run 1ms', 'timer S1 electionTimeout in 0ms', 'run settled'];
+const splitChange = [...elected, 'partition S1 S4 S5 / S2 S3', 'S1 joint add S4 add S5', 'run 30ms', 'crash S1'];
+
+function told(...commands: readonly string[]) {
+  const front = ['---', 'protocol: raft', 'servers: 3', 'learners: 2', 'config: {catchUp: off}', '---'];
+  const script = scriptOf([...front, ...commands].join('\n'), entries);
+  const { trace } = perform(script);
+  const claims = toArray(tell(trace, script.entry.story).scenes).map(({ claim }) => claim);
+  const ids = claims.flatMap(({ says, because }) => [says.id, because?.id]);
+  return { world: trace.head.world as Parameters<typeof story.place>[1], claims, ids };
+}
+
+it('does not call a learner removed that votes by a change in its own log', () => {
+  const { ids, world } = told(...splitChange, 'run 1s');
+  expect(ids).not.toContain('raft.story.claim.removed');
+  expect(world.processes.map((each) => story.place(each, world).called?.id).at(-1)).toBe('raft.story.called.ownVoter');
+});
+
+it('counts voters, not servers, if a learner is up', () => {
+  const { claims } = told(...splitChange, 'crash S2', 'run 300ms');
+  expect(claims.find(({ says }) => says.id.endsWith('tooFew'))?.says.values.of).toBe('voters');
+});
+
+it('does not say that one majority commits a write during a joint change', () => {
+  expect(told(...elected, 'S1 joint add S4 add S5', 'S1 set x 1').ids.at(-1)).toBe('raft.story.because.joint');
+});
