@@ -39,10 +39,10 @@ function openings(...ids: readonly [string, string]): readonly string[] {
 }
 
 it.each([
-  ['fast-paxos-any-value', 'paxos-leader-ahead', 'two message delays: 11 ms', 'three message delays: 16 ms'],
-  ['paxos-leader-ahead', 'fast-paxos-any-value', 'three message delays: 16 ms', 'two message delays: 11 ms'],
-  ['paxos-or-multi-paxos', 'multi-paxos-log', 'took two round trips', 'took one round trip'],
-  ['multi-paxos-log', 'paxos-or-multi-paxos', 'took one round trip', 'took two round trips'],
+  ['fast-paxos-any-value', 'paxos-leader-ahead', 'two message delays: 11\u00a0ms', 'three message delays: 16\u00a0ms'],
+  ['paxos-leader-ahead', 'fast-paxos-any-value', 'three message delays: 16\u00a0ms', 'two message delays: 11\u00a0ms'],
+  ['paxos-or-multi-paxos', 'multi-paxos-log', 'take 66\u00a0ms', 'took 44\u00a0ms'],
+  ['multi-paxos-log', 'paxos-or-multi-paxos', 'took 44\u00a0ms', 'take 66\u00a0ms'],
   ['paxos-commit-leader-dies', 'paxos-commit-two-phase', 'have committed', 'still blocked'],
   ['paxos-commit-same-crash', 'two-phase-same-crash', 'have committed', 'blocked'],
   ['raft-same-crash', 'zookeeper-same-crash', 'Raft loses', 'survives'],

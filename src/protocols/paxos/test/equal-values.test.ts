@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { toArray } from '../../../kernel/vector';
+import { worldAt } from '../../../kernel/run';
+import { last, toArray } from '../../../kernel/vector';
 import { perform } from '../../../scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
+import { story } from '../explain/multi/story';
 
 it('Multi-Paxos confirms a slot to only one of two clients with the same value', () => {
   const commands = [
@@ -12,6 +14,9 @@ it('Multi-Paxos confirms a slot to only one of two clients with the same value',
   const { trace } = perform(
     scriptOf(['---', 'protocol: multi-paxos', 'servers: 3', '---', ...commands].join('\n'), entries),
   );
+  const healed = worldAt(trace, last(trace.interventions)?.step ?? 0) as Parameters<typeof story.place>[1];
+  const isFilled = healed.processes.map((server) => story.place(server, healed).cells[0]?.committed);
+  expect(isFilled).toEqual([false, true, true]);
   expect(
     toArray(trace.head.world.requests).map(({ outcome }) => outcome?.type === 'answered' && outcome.result),
   ).toEqual([

@@ -6,6 +6,7 @@ import { explanations } from '../explain';
 describeSearch([
   ['Paxos Commit 比两阶段提交好在哪里？', 'paxos-commit-same-crash'],
   ['Paxos', 'paxos-one-value'],
+  ['快速Paxos 为什么快', 'fast-paxos-any-value'],
   ['Paxos against Fast Paxos', 'fast-paxos-any-value'],
   ['What is the difference between Basic Paxos and Multi-Paxos?', 'paxos-or-multi-paxos'],
   ['Paxos 有哪些角色', 'paxos-one-value'],

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import { isRunning, type Process, type Reached, type World } from '../../../../kernel/world';
 import { isEnough } from '../../model/is-enough';
-import { type Vote, voteIn } from '../../model/multi/slots';
+import { type Command, type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';
 import { reachedBy } from '../reached-by';
 
@@ -32,11 +32,14 @@ export function leaderOf(world: World<MultiPaxos>): ProcessId | null {
 }
 
 /** The chosen value of a slot, even if nobody knows it yet. `without` names votes that must not count. */
-export function chosenValue(
+export const chosenValue = (...where: Parameters<typeof chosenCommand>): string | null =>
+  chosenCommand(...where)?.value ?? null;
+
+export function chosenCommand(
   { processes, setup }: World<MultiPaxos>,
   slot: number,
   without: readonly Pick<Reached, 'process' | 'facts'>[] = [],
-): string | null {
+): Command | null {
   const votes = processes.flatMap(({ id, disk }) => {
     const vote = voteIn(disk.stable.slots, slot);
     if (vote === null) return [];
@@ -48,5 +51,5 @@ export function chosenValue(
     const by = votes.filter((vote) => vote.ballot === ballot && vote.value === value).map(({ id }) => id);
     return isEnough(setup.config, 'accept', by);
   };
-  return votes.find(isChosen)?.value ?? null;
+  return votes.find(isChosen) ?? null;
 }

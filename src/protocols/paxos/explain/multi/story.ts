@@ -15,7 +15,7 @@ import { at, last, slice } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, ifDies, news, placeCache, plainPlace } from '../../../shared/story';
 import { nothing } from '../../model/multi/server';
-import { slotsFrom, voteIn, votesFrom } from '../../model/multi/slots';
+import { isSame, slotsFrom, voteIn, votesFrom } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { writeRequest } from '../dialect/request-words';
 import { inVain } from '../in-vain';
@@ -32,7 +32,16 @@ import {
   tallyOf,
   token,
 } from '../story/parts';
-import { chosenValue, contextOf, isReplaced, leaderOf, reachesQuorum, type Server, stableOf } from './cluster';
+import {
+  chosenCommand,
+  chosenValue,
+  contextOf,
+  isReplaced,
+  leaderOf,
+  reachesQuorum,
+  type Server,
+  stableOf,
+} from './cluster';
 
 type MultiPast = Past<MultiPaxos>;
 const shownCells = 8;
@@ -70,7 +79,7 @@ function place(server: Server, world: World<MultiPaxos>): Place {
   const { slots } = stableOf(server);
   const earlier = Math.max(0, slots.votes.length - shownCells);
   const chosen = votesFrom(slots, earlier + 1).map(
-    (vote, i) => vote !== null && chosenValue(world, earlier + i + 1) === vote.value,
+    (vote, i) => vote !== null && isSame(chosenCommand(world, earlier + i + 1), vote),
   );
   const isOld = context?.lead != null && isReplaced(world, context.lead.ballot);
   return cached(server, `${chosen} ${isOld}`, () => ({
@@ -83,8 +92,15 @@ function cellsOf(server: Server, earlier: number, chosen: readonly boolean[]): P
   const cells = votesFrom(stableOf(server).slots, earlier + 1).flatMap((vote, i): readonly Cell[] => {
     if (vote === null) return [];
     const slot = earlier + i;
-    const where = voteIn(server.disk.stable.slots, slot + 1)?.ballot === vote.ballot ? 'disk' : 'memory';
-    return [{ slot, label: vote.value, era: vote.ballot, where, committed: chosen[i] === true }];
+    const saved = voteIn(server.disk.stable.slots, slot + 1);
+    const cell = { slot, label: vote.value, era: vote.ballot, committed: chosen[i] === true };
+    if (saved?.ballot === vote.ballot) return [{ ...cell, where: 'disk' }];
+    // The disk keeps another command until it has written the new one.
+    const old =
+      !isSame(saved, vote) &&
+      saved &&
+      ({ slot, label: saved.value, era: saved.ballot, where: 'missing', committed: false } as const);
+    return [...(old ? [old] : []), { ...cell, where: 'memory' }];
   });
   return { cells, earlier };
 }

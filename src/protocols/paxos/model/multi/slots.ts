@@ -7,6 +7,8 @@ export interface Command {
   readonly request?: RequestId;
 }
 
+export const isSame = (a: Command | null, b: Command): boolean => a?.value === b.value && a.request === b.request;
+
 /** What a server has accepted for a slot of the log. */
 export interface Vote extends Command {
   readonly ballot: number;
@@ -33,7 +35,7 @@ export function withVote({ votes, open }: Slots, slot: number, vote: Vote): Slot
   // Messages can arrive in any order, so a server can accept slot 5 before slot 4.
   while (longer.length < slot) longer = push(longer, null);
   const old = at(longer, slot - 1);
-  const isAgain = old != null && old.value === vote.value && old.ballot !== vote.ballot;
+  const isAgain = old != null && isSame(old, vote) && old.ballot !== vote.ballot;
   const changed = set(longer, slot - 1, isAgain ? { ...vote, earlier: [...(old.earlier ?? []), old.ballot] } : vote);
   let next = open;
   while (at(changed, next - 1)?.chosen === true) next++;

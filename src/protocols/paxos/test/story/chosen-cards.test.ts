@@ -62,9 +62,10 @@ function wrongCards<P extends ProtocolTypes>(run: Trace<P>, checked: Checked<P>)
       unsaved.set(member.id, isRunning(member) ? writes.slice(count) : []);
     }
     for (const member of world.processes)
-      for (const { slot, label, committed } of checked.story.place(member, world).cells) {
+      for (const { slot, label, committed, where } of checked.story.place(member, world).cells) {
         const isChosen = chosen.has(`${slot} ${checked.valueOf(label)}`);
-        if (committed !== isChosen) wrong.push(`step ${step.index}: ${member.id} ${slot} is chosen: ${isChosen}`);
+        if (where !== 'missing' && committed !== isChosen)
+          wrong.push(`step ${step.index}: ${member.id} ${slot} is chosen: ${isChosen}`);
       }
   }
   return wrong;
