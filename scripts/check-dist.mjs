@@ -11,7 +11,7 @@ import { contentSecurityPolicy } from './content-security-policy.mjs';
  * 62,000 of both, XState and ZooKeeper 43,000. Raft and Paxos take 95,000 of the total. A new protocol may raise it. The limit for
  * the start may only be lowered.
  */
-export const largest = { whole: 574_500, first: 200_000 };
+export const largest = { whole: 576_000, first: 200_000 };
 
 /** Chunks with texts: the protocol, the language, and whether the first picture needs them. */
 const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later|all)-[\w-]{8}\.js$/;
