@@ -3,7 +3,7 @@ import { instant, stepIndex } from '../kernel/ids';
 import type { Claim } from '../kernel/story';
 import { vectorOf } from '../kernel/vector';
 import { instantAt, lengthOf, type Reading, secondAt } from '../story/reading';
-import { jointReading } from './joint-reading';
+import { evenReading, jointReading } from './joint-reading';
 
 type Point = readonly [when: number, second: number, text?: string];
 
@@ -56,6 +56,17 @@ it('does not wait for a sentence that was read before', () => {
     [200, 7],
   ]);
   expect(jointReading(run(story), later).seconds).toEqual([0, 3, 7, 8]);
+});
+
+it('has an even scale only if each message stays wide enough', () => {
+  const { reading } = run([
+    [0, 0, 'a'],
+    [10, 9, 'b'],
+    [100, 10],
+  ]);
+  const even = evenReading(reading, 5);
+  expect([10, 50].map((when) => even && secondAt(even, when) / lengthOf(even))).toEqual([0.1, 0.5]);
+  expect(evenReading(reading, 4)).toBeNull();
 });
 
 it('shortens only the time in which both runs are idle', () => {

@@ -21,6 +21,19 @@ export function jointReading(a: Read, b: Read): Reading {
   return known.joint;
 }
 
+/** In a longer run, one message would be too narrow to see on an even scale. */
+const mostEvenDelays = 20;
+
+/**
+ * A scale on which every millisecond has the same width, so that a slower run also looks slower. It counts as one second, so
+ * the time line never narrows a part of it. Null if the run is too long for that.
+ */
+export function evenReading({ instants }: Reading, latency: number): Reading | null {
+  const [from, to] = [instants[0], instants.at(-1)];
+  if (from === undefined || to === undefined || from === to || to - from > mostEvenDelays * latency) return null;
+  return { seconds: [0, 1], instants: [from, to], squeezed: [] };
+}
+
 /** Every frame asks for it. */
 let known: { readonly a: Read; readonly b: Read; readonly joint: Reading } | null = null;
 

@@ -1,5 +1,9 @@
-import { jointReading } from '../../player/joint-reading';
+import { useMemo } from 'react';
+import type { PlayerState } from '../../player/contract';
+import { evenReading, jointReading } from '../../player/joint-reading';
+import { isAboutBoth } from '../../player/opening';
 import type { Pair } from '../../player/pair';
+import { currentTrace } from '../../player/selectors';
 import { currentScene, toldRun } from '../../player/told-run';
 import { useRun } from '../../player/use-player';
 import { lengthOf } from '../../story/reading';
@@ -11,5 +15,10 @@ export function useSharedTime({ runs: [first, second] }: Pair): SharedTime {
   const scenes = [useRun(first, currentScene), useRun(second, currentScene)];
   const longer = lengthOf(ours.reading) >= lengthOf(theirs.reading) ? 0 : 1;
   const { chapters } = [ours, theirs][longer] ?? ours;
-  return { reading: jointReading(ours, theirs), chapters, scene: scenes[longer] ?? null };
+  const isAbout = ({ scenario }: PlayerState): boolean => isAboutBoth(scenario);
+  const isComparison = [useRun(first, isAbout), useRun(second, isAbout)].includes(true);
+  const latency = useRun(first, (state) => currentTrace(state).setup.timing.latency[1]);
+  const joint = jointReading(ours, theirs);
+  const reading = useMemo(() => (isComparison && evenReading(joint, latency)) || joint, [isComparison, joint, latency]);
+  return { reading, chapters, scene: scenes[longer] ?? null };
 }
