@@ -62,7 +62,7 @@ test('a button returns from a run to the comparison, and the search opens it ane
   await result(page, 'skeen').getByRole('button', { name: 'Watch it' }).click();
   await expect(dialog(page)).toHaveCount(0);
   expect(await violationsIn(page, { part: '.way-back' })).toEqual([]);
-  await page.getByRole('button', { name: 'Back to the comparison' }).click();
+  await page.getByRole('button', { name: 'Back to the table' }).click();
   await expect(result(page, 'skeen')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByTestId('open-picker').click();
