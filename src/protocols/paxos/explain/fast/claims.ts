@@ -1,5 +1,7 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
+import { newlyBroken } from '../../../../kernel/run';
 import type { Claim, Past, WhatIf } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
@@ -20,7 +22,24 @@ export function claims(past: FastPast): readonly Claim[] {
     (act) => tellAct(past, act),
     writeRequest,
   );
-  return [...brokenClaims(past), latest ?? opening(past), ...refusals(past)];
+  const broken = brokenClaims(past).map((each) => ({ ...each, because: eitherValue(past) ?? each.because }));
+  return [...broken, latest ?? opening(past), ...refusals(past)];
+}
+
+/** Why a proposer took the wrong value: the fast quorum is so small that two of the reported values might be chosen. */
+function eitherValue(past: FastPast): Sentence | null {
+  const [broken, ...later] = newlyBroken(past);
+  if (broken?.invariant !== 'later-ballots-agree' || later.some(({ invariant }) => invariant === 'one-value-chosen'))
+    return null;
+  const found = at(past.steps, broken.step)?.effects.find(
+    (each) => each.type === 'because' && each.rule === 'takes-possible-value',
+  );
+  if (found?.type !== 'because') return null;
+  const votes = (found.facts.votes as readonly string[]).map((each) => each.split(': '));
+  if (votes.filter(([, count]) => Number(count) >= Number(found.facts.least)).length < 2) return null;
+  const heard = votes.flatMap(([value, count]) => Array.from({ length: Number(count) }, () => value)).join(', ');
+  const need = past.setup.config.quorums.fast;
+  return say('because.eitherValue', { name: nameIn(past, broken.facts.process as ProcessId), heard, need });
 }
 
 function tell(past: FastPast, reached: Milestone): Claim | null {

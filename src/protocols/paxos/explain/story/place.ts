@@ -14,24 +14,29 @@ export function placeIn<P extends Paxos>(
 ): (member: Process<P>, world: World<P>) => Place {
   const cached = placeCache<P>();
   return (member, world) => {
-    const outside = `${isOvertaken(member, world)} ${isChosen(member.disk.stable.accepted, world)}`;
+    const learnedIn = firstChosenIn(contextOf(member)?.learned, world);
+    const outside = `${isOvertaken(member, world)} ${isChosen(member.disk.stable.accepted, world)} ${learnedIn}`;
     return cached(member, outside, () => ({ ...placeNow(member, world), ...more(member) }));
   };
 }
 export const place = placeIn<Paxos>(() => ({}));
 
-/** Whether a quorum has accepted this value in one ballot. Some of them may have accepted newer ballots since. */
-function isChosen(accepted: Proposal | null, { processes, setup }: World<Paxos>): boolean {
+const isChosen = (accepted: Proposal | null, world: World<Paxos>): boolean =>
+  firstChosenIn(accepted?.value, world) !== null;
+
+/** The first ballot in which a quorum has accepted this value, or null. Some of them may have accepted newer ballots since. */
+function firstChosenIn(value: string | null | undefined, { processes, setup }: World<Paxos>): number | null {
   const { quorums, acceptors } = setup.config;
   const votes = processes.flatMap(({ id, disk: { stable } }) =>
     [stable.accepted, ...stable.earlier].flatMap((vote) =>
-      vote !== null && vote.value === accepted?.value ? [{ id, ballot: vote.ballot }] : [],
+      vote !== null && vote.value === value ? [{ id, ballot: vote.ballot }] : [],
     ),
   );
-  return votes.some(({ ballot }) => {
+  const chosen = votes.filter(({ ballot }) => {
     const by = votes.filter((vote) => vote.ballot === ballot).map(({ id }) => id);
     return isQuorum(quorumsIn(quorums, ballot), acceptors, 'accept', [...new Set(by)]);
   });
+  return chosen.length === 0 ? null : Math.min(...chosen.map(({ ballot }) => ballot));
 }
 
 /** Whether so many acceptors have promised a newer ballot that this one can no longer be accepted. */
@@ -85,7 +90,9 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const phase = phaseOf(member, 'proposer');
   if (learned !== null) {
     const era = phase === 'done' && ballot > 0 ? ballot : own.era;
-    return { ...own, era, stance: [say('stance.learned'), token('entry', learned, era, true)] };
+    // The same value has the same colour on every card. Otherwise the cards would seem to disagree.
+    const known = token('entry', learned, firstChosenIn(learned, world) ?? era, true);
+    return { ...own, era, stance: [say('stance.learned'), known] };
   }
   if (phase === null || phase === 'idle') return own;
   const wish = wanted === null ? [] : [say('stance.wants', { value: wanted })];

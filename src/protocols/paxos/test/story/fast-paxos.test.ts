@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { worldAt } from '../../../../kernel/run';
+import { isToken } from '../../../../kernel/story';
 import { toArray } from '../../../../kernel/vector';
 import { fastPaxosEntry } from '../../entries';
 import { story } from '../../explain/fast/story';
@@ -40,6 +41,29 @@ describe('the story of Fast Paxos', () => {
       ...['P3 propose z', 'run until proposed'],
     );
     expect(said.at(-1)).toBe('No value can have been chosen before, so any value is safe.');
+  });
+
+  describe('if the fast quorum is too small', () => {
+    const { said } = told(
+      'protocol: fast-paxos\nproposers: 2\nacceptors: 5\nquorums: small\nrules: {fast-quorums-meet: off}\ntiming: {latency: 5ms, disk: 1ms}',
+      ...['run settled', 'P1 propose x', ...['A3', 'A4', 'A5'].map((id) => `delay Propose P1 -> ${id} by 2ms`)],
+      ...['P2 propose y', 'run settled'],
+    );
+
+    it('says why the proposer must guess', () => {
+      expect(said[said.indexOf('P1 proposes x, but y is chosen.') + 1]).toBe(
+        'P1 heard x, x, y. With fast quorums of three, either value might be chosen.',
+      );
+    });
+
+    it('shows the known value in one colour', () => {
+      const run = shippedRuns(fastPaxosEntry).find(({ id }) => id === 'fast-paxos-small-quorum');
+      if (run === undefined) throw new Error('the run is shipped');
+      const { world } = run.trace.head;
+      const known = world.processes.flatMap((process) => story.place(process, world).stance.filter(isToken));
+      expect(known.map(({ label }) => label)).toEqual(['y', 'y', 'y']);
+      expect(new Set(known.map(({ era }) => era)).size).toBe(1);
+    });
   });
 
   it('counts each value of a fast ballot for itself', () => {
