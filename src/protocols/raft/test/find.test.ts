@@ -12,6 +12,8 @@ import { explanations } from '../explain';
 
 describeSearch([
   ['lastLogTerm', 'raft-voting'],
+  ['选举限制', 'raft-voting'],
+  ['election restriction', 'raft-voting'],
   ['Raft 怎么比较日志新旧', 'raft-voting'],
   ['Raft 日志以 Leader 为准', 'raft-log-repair'],
   ['nextIndex', 'raft-log-repair'],

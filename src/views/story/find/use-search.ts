@@ -79,11 +79,13 @@ const findableIn = (
 function findableOf(source: ScenarioSource, registry: Registry, t: Translate): Findable {
   const texts = textsIn(source, registry);
   const protocol = t(protocolOf(source, registry)?.name.id ?? '');
+  const { rules, question } = source.parts.fields;
+  const isCounterexample = rules !== undefined && question === undefined;
   return {
     id: source.id,
     names: [source.id, ...texts.slice(0, 2).flat()],
     protocol,
-    isStatement: source.parts.fields.rules !== undefined || !texts.slice(0, 2).flat().some(isQuestion),
+    isStatement: isCounterexample || !texts.slice(0, 2).flat().some(isQuestion),
     texts: [...texts, [t(groupOf(source, registry)), protocol]],
   };
 }
