@@ -1,6 +1,8 @@
-import { beforeEach, describe, expect, it } from 'vitest';
-import type { PlayerStore } from '../../player/player';
-import { playerOf } from '../../player/player-fixture';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beginLockStep, endLockStep } from '../../player/lock-step';
+import { lockStep, lookAt } from '../../player/pair';
+import { player as current, installPlayer, type PlayerStore } from '../../player/player';
+import { playerOf, stillClock } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
 import { showAlone } from '../../player/show-alone';
 import { sourceOf } from '../../player/source-fixture';
@@ -23,7 +25,8 @@ function browser() {
   const addEventListener = (_: string, listener: typeof listen): void => {
     listen = listener;
   };
-  return { window: { history, addEventListener } as unknown as Window, go, hasLeft: () => at < 0 };
+  const document = { addEventListener: () => undefined, removeEventListener: () => undefined };
+  return { window: { history, addEventListener, document } as unknown as Window, go, hasLeft: () => at < 0 };
 }
 
 let player: PlayerStore;
@@ -78,5 +81,44 @@ describe('the Back button', () => {
     expect(state().commandLog.map(({ text }) => text)).toContain('crash S1');
     tab.go(1);
     expect(state().scenario.id).toBe('other');
+  });
+});
+
+describe('the Back button after a comparison', () => {
+  const open = (id: string): void => {
+    endLockStep();
+    state().open(sourceOf(id, '---\nservers: 3\n---\nrun 1ms\n'));
+  };
+  const partner = () => lockStep.getState().pair?.runs[1];
+  let second: PlayerStore;
+  beforeEach(() => {
+    installPlayer(player);
+    tab = browser();
+    followHistory(current, tab.window);
+    open('compared');
+    second = playerOf('---\nservers: 3\n---\nrun 1ms\n');
+    beginLockStep(second, stillClock());
+  });
+  afterEach(endLockStep);
+
+  it('returns to both runs, and leaves both', async () => {
+    lookAt(1);
+    open('other');
+    await Promise.resolve();
+    tab.go(-1);
+    expect(state().scenario.id).toBe('compared');
+    expect(partner()).toBe(second);
+    tab.go(-1);
+    expect(state().scenario.id).not.toBe('compared');
+    expect(partner()).toBeUndefined();
+  });
+
+  it('returns to one run if the user had ended the comparison', async () => {
+    endLockStep();
+    await Promise.resolve();
+    open('other');
+    tab.go(-1);
+    expect(state().scenario.id).toBe('compared');
+    expect(partner()).toBeUndefined();
   });
 });

@@ -1,5 +1,8 @@
 import type { Dialog, PlayerState } from '../../player/contract';
+import { beginLockStep, endLockStep } from '../../player/lock-step';
+import { lockStep } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
+import { browserClock } from '../browser-clock';
 
 /** What the Back button of the browser can return to. */
 interface Spot {
@@ -10,7 +13,8 @@ interface Spot {
 }
 
 /** Back and Forward go through dialogs and opened runs. Only before the first run does Back leave the page. */
-export function followHistory(player: PlayerStore, { history, addEventListener }: Window): void {
+export function followHistory(player: PlayerStore, window: Window): void {
+  const { history, addEventListener } = window;
   const numbers = new WeakMap<object, number>();
   let count = 0;
   const numberOf = ({ scenario }: Pick<PlayerState, 'scenario'>): number => {
@@ -18,11 +22,14 @@ export function followHistory(player: PlayerStore, { history, addEventListener }
     numbers.set(scenario, number);
     return number;
   };
-  let spot: Spot = { at: 0, run: numberOf(player.getState()), dialog: player.getState().dialog };
+  // A pair is one place in the history, no matter which of its runs is current.
+  const shownRun = (): number => numberOf((lockStep.getState().pair?.runs[0] ?? player).getState());
+  const partners = partnersOf(shownRun);
+  let spot: Spot = { at: 0, run: shownRun(), dialog: player.getState().dialog };
   let isTurning = false;
   history.replaceState(spot, '');
   player.subscribe((state) => {
-    const [run, { dialog }, before] = [numberOf(state), state, spot];
+    const [run, { dialog }, before] = [shownRun(), state, spot];
     if (isTurning || (run === before.run && dialog === before.dialog)) return;
     // What replaces a dialog also takes its place in the history. But users return to an overview to watch another of its runs.
     const isNew = before.dialog === null || (run !== before.run && before.dialog.startsWith('overview-'));
@@ -39,12 +46,29 @@ export function followHistory(player: PlayerStore, { history, addEventListener }
     const isWanted = ({ run }: { readonly run: Pick<PlayerState, 'scenario'> }): boolean =>
       numberOf(run) === wanted.run;
     isTurning = true;
+    if (wanted.run !== before.run) endLockStep();
     const { undoable, redoable } = player.getState();
     const turn = undoable.some(isWanted) ? 'undo' : redoable.some(isWanted) ? 'redo' : null;
-    while (turn !== null && numberOf(player.getState()) !== wanted.run) player.getState()[turn]('anywhere');
+    while (turn !== null && shownRun() !== wanted.run) player.getState()[turn]('anywhere');
+    const partner = partners.get(shownRun());
+    if (partner !== undefined && lockStep.getState().pair === null) beginLockStep(partner, browserClock(window));
     if (player.getState().dialog !== wanted.dialog) player.getState().openDialog(wanted.dialog);
     isTurning = false;
   });
+}
+
+/** The second run that was next to each run when the user left it. */
+function partnersOf(shownRun: () => number): ReadonlyMap<number, PlayerStore> {
+  const partners = new Map<number, PlayerStore>();
+  lockStep.subscribe(({ pair }) => {
+    const run = shownRun();
+    if (pair !== null) return void partners.set(run, pair.runs[1]);
+    // Opening another run also ends the pair. If no other run follows at once, the user has ended it.
+    queueMicrotask(() => {
+      if (shownRun() === run && lockStep.getState().pair === null) partners.delete(run);
+    });
+  });
+  return partners;
 }
 
 const isSpot = (value: unknown): value is Spot => typeof value === 'object' && value !== null && 'run' in value;
