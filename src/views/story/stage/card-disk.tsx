@@ -77,10 +77,13 @@ export function Disk(props: CardProps): JSX.Element {
   const twoRows = isTextOnly ? (bottom - line) / 2 : Math.max(20, sizes.kept);
   const fromBottom = texts.length > 1 ? height / 2 + 3 : 26;
   const y = isStacked ? stackedY : bottom - (hasTwoLines ? fromBottom : (bottom - line) / 2);
-  const [indexY, indexSize] = [y - cells.height / 2 - (isStacked ? 4 : 6), isStacked ? 12 : sizes.kept * 0.7];
+  const indexY = y - cells.height / 2 - (isStacked ? 4 : 6);
   const x = isStacked ? middleOf(box) - Math.max(cells.width, marks.width) / 2 : box.x + sizes.pad;
   const textX = isStacked ? middleOf(box) : hasTwoLines ? x + 2 : box.x + box.width - sizes.pad;
   const textY = isStacked ? line + 54 : hasTwoLines ? line + (texts.length > 1 ? twoRows : 23) : y;
+  // The indexes grow into the room below the text.
+  const indexRoom = indexY - textY - sizes.kept * 0.34;
+  const indexSize = isStacked ? 12 : Math.max(sizes.kept * 0.7, Math.min(sizes.kept * 0.9, indexRoom));
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
   // A narrow card has no words meanwhile, and a very wide one has room before them. So the entry can move away from the name.
