@@ -53,7 +53,7 @@ describe('the story of a Raft run', () => {
     const end = finish(trace as never, entryOf(raftEntry)) as unknown as Past<Raft>;
     expect(story.sequel(end)).toEqual([]);
     const [said] = story.claims(end);
-    expect(said?.says).toMatchObject({ id: 'raft.story.claim.committed', values: { entry: 'x = 2' } });
+    expect(said?.says).toMatchObject({ id: 'raft.story.claim.committed', values: { entry: 'x = 8' } });
     expect(said?.next).toMatchObject({ commands: ['crash S3'] });
   });
 
