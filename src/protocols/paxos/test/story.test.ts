@@ -30,7 +30,7 @@ describe('the story of Paxos', () => {
       const { said } = told(setup, ...duel, 'run 12ms');
       expect(said.slice(-4)).toEqual([
         ...['Phase 2, Accept: P1 proposes x.', 'It does not know yet that A1 has promised ballot 2.'],
-        ...['A1 refuses ballot 1.', 'It has already heard of the newer ballot 2.'],
+        ...['A1 refuses ballot 1.', 'It has heard of the newer ballot 2. One refusal ends the attempt.'],
       ]);
     });
 
