@@ -48,7 +48,8 @@ describe('Ensemble with the example as its only protocol', () => {
   afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
   it('builds a page that shows it', () => {
-    run('vite/bin/vite.js', 'build', '--logLevel', 'error');
+    // The size does not matter here, and Terser would take most of the time.
+    run('vite/bin/vite.js', 'build', '--logLevel', 'error', '--minify', 'false');
     // The build renders the first picture of the page in every language.
     const page = readFileSync(join(copy, 'dist/index.html'), 'utf8');
     for (const text of ['Ping and pong', 'Ping 与 Pong', 'Ann', 'Bob']) expect(page).toContain(text);
