@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../../kernel/ids';
+import { oncePer } from '../../../../kernel/once-per';
 import { isRunning, type Process, type Reached, type World } from '../../../../kernel/world';
 import { isEnough } from '../../model/is-enough';
 import { type Command, type Vote, voteIn } from '../../model/multi/slots';
@@ -35,11 +36,19 @@ export function leaderOf(world: World<MultiPaxos>): ProcessId | null {
 export const chosenValue = (...where: Parameters<typeof chosenCommand>): string | null =>
   chosenCommand(...where)?.value ?? null;
 
-export function chosenCommand(
-  { processes, setup }: World<MultiPaxos>,
-  slot: number,
-  without: readonly Pick<Reached, 'process' | 'facts'>[] = [],
-): Command | null {
+type Unsaved = readonly Pick<Reached, 'process' | 'facts'>[];
+
+/** Every card asks for every slot. */
+const knownIn = oncePer((_: World<MultiPaxos>) => new Map<number, Command | null>());
+
+export function chosenCommand(world: World<MultiPaxos>, slot: number, without: Unsaved = []): Command | null {
+  if (without.length > 0) return countVotes(world, slot, without);
+  const known = knownIn(world);
+  if (!known.has(slot)) known.set(slot, countVotes(world, slot, without));
+  return known.get(slot) ?? null;
+}
+
+function countVotes({ processes, setup }: World<MultiPaxos>, slot: number, without: Unsaved): Command | null {
   const votes = processes.flatMap(({ id, disk }) => {
     const vote = voteIn(disk.stable.slots, slot);
     if (vote === null) return [];

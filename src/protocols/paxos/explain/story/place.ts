@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../../kernel/ids';
+import { oncePer } from '../../../../kernel/once-per';
 import { type Cell, lifeOf, type Place } from '../../../../kernel/story';
 import type { Process, World } from '../../../../kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
@@ -25,7 +26,17 @@ const isChosen = (accepted: Proposal | null, world: World<Paxos>): boolean =>
   firstChosenIn(accepted?.value, world) !== null;
 
 /** The first ballot in which a quorum has accepted this value, or null. Some of them may have accepted newer ballots since. */
-function firstChosenIn(value: string | null | undefined, { processes, setup }: World<Paxos>): number | null {
+function firstChosenIn(value: string | null | undefined, world: World<Paxos>): number | null {
+  if (value == null) return null;
+  const known = knownIn(world);
+  if (!known.has(value)) known.set(value, countVotes(value, world));
+  return known.get(value) ?? null;
+}
+
+/** Every card asks for the same few values. */
+const knownIn = oncePer((_: World<Paxos>) => new Map<string, number | null>());
+
+function countVotes(value: string, { processes, setup }: World<Paxos>): number | null {
   const { quorums, acceptors } = setup.config;
   const votes = processes.flatMap(({ id, disk: { stable } }) =>
     [stable.accepted, ...stable.earlier].flatMap((vote) =>
