@@ -26,6 +26,8 @@ function strictPolicy(): Plugin {
 /** The folder of a protocol, as the name of its chunk. */
 const protocolOf = (module: string): string => /.*[/\\]protocols[/\\]([^/\\]+)/.exec(module)?.[1] ?? 'protocol';
 
+const wordsOfProtocol = /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\](?:entries|explain[/\\]index)\.ts$/;
+
 export default defineConfig({
   plugins: [react(), scenarioParts(), compiledCatalogues(), shell(), strictPolicy(), VitePWA(offline)],
   // Relative addresses, so that dist/ can be served from any folder.
@@ -36,7 +38,7 @@ export default defineConfig({
     target: 'es2022',
     // Terser runs after the bundler's own minifier, and saves another 5 kB.
     minify: 'terser',
-    terserOptions: { compress: { passes: 2 } },
+    terserOptions: { ecma: 2020, compress: { passes: 2 } },
     // All browsers of the target preload modules without help. A part that loads on demand finds its few modules by itself, which
     // saves the list of them.
     modulePreload: {
@@ -76,10 +78,12 @@ export default defineConfig({
             { name: 'presenter', test: /[/\\](?:presenter|late-controls)\.css$/ },
             // Also the views that the panels of protocols use. Panels load only after these parts.
             { name: 'later-parts', test: /[/\\](?:app[/\\]later-parts\.ts|modal[/\\]cover\.tsx)$/ },
-            {
-              name: (module) => `${protocolOf(module)}-words`,
-              test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\](?:entries|explain[/\\]index)\.ts$/,
-            },
+            // A service builds on a protocol. It comes last, so that the protocol does not load it.
+            ...[false, true].map((isService) => ({
+              name: (module: string) => `${protocolOf(module)}-words`,
+              test: (module: string) =>
+                wordsOfProtocol.test(module) && protocolOf(module).endsWith('-service') === isService,
+            })),
           ],
         },
         chunkFileNames: ({ facadeModuleId }) => `assets/${textChunkName(facadeModuleId) ?? '[name]'}-[hash].js`,

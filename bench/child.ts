@@ -1,3 +1,4 @@
+import { measureClients } from './cases/clients';
 import { measureEngine } from './cases/engine';
 import { measureExportSize } from './cases/export-size';
 import { measureGrowth } from './cases/growth';
@@ -9,6 +10,7 @@ import { measureSeek } from './cases/seek';
 
 const tasks = {
   engine: measureEngine,
+  clients: measureClients,
   profile: profileEngine,
   protocol: measureProtocol,
   retained: measureRetained,

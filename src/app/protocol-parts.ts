@@ -2,15 +2,12 @@ import type { BuildOffer } from '../player/cluster-draft';
 import type { Registry } from '../player/contract';
 import type { Measured } from '../player/counted-write';
 import { explaining } from '../player/noted';
-import type { Explanation } from '../protocols/package';
+import type { Explanation, ProtocolViews } from '../protocols/package';
 import { packages } from '../protocols/packages';
-import type { Overview, ProtocolPanel } from '../views/inspector/panel';
+import type { Overview } from '../views/inspector/panel';
 import { costsOverviews } from './costs/overview';
 
-export type ProtocolParts = Partial<Explanation> & {
-  readonly panels: readonly ProtocolPanel[];
-  readonly overview: Overview | null;
-};
+export type ProtocolParts = Partial<Explanation> & ProtocolViews;
 
 const loading = new Map<string, Promise<ProtocolParts>>();
 
@@ -32,11 +29,12 @@ async function load(protocol: string): Promise<ProtocolParts> {
   return { ...none, ...explanation, ...panels };
 }
 
-/** The dialogs that compare many runs, of one family of protocols or of all. */
+/** The dialogs that compare many runs, of one family of protocols or of all, and the tools of each protocol. */
 export async function loadOverviews({ entries }: Registry): Promise<readonly Overview[]> {
   const parts = await Promise.all(entries.map(({ protocol }) => partsOf(protocol.id)));
   const measured = await loadMeasured({ entries });
-  return [...new Set(parts.flatMap(({ overview }) => overview ?? [])), ...costsOverviews(measured)];
+  const own = parts.flatMap(({ overview, tools = [] }) => (overview === null ? tools : [overview, ...tools]));
+  return [...new Set(own), ...costsOverviews(measured)];
 }
 
 /** The protocols that say how to count the costs of a write. */

@@ -14,7 +14,8 @@ const useParts = (): ProtocolParts => use(partsOf(usePlayer((state) => state.ent
 
 /** The inspector with the panels of the current protocol. */
 export function ProtocolInspector(): JSX.Element {
-  return <Inspector panels={useParts().panels} />;
+  const { panels, tools } = useParts();
+  return <Inspector panels={panels} tools={tools} />;
 }
 
 /** "Why?" with the questions of the current protocol. */

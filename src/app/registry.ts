@@ -8,6 +8,7 @@ import { inCourse } from '../player/in-course';
 import { player } from '../player/player';
 import type { ProtocolFiles, ProtocolPackage, TextFiles } from '../protocols/package';
 import { packages } from '../protocols/packages';
+import { sceneries } from '../views/story/stage/scenery';
 import { inParts } from './in-parts';
 
 /** The parts of each package that have loaded. */
@@ -50,8 +51,10 @@ export async function loadWords(): Promise<Registry> {
 
 /** Loads these protocols, or all, with their scenarios and texts. The player can then open them. */
 export async function loadProtocols(names?: readonly string[]): Promise<Registry> {
-  const isWanted = ({ protocols }: ProtocolPackage): boolean =>
-    names === undefined || protocols.some((protocol) => names.includes(protocol));
+  // A package that adds to the texts of another needs that one, too.
+  const isWanted = ({ name, protocols }: ProtocolPackage): boolean =>
+    protocols.some((protocol) => names?.includes(protocol) ?? true) ||
+    packages.some((each) => each.catalogue === name && isWanted(each));
   await Promise.all(packages.filter((each) => isWanted(each) && !complete.has(each)).map(loadWhole));
   const { language, know } = player.getState();
   await loadTexts(language);
@@ -61,14 +64,19 @@ export async function loadProtocols(names?: readonly string[]): Promise<Registry
 
 async function loadWhole(wanted: ProtocolPackage): Promise<void> {
   const { files } = await wanted.files();
-  const [{ entries }, { scenarios, groups }] = await Promise.all([wanted.load(), files.scenarios()]);
+  const [{ entries }, { scenarios, groups }, own] = await Promise.all([
+    wanted.load(),
+    files.scenarios(),
+    wanted.scenery?.(),
+  ]);
+  for (const { story } of entries) if (own) sceneries.set(story, own.scenery);
   const sources = Object.entries(scenarios).map(([path, parts]) => ({ id: baseName(path), parts }));
   learn(wanted, files, { entries, scenarios: sources.toSorted(inCourse(groups)) });
   complete.add(wanted);
 }
 
 function learn(learnt: ProtocolPackage, files: ProtocolFiles, registry: Registry): void {
-  if (!loaded.has(learnt)) addTextSource(textsOf(learnt.name, files));
+  if (!loaded.has(learnt)) addTextSource(textsOf(learnt.catalogue ?? learnt.name, files));
   loaded.set(learnt, registry);
 }
 

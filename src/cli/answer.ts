@@ -22,7 +22,7 @@ export interface Answer {
   readonly errors: readonly string[];
 }
 
-export function answer(request: Request): Answer {
+export function answer(request: Exclude<Request, { readonly type: 'console' }>): Answer {
   switch (request.type) {
     case 'misuse':
       return refuse('en', request.id, request);
@@ -77,7 +77,7 @@ function run({ file, seed, ...showing }: Extract<Request, { readonly type: 'run'
 /** A wrong file can have a mistake in every line. Show only this many. */
 const mostProblems = 12;
 
-function firstOf(problems: readonly Diagnostic[], words: Translate): readonly string[] {
+export function firstOf(problems: readonly Diagnostic[], words: Translate): readonly string[] {
   const shown = problems.slice(0, mostProblems).map((problem) => placed(problem, words));
   const left = problems.length - shown.length;
   return left === 0 ? shown : [...shown, words('cli.moreProblems', { count: left })];

@@ -18,6 +18,7 @@ export interface Showing {
 export type Request =
   | ({ readonly type: 'run'; readonly file: string; readonly seed: number | null } & Showing)
   | ({ readonly type: 'replay'; readonly file: string } & Showing)
+  | { readonly type: 'console'; readonly file: string | null; readonly language: LanguageTag }
   | { readonly type: 'list'; readonly language: LanguageTag }
   | { readonly type: 'help'; readonly language: LanguageTag }
   | { readonly type: 'version' }
@@ -65,7 +66,7 @@ const takers: Readonly<Record<string, readonly string[]>> = {
   format: ['run', 'replay'],
   steps: ['run', 'replay'],
 };
-const commands = ['run', 'replay', 'list'];
+const commands = ['run', 'replay', 'console', 'list'];
 
 function readCommand([command, file, ...more]: readonly string[], values: Values, language: LanguageTag): Request {
   if (command === undefined) return misuse('noCommand');
@@ -73,8 +74,10 @@ function readCommand([command, file, ...more]: readonly string[], values: Values
   const stray = Object.entries(takers).find(([name, by]) => values[name] !== undefined && !by.includes(command));
   if (stray !== undefined) return misuse('optionOfRun', `--${stray[0]}`, stray[1].join(', '));
   if (command === 'list') return file === undefined ? { type: 'list', language } : misuse('extraArgument', file);
-  if (file === undefined) return misuse(command === 'run' ? 'noFile' : 'noTraceFile');
   if (more[0] !== undefined) return misuse('extraArgument', more[0]);
+  // A console needs standard input for its commands.
+  if (command === 'console') return { type: 'console', file: file === '-' ? null : (file ?? null), language };
+  if (file === undefined) return misuse(command === 'run' ? 'noFile' : 'noTraceFile');
   const seed = values.seed === undefined ? null : readSeed(String(values.seed));
   if (seed === undefined) return misuse('badSeed', String(values.seed));
   const steps = values.steps === undefined ? wholeRun : readSteps(String(values.steps));

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CompiledMessage, compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 import { describe, expect, it } from 'vitest';
@@ -15,8 +15,15 @@ describe('catalogues', () => {
       name.replace(/\.json$/, ''),
     );
     expect(files.length).toBeGreaterThan(10);
-    const expected = [...files, ...packages.map(({ name }) => name)];
+    const expected = [...files, ...new Set(packages.map(({ name, catalogue = name }) => catalogue))];
     expect(Object.keys(catalogues[language]).sort()).toEqual(expected.sort());
+  });
+
+  it('has no text that two packages define', () => {
+    const ids = packages.flatMap(({ name, catalogue = name, home }) =>
+      Object.keys(JSON.parse(readFileSync(new URL('words/en.json', home), 'utf8'))).map((id) => `${catalogue}.${id}`),
+    );
+    expect(ids.toSorted().filter((id, i, all) => id === all[i - 1])).toEqual([]);
   });
 
   it.each(languages)('has no empty text in %s, and none with blanks around it', (language) => {

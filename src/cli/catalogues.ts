@@ -12,5 +12,7 @@ export const catalogues = Object.fromEntries(
 function protocolTexts(language: LanguageTag): Catalogue {
   const read = (home: string): Catalogue[string] =>
     JSON.parse(readFileSync(new URL(`words/${language}.json`, home), 'utf8'));
-  return Object.fromEntries(packages.map(({ name, home }) => [name, read(home)]));
+  const texts: Record<string, Catalogue[string]> = {};
+  for (const { name, catalogue = name, home } of packages) texts[catalogue] = { ...texts[catalogue], ...read(home) };
+  return texts;
 }

@@ -9,6 +9,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly portrait: Portrait<P>;
   readonly story: Story<P>;
   readonly dialect: Dialect<P>;
+  /** A scenario of that protocol runs with this entry if its front matter has the key. */
+  readonly replaces?: { readonly protocol: string; readonly ifKey: string };
 }
 
 /** Hides the types of a protocol from code that works with every protocol. No other function may cast them away. */

@@ -119,7 +119,7 @@ export function hand<P extends ProtocolTypes>(
   event: ProcessEvent<P>,
 ): { effects: readonly Effect<P>[]; verdict: Step<P>['verdict'] } {
   const process = draft.processes[position] as Running<P>;
-  const [state, effects] = cast.protocol.step(process.state, event);
+  const [state, effects] = cast.protocol.step(process.state, event, draft.now);
   // This compares identity. A protocol that ignores an event must return the same object, or the step counts as
   // handled.
   if (state === process.state && effects.length === 0) return { effects, verdict: 'ignored' };
@@ -133,7 +133,7 @@ export function boot<P extends ProtocolTypes>(cast: Cast<P>, draft: Draft<P>, po
   const { id, kind, disk, random, incarnation, earlier, skew } = draft.processes[position] as Process<P>;
   const { config, rulesOff } = cast.setup;
   // The process gets only its disk. With `earlier`, it would remember votes and acks that the crash has erased.
-  const [state, effects] = cast.protocol.boot({ self: id, kind, config, rulesOff, stable: disk.stable });
+  const [state, effects] = cast.protocol.boot({ self: id, kind, config, rulesOff, stable: disk.stable }, draft.now);
   setProcess(draft, position, {
     status: 'up',
     id,

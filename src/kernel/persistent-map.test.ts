@@ -1,6 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { emptyMap, mapDelete, mapEntries, mapGet, mapSet, mapSize, type PersistentMap } from './persistent-map';
+import {
+  emptyMap,
+  mapDelete,
+  mapEntries,
+  mapFilter,
+  mapGet,
+  mapSet,
+  mapSize,
+  type PersistentMap,
+} from './persistent-map';
 
 type Change = { readonly key: string; readonly value: number | null };
 
@@ -91,5 +100,15 @@ describe('a persistent map', () => {
       map = next;
     }
     expect(mapSize(map)).toBe(96);
+  });
+
+  it('filters a new version by looking only at what has changed', () => {
+    let looks = 0;
+    const large = mapFilter((value: number) => ++looks > 0 && value >= 998);
+    let map = emptyMap<number>();
+    for (let n = 0; n < 1000; n++) map = mapSet(map, `k${n}`, n);
+    expect(large(map).map(([name]) => name)).toEqual(['k998', 'k999']);
+    expect(large(mapSet(mapDelete(map, 'k998'), 'k5', 1000)).map(([name]) => name)).toEqual(['k5', 'k999']);
+    expect(looks).toBeLessThan(1050);
   });
 });

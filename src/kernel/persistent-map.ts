@@ -1,3 +1,5 @@
+import { oncePer } from './once-per';
+
 /**
  * An immutable map with string keys, ordered by their UTF-16 code units. Setting or deleting a key copies O(log n)
  * entries and shares the others with the old version. A trace keeps many versions, and a plain `Map` would need a full
@@ -69,6 +71,18 @@ export function* mapEntries<V>(map: PersistentMap<V>): Generator<readonly [key: 
     yield [next.key, next.value];
     node = next.right;
   }
+}
+
+export type MapFilter<V> = (map: PersistentMap<V>) => readonly (readonly [key: string, value: V])[];
+
+/** Finds the entries whose value fits, ordered by key. It remembers each subtree, so a new version costs only its changes. */
+export function mapFilter<V>(fits: (value: V) => boolean): MapFilter<V> {
+  const inNode = oncePer(
+    ({ key, value, left, right }: MapNode<V>): ReturnType<MapFilter<V>> =>
+      inMap(left).concat(fits(value) ? [[key, value]] : [], inMap(right)),
+  );
+  const inMap: MapFilter<V> = (map) => (map === null ? [] : inNode(map));
+  return inMap;
 }
 
 /** The heavier subtree weighs at most `heaviest` times as much. The proof holds only for these two numbers. */

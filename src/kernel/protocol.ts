@@ -42,7 +42,7 @@ export type ProcessEvent<P extends ProtocolTypes> =
   | MessageEvent<P['message']>
   | { readonly kind: 'timer'; readonly timer: P['timer'] }
   | { readonly kind: 'synced'; readonly stable: P['stable'] }
-  /** `at` is when the client sent it. A process never sees any other time. */
+  /** `at` is when the client sent it. */
   | { readonly kind: 'request'; readonly id: RequestId; readonly request: P['request']; readonly at: Instant }
   | ConnectionEvent<P['channel']>;
 
@@ -140,9 +140,9 @@ export interface Protocol<P extends ProtocolTypes> {
   readonly milestones: readonly P['milestone'][];
   readonly auditor: Auditor<P>;
   /** Starts a process. Returns its first state and effects. */
-  boot(input: BootInput<P>): Reaction<P>;
-  /** Handles one event. It must be a pure function, or replays would differ. */
-  step(state: P['state'], event: ProcessEvent<P>): Reaction<P>;
+  boot(input: BootInput<P>, now?: Instant): Reaction<P>;
+  /** Handles one event. It must be a pure function, or replays would differ. Only few protocols read the clock. */
+  step(state: P['state'], event: ProcessEvent<P>, now?: Instant): Reaction<P>;
   /** The disk of a new process, or of one whose disk was wiped. */
   emptyStable(config: P['config']): P['stable'];
 }

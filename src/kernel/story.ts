@@ -23,10 +23,6 @@ export interface Story<P extends ProtocolTypes> {
   sequel(past: Past<P>): readonly string[];
   /** The command for "Write": a request to this process, or to one that can take it. Null if nothing can be written. */
   write(world: World<P>, to: ProcessId | null): string | null;
-  /** The tree of data that the processes serve. Empty if they have none. */
-  nodes(
-    world: World<P>,
-  ): readonly { readonly path: string; readonly owner: ProcessId | null; readonly gone: boolean }[];
 }
 
 /** A run that ends at the playhead. */
@@ -87,8 +83,6 @@ export interface Place {
   readonly group: string;
   /** `off` means that it has never started. */
   readonly life: 'up' | 'paused' | 'down' | 'off';
-  /** The session of a client with the service, in milliseconds. */
-  readonly session: { readonly left: number; readonly whole: number } | null;
   /** What people call its role, such as Follower. Null: `stance` says enough. */
   readonly called: Sentence | null;
   /** What it has in memory. A crash loses it. */

@@ -3,3 +3,4 @@ export { atomicCommit } from './atomic-commit';
 export { paxos } from './paxos';
 export { raft } from './raft';
 export { zookeeper } from './zookeeper';
+export { zookeeperService } from './zookeeper-service';

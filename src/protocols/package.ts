@@ -3,10 +3,12 @@ import type { Explainer } from '../kernel/describe';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { SetupForm } from '../kernel/setup-form';
+import type { Shell } from '../kernel/shell';
 import type { WriteMeasure } from '../kernel/write-measure';
 import type { Parts } from '../scenario/parts';
 import type { Recording } from '../scenario/recording';
 import type { Overview, ProtocolPanel } from '../views/inspector/panel';
+import type { Scenery } from '../views/story/stage/scenery';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value
@@ -15,6 +17,8 @@ import type { Overview, ProtocolPanel } from '../views/inspector/panel';
 export interface ProtocolPackage {
   /** The name of its folder. The ids of its texts start with it. */
   readonly name: string;
+  /** If it builds on another package: the name of that one, whose texts it shares and adds to. */
+  readonly catalogue?: string;
   /** Its place in the course. */
   readonly place: number;
   /** The address of its `index.ts`. In Node, texts and scenarios are read from that folder. */
@@ -28,11 +32,20 @@ export interface ProtocolPackage {
   /** For each protocol, by its name: answers to "Why?", the cluster form, and how to count the costs of a write. */
   readonly explain: () => Promise<{ readonly explanations: Readonly<Record<string, Explanation>> }>;
   /** Views that only this package needs. */
-  readonly panels?: () => Promise<{ readonly panels: readonly ProtocolPanel[]; readonly overview: Overview | null }>;
+  readonly panels?: () => Promise<ProtocolViews>;
+  /** Its own picture on the stage, instead of a row of cards. */
+  readonly scenery?: () => Promise<{ readonly scenery: Scenery }>;
   /** The scenario to show to a newcomer. */
   readonly firstScenario: string;
   /** What only Vite can load. */
   readonly files: () => Promise<{ readonly files: ProtocolFiles }>;
+}
+
+export interface ProtocolViews {
+  readonly panels: readonly ProtocolPanel[];
+  readonly overview: Overview | null;
+  /** Dialogs for the current run. The inspector has a button for each, and the search finds them during any run. */
+  readonly tools?: readonly Overview[];
 }
 
 /** The paths end in the name of a language or a scenario. */
@@ -52,6 +65,8 @@ export interface Explanation<P extends ProtocolTypes = ProtocolTypes> {
   readonly form: SetupForm;
   /** How to count what a write costs, for the table of all protocols. */
   readonly measure?: WriteMeasure<P>;
+  /** What `ensemble console` opens. */
+  readonly shell?: Shell<P>;
 }
 
 /** Texts of one language, compiled. */

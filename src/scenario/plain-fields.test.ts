@@ -23,6 +23,19 @@ describe('the front matter that the page reads', () => {
     }
   });
 
+  it.each([
+    [['a: |', '  one: "1"', '    two # [2', '  three', 'b: c'], { a: 'one: "1"\n  two # [2\nthree\n', b: 'c' }],
+    [['a:', '  b: |  ', '    one', '  c: |', '   two'], { a: { b: 'one\n', c: 'two\n' } }],
+    [['a: |', 'b: c | d'], { a: '', b: 'c | d' }],
+  ])('reads the lines after `|` as one text, like the YAML library: %j', (lines, fields) => {
+    for (const cut of [cutPlain, cutScenario]) expect(cut(scenario(...lines))).toMatchObject({ parts: { fields } });
+  });
+
+  it('skips empty lines and comments after `|`', () => {
+    const cut = cutPlain(scenario('a: |', '  one', '', '  # why', '  two'));
+    expect(cut).toMatchObject({ parts: { fields: { a: 'one\ntwo\n' } } });
+  });
+
   it('has the same places for mistakes', () => {
     const source = scenario('config:', '  groups: [[S1], [S2]]', 'rules: { a: off }');
     const [plain, yaml] = [cutPlain(source), cutScenario(source)];
@@ -48,6 +61,7 @@ describe('the front matter that the page reads', () => {
     [['a: {b}'], 2, 5],
     [['a: &b c'], 2, 4],
     [['a:', '- b'], 3, 1],
+    [['a: | b'], 2, 4],
   ])('names the line and column of a mistake: %j', (fields, line, column) => {
     const cut = cutPlain(scenario(...fields));
     expect(cut).toMatchObject({ ok: false, problems: [{ line, column, expected: { id: 'scenario.field' } }] });

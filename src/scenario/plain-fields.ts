@@ -4,8 +4,8 @@ import type { Locate, Parts } from './parts';
 import type { Diagnostic, Place } from './problem';
 
 /**
- * Splits a scenario like `cutScenario`, but reads only the YAML that scenarios need: maps with one field a line, and
- * texts, lists and maps within a line. The YAML library is too large for the page.
+ * Splits a scenario like `cutScenario`, but reads only the YAML that scenarios need: maps with one field a line, lines
+ * of text after `|`, and texts, lists and maps within a line. The YAML library is too large for the page.
  */
 export const cutPlain = (source: Source): Cut => cutWith(readFields, source);
 
@@ -80,9 +80,19 @@ function readMap(reading: Reading, indent: number, path: Path): Fields {
 
 /** Reads the value at the end of a line. */
 function readLast(reading: Reading, row: Row, path: Path, key: string): unknown {
+  if (take(row, /\|\s*$/y) !== null) return readLines(reading, row.text.search(/\S/));
   const value = readValue(reading, row, [...path, key], blockText);
   if (!/^(?:\s+#.*|\s*)$/.test(row.text.slice(row.at))) reject(reading, reading.placeOf(row), row);
   return value;
+}
+
+/** Reads the lines that are indented more than their key. Like everywhere, it skips empty lines and comments. */
+function readLines(reading: Reading, indent: number): string {
+  const start = reading.rows[reading.next]?.at ?? 0;
+  let text = '';
+  for (let row = reading.rows[reading.next]; row !== undefined && row.at > indent; row = reading.rows[++reading.next])
+    text += `${row.text.slice(Math.min(start, row.at))}\n`;
+  return text;
 }
 
 const doubleQuoted = /"(?:[^"\\]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;

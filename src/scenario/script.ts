@@ -41,7 +41,11 @@ export function readParts<P extends ProtocolTypes>(
 ): ReadScript<P> {
   const { parts } = source;
   const header = readHeader(parts.fields);
-  const entry = entries.find(({ protocol }) => protocol.id === (header.protocol ?? entries[0]?.protocol.id));
+  const named = header.protocol ?? entries[0]?.protocol.id;
+  const entry =
+    entries.find(
+      ({ replaces }) => replaces !== undefined && replaces.protocol === named && replaces.ifKey in parts.fields,
+    ) ?? entries.find(({ protocol }) => protocol.id === named);
   const known = entries.map(({ protocol }) => protocol.id).join(', ');
   const unknown: readonly Problem[] =
     entry === undefined

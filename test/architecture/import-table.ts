@@ -15,7 +15,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   // The list of protocols.
   protocols: ['protocols/package'],
   'protocols/<p>': ['kernel', 'scenario', 'protocols/package', 'protocols/<p>'],
-  'protocols/<p>/model': ['kernel', 'protocols/shared', 'xstate'],
+  'protocols/<p>/model': ['kernel', 'protocols/shared', 'xstate', '@noble/hashes'],
   'protocols/<p>/explain': ['kernel', 'protocols/package', 'protocols/shared', 'protocols/<p>/model'],
   'protocols/<p>/panels': [
     ...['kernel', 'protocols/shared', 'protocols/<p>/model', 'protocols/<p>/explain'],
@@ -85,7 +85,7 @@ function violationsIn(file: ProjectFile): readonly string[] {
 function refusal(file: ProjectFile, from: Folder, specifier: string, allowed: readonly string[]): string | null {
   if (isTest(`${specifier}.ts`) && !isTest(file.path)) return `'${specifier}' is for tests alone`;
   const target = targetOf(file.path, specifier);
-  const isOwn = target.folder !== null && sameFolder(target.folder, from);
+  const isOwn = target.folder !== null && sameFolder(from, target.folder);
   if (isOwn || allowed.some((entry) => permits(entry, target, from))) return null;
   return `${from.row} may not import '${specifier}'`;
 }
@@ -107,8 +107,11 @@ function permits(entry: string, target: Target, from: Folder): boolean {
   if (target.folder === null) return false;
   if (entry === 'src/*') return true;
   const { row, protocol } = target.folder;
-  return `${row}/`.startsWith(`${entry}/`) && (protocol === null || protocol === from.protocol);
+  return `${row}/`.startsWith(`${entry}/`) && (protocol === null || buildsOn(from.protocol, protocol));
 }
+
+/** `zookeeper-service` may import from `zookeeper` what it may import from itself. */
+const buildsOn = (own: string | null, other: string): boolean => `${own}-`.startsWith(`${other}-`);
 
 function matches(entry: string, name: string): boolean {
   return entry.endsWith('*') ? name.startsWith(entry.slice(0, -1)) : entry === name;
@@ -116,7 +119,10 @@ function matches(entry: string, name: string): boolean {
 
 /** A file with its own row still belongs to its folder. */
 function sameFolder(a: Folder, b: Folder): boolean {
-  return wholeFolder(a.row) === wholeFolder(b.row) && a.protocol === b.protocol;
+  return (
+    wholeFolder(a.row) === wholeFolder(b.row) &&
+    (b.protocol === null ? a.protocol === null : buildsOn(a.protocol, b.protocol))
+  );
 }
 
 const wholeFolder = (row: string): string =>

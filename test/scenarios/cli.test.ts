@@ -32,7 +32,9 @@ function spawned(args: readonly string[]): Result {
 /** Runs it in this process, which is faster. Standard input becomes a file. */
 function ensemble(args: readonly string[], input?: string): Result {
   const given = input === undefined ? args : args.map((arg) => (arg === '-' ? file('input.txt', input) : arg));
-  const { status, output, errors } = answer(readArguments(given));
+  const request = readArguments(given);
+  if (request.type === 'console') throw new Error('a console needs a terminal');
+  const { status, output, errors } = answer(request);
   const told = errors.map((line) => `${line}\n`).join('');
   return {
     status,

@@ -45,9 +45,14 @@ describe.each(entries)('an inherited word in a scenario of $protocol.id', (entry
   it('is refused in the front matter, as a key and as a value', () => {
     const headers = shippedScenarios().map(({ path }) => cutScenario({ file: '', text: readFileSync(path, 'utf8') }));
     const fields = headers.flatMap((cut) => (cut.ok ? [cut.parts.fields] : []));
-    const own = fields.filter((each) => (each.protocol ?? entries[0]?.protocol.id) === protocol.id);
-    // JSON is YAML.
-    const { title, summary, group, covers, beside, compares, question, entrance, ...all } = Object.assign({}, ...own);
+    const idIn = (each: (typeof fields)[number]) =>
+      each.protocol ?? (entries.find(({ replaces }) => replaces && replaces.ifKey in each) ?? entries[0])?.protocol.id;
+    const own = fields.filter((each) => idIn(each) === protocol.id);
+    // Any word can be a text or the data of a znode. JSON is YAML.
+    const { title, summary, group, covers, beside, compares, question, entrance, znodes, ...all } = Object.assign(
+      {},
+      ...own,
+    );
     const yaml = JSON.stringify({ ...all, protocol: protocol.id });
     for (const text of spoilt(yaml, /"[^"]+"/g)) {
       const read = readScript({ file: '', text: `---\n${text}\n---\n` }, entries);

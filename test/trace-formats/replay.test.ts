@@ -25,7 +25,9 @@ function file(content: string | Uint8Array): string {
 
 /** Runs the command line. It replaces the name of the file with FILE. */
 function ensemble(...args: readonly string[]) {
-  const { status, output, errors } = answer(readArguments(args));
+  const request = readArguments(args);
+  if (request.type === 'console') throw new Error('a console needs a terminal');
+  const { status, output, errors } = answer(request);
   return {
     status,
     output: [...output].join(''),

@@ -28,7 +28,8 @@ describe('the costs of a write', () => {
         <Costs measured={measured} />
       </WordsContext>,
     );
-    expect(markup.match(/data-testid="costs-/g)).toHaveLength(entries.length);
+    // A service writes with the protocol that it builds on.
+    expect(markup.match(/data-testid="costs-/g)).toHaveLength(entries.filter(({ replaces }) => !replaces).length);
     expect(markup).not.toMatch(/>[\w-]+\.[\w.-]+<|undefined/);
   });
 

@@ -28,7 +28,7 @@ export function ifDies<P extends ProtocolTypes>(world: World<P>, id: ProcessId):
 
 /** The place of a process that has neither an epoch nor a log. */
 export const plainPlace: Place = {
-  ...{ role: 'plain', era: 'none', group: '', life: 'up', session: null, called: null, stance: [], kept: [] },
+  ...{ role: 'plain', era: 'none', group: '', life: 'up', called: null, stance: [], kept: [] },
   ...{ cells: [] as readonly Cell[], earlier: 0 },
 };
 
@@ -70,6 +70,5 @@ export function plainStory<P extends ProtocolTypes>({ narrate, process: figureOf
     }),
     sequel: () => [],
     write: () => null,
-    nodes: () => [],
   };
 }

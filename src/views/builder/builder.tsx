@@ -1,9 +1,6 @@
 import { type FormEvent, type JSX, useEffect, useMemo, useState } from 'react';
-import type { LanguageTag } from '../../i18n/languages';
-import { createTranslator, type Translate } from '../../i18n/translator';
 import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
-import type { Sentence } from '../../kernel/describe';
 import { type Answers, fieldKey } from '../../kernel/setup-form';
 import { type BuildOffer, draftOfSize, readDraft, wishedSize } from '../../player/cluster-draft';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
@@ -12,6 +9,7 @@ import { Modal } from '../modal/modal';
 import { openAndPlay } from '../open-and-play';
 import { FormGroup } from './form-group';
 import { ProtocolField } from './protocol-field';
+import { titlesOf } from './titles-of';
 import './builder.css';
 
 /** A form to build a cluster with any protocol. It also shows the resulting front matter. */
@@ -70,10 +68,4 @@ export function Builder({ offers }: { readonly offers: readonly BuildOffer[] }):
       </form>
     </Modal>
   );
-}
-
-/** The name of the cluster in every loaded language, so that it changes with the language of the page. */
-function titlesOf(title: Sentence, t: Translate, spoken: readonly LanguageTag[]): Readonly<Record<string, string>> {
-  const titles = spoken.map((language) => [language, createTranslator(language)(title)]);
-  return { en: t(title), ...Object.fromEntries(titles) };
 }

@@ -12,15 +12,20 @@ import { eraClass } from '../story/stage/mark';
 import { fieldRows } from './figure-changes';
 import { inspectedProcess } from './inspected';
 import { type LogSource, LogTable } from './log-table';
-import type { ProtocolPanel } from './panel';
+import type { Overview, ProtocolPanel } from './panel';
 import { StateChart } from './state-chart';
 import { StateTable } from './state-table';
 import { TabList } from './tab-list';
 import { useFigure } from './use-figure';
 import './inspector.css';
 
+interface InspectorProps {
+  readonly panels: readonly ProtocolPanel[];
+  readonly tools?: readonly Overview[] | undefined;
+}
+
 /** One process: its state, and what it knows. */
-export const Inspector = memo(function Inspector({ panels }: { readonly panels: readonly ProtocolPanel[] }) {
+export const Inspector = memo(function Inspector({ panels, tools }: InspectorProps) {
   const t = useWords();
   const trace = useCalmPlayer(currentTrace);
   const world = useCalmPlayer(worldAtPlayhead);
@@ -28,23 +33,40 @@ export const Inspector = memo(function Inspector({ panels }: { readonly panels: 
   const scene = useCalmPlayer(currentScene);
   const selection = usePlayer((state) => state.selection);
   const entry = usePlayer((state) => state.entry);
+  const openDialog = usePlayer((state) => state.openDialog);
   const { portrait, story } = entry;
   const [chosen, choose] = useState('');
   const process = inspectedProcess(world, selection, entry, scene?.claim);
   const figure = useFigure(process?.id, world);
   const figureBefore = useFigure(process?.id, before);
   if (process === null || figure === null) return null;
-  const tabs = [...panels, ...ownTabs.filter(({ id }) => panels.every((panel) => panel.id !== id))];
+  const own = panels.filter(({ kinds }) => kinds?.includes(process.kind) !== false);
+  const tabs = [...own, ...ownTabs.filter(({ id }) => panels.every((panel) => panel.id !== id))];
   // Some processes never have a log.
   const usual = panels.length === 0 && figure.log.length + figure.earlier === 0 ? tabs.at(-1) : tabs[0];
   const tab = (tabs.find(({ id }) => id === chosen) ?? usual)?.id ?? '';
-  const Panel = panels.find(({ id }) => id === tab)?.component;
+  const Panel = own.find(({ id }) => id === tab)?.component;
   const phase = figure.phase === null ? [] : [ownName(t, portrait, `phase.${figure.phase}`)];
   const life = lifeOf(process);
   const state = life === 'up' ? figure.state : t(`story.stage.${life === 'down' ? 'dead' : life}`);
   const era = eraClass(story.place(process, world).era);
   return (
     <section className={`inspector ${era}`} aria-label={t('inspector.title')} data-testid="inspector">
+      {tools === undefined ? null : (
+        <div className="inspector-tools to-overview">
+          {tools.map(({ id, labelId }) => (
+            <button
+              key={id}
+              type="button"
+              aria-haspopup="dialog"
+              data-testid={`open-${id}`}
+              onClick={() => openDialog(id)}
+            >
+              {t(labelId)}
+            </button>
+          ))}
+        </div>
+      )}
       <h2>
         {nameIn(world, process.id)} <small>{t('story.plain', { text: [state, ...phase] })}</small>
       </h2>

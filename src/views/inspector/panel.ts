@@ -18,10 +18,12 @@ export interface ProtocolPanel {
   readonly id: string;
   /** Entry of the catalogues that names the tab. */
   readonly labelId: string;
+  /** The kinds of process that have this tab. By default all have it. */
+  readonly kinds?: readonly string[] | undefined;
   readonly component: (props: PanelProps) => JSX.Element;
 }
 
-/** A dialog that compares many runs. */
+/** A dialog that a protocol adds. It compares many runs, or is a tool for the current one. */
 export interface Overview {
   readonly id: OverviewId;
   /** The group of scenarios whose list it replaces, if any. */

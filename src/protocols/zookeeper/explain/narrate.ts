@@ -1,9 +1,9 @@
 import { narratorOf } from '../../shared/narration';
 import type { ZooKeeper } from '../model/state';
-import { writeRequest } from './dialect/request-words';
+import { writeRequest } from './request-text';
 
 /** Facts that contain server ids. The texts show names instead. */
-const idFacts = new Set([
+export const idFacts = new Set([
   ...[
     'leader',
     'from',
@@ -21,7 +21,7 @@ const idFacts = new Set([
 ]);
 
 /** Milestones come before decisions. The two most frequent decisions come last. */
-const weight = (id: string): number => {
+export const weight = (id: string): number => {
   // The step did not do what its other sentence asks for.
   if (id.endsWith('.kept-after-truncation')) return 2;
   if (id.startsWith('zookeeper.milestone.')) return id.endsWith('.answered') ? 2 : 3;

@@ -17,9 +17,9 @@ import { serverFigure } from '../model/machine';
 import type { Transaction, Vote, ZooKeeperMessage } from '../model/messages';
 import type { LeaderRole, LearnerRole, ServerContext, ServerPlace, Stable, ZooKeeper } from '../model/state';
 import { hexZxid, shortZxid, type Zxid } from '../model/zxid';
-import { writeRequest as requestText } from './dialect/request-words';
 import { names } from './names';
 import { narrate, readable } from './narrate';
+import { writeRequest as requestText } from './request-text';
 
 /** How many log entries the stage shows for each server. */
 const shownCells = 10;

@@ -126,8 +126,9 @@ export function hear(turn: Turn, { from, connection }: Arrival<'PING' | 'REQUEST
  * epochs.
  */
 export const hasEpochQuorum = (context: ServerContext): boolean => {
-  const { epochAcks } = leaderOf(context);
-  return epochAcks.includes(context.self) && isQuorum(context.config, epochAcks);
+  const { epochAcks, serves } = leaderOf(context);
+  // A reconfiguration changes the voters, but the epoch stays established.
+  return serves || (epochAcks.includes(context.self) && isQuorum(context.config, epochAcks));
 };
 
 /** No quorum has answered in time, in discovery or synchronization. */

@@ -60,7 +60,7 @@ const syncEvents = {
   UPTODATE: { target: 'broadcast', actions: 'startServing' },
 } as const;
 
-const guards = {
+export const guards = {
   isElectionChannel: (_, event) => event.kind === 'connection' && event.channel === 'election',
   isQuorumChannel: (_, event) => event.kind === 'connection' && event.channel === 'quorum',
   isOwnLeader: (knows, event) =>
@@ -248,7 +248,7 @@ export const serverChart: Chart<ServerContext, ZooKeeperEffect> = chartOf({
 });
 
 /** What a server knows when it starts: its configuration and its disk (QuorumPeer.start, loadDataBase). */
-function firstContext({ self, kind, config, rulesOff, stable }: BootInput<ZooKeeper>): ServerContext {
+export function firstContext({ self, kind, config, rulesOff, stable }: BootInput<ZooKeeper>): ServerContext {
   const { tree, applied, loaded, lastProcessed, committedFrom } = load(stable, config);
   const vote = { leader: self, zxid: lastProcessed, electionEpoch: -1, peerEpoch: stable.currentEpoch };
   return {
@@ -274,5 +274,6 @@ function firstContext({ self, kind, config, rulesOff, stable }: BootInput<ZooKee
     role: null,
     pending: [],
     departure: null,
+    service: null,
   };
 }

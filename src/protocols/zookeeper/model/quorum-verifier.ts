@@ -2,11 +2,14 @@ import type { ProcessId } from '../../../kernel/ids';
 import { majority } from '../../shared/quorum';
 import type { ZooKeeperConfig } from './state';
 
+type Voting = Pick<ZooKeeperConfig, 'voters' | 'groups' | 'weights' | 'joint'>;
+
 /**
  * Whether these servers contain a quorum of the voters (QuorumMaj, QuorumHierarchical). Observers do not count. Any two
  * quorums share a voter, so no election can miss a committed transaction.
  */
-export function isQuorum(config: ZooKeeperConfig, sids: readonly ProcessId[]): boolean {
+export function isQuorum(config: Voting, sids: readonly ProcessId[]): boolean {
+  if (config.joint) return config.joint.every((voters) => isQuorum({ voters, groups: null, weights: {} }, sids));
   if (config.groups !== null) return isHierarchicalQuorum(config, config.groups, sids);
   let votes = 0;
   for (const sid of sids) if (config.voters.includes(sid)) votes += 1;
@@ -14,7 +17,7 @@ export function isQuorum(config: ZooKeeperConfig, sids: readonly ProcessId[]): b
 }
 
 function isHierarchicalQuorum(
-  config: ZooKeeperConfig,
+  config: Voting,
   groups: readonly (readonly ProcessId[])[],
   sids: readonly ProcessId[],
 ): boolean {
@@ -26,7 +29,7 @@ function isHierarchicalQuorum(
 }
 
 /** The weight of a voter (weight.N). The default is 1. Without groups, all voters have the same weight. */
-export const weightOf = (config: ZooKeeperConfig, sid: ProcessId): number =>
+export const weightOf = (config: Voting, sid: ProcessId): number =>
   config.groups === null ? 1 : (config.weights[sid] ?? 1);
 
 export const isVoter = (config: ZooKeeperConfig, sid: ProcessId): boolean => config.voters.includes(sid);

@@ -1,7 +1,8 @@
 import type { ConnectionId, ProcessId, RequestId } from '../../../kernel/ids';
 import type { RuleId } from '../../../kernel/protocol';
 import type { Vector } from '../../../kernel/vector';
-import type { DataTree, ErrorCode, ReadRequest, WriteRequest } from './data/data-tree';
+import type { DataTree, ReadRequest, WriteRequest } from './data/data-tree';
+import type { ErrorCode } from './data/errors';
 import type { Outstanding } from './data/prepare-request';
 import type { Notification, Origin, Packet, ServerState, Transaction, Vote, ZooKeeperMessage } from './messages';
 import type { Epoch, Zxid } from './zxid';
@@ -10,6 +11,8 @@ import type { Epoch, Zxid } from './zxid';
 export interface ZooKeeperConfig {
   readonly voters: readonly ProcessId[];
   readonly observers: readonly ProcessId[];
+  /** While a reconfiguration is open: the old voters and the new ones. Then `voters` has both. */
+  readonly joint?: readonly (readonly ProcessId[])[];
   /** Voting groups (group.N) and weights (weight.N). Null if a simple majority decides. */
   readonly groups: readonly (readonly ProcessId[])[] | null;
   readonly weights: Readonly<Record<number, number>>;
@@ -236,6 +239,8 @@ export interface ServerContext {
   readonly pending: readonly PendingRequest[];
   /** Why the server must leave its role. The chart's guards read it. */
   readonly departure: Departure | null;
+  /** Its connections to clients, their sessions and their watches. Only the package `zookeeper-service` knows the type. */
+  readonly service: unknown;
 }
 
 /** A running server: its state in the chart and its context. */

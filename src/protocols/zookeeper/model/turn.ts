@@ -1,6 +1,7 @@
 import { type ConnectionId, milliseconds, type ProcessId } from '../../../kernel/ids';
 import type { Effect, Facts } from '../../../kernel/protocol';
-import type { Packet } from './messages';
+import type { DataTree } from './data/data-tree';
+import type { Packet, Transaction } from './messages';
 import { holds, type SafetyRule, type ZooKeeperRule } from './rules';
 import type {
   LeaderRole,
@@ -26,9 +27,24 @@ export interface Turn {
   /** The role, if it is already this turn's own copy. */
   ownRole: ServerContext['role'];
   readonly effects: ZooKeeperEffect[];
+  readonly hooks: Hooks | null;
 }
 
-export const turnOf = (context: ServerContext): Turn => ({ context, isOwn: false, ownRole: null, effects: [] });
+/** What a server with clients does instead. */
+export interface Hooks {
+  /** Replaces `answerApplied`. `before` is the tree without the transaction. */
+  applied(turn: Turn, txn: Transaction, before: DataTree): void;
+  /** Takes a snapshot that is due, while transactions go on. */
+  beginSnapshot(turn: Turn): void;
+}
+
+export const turnOf = (context: ServerContext): Turn => ({
+  context,
+  isOwn: false,
+  ownRole: null,
+  effects: [],
+  hooks: null,
+});
 
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -70,6 +86,7 @@ const copyOf = (context: ServerContext): ServerContext => ({
   role: context.role,
   pending: context.pending,
   departure: context.departure,
+  service: context.service,
 });
 
 /** Changes several fields. In code that runs often, use `own`, which is faster. */

@@ -13,6 +13,9 @@ const countFields = [
   'numChildren',
 ] as const satisfies readonly (keyof Stat)[];
 
+/** A megabyte of text would stop the page. */
+const longestData = 2000;
+
 /** The data of a znode and its Stat. */
 export function ZnodeDetail({ path, node }: { readonly path: string; readonly node: DataNode }): JSX.Element {
   const t = useWords();
@@ -20,7 +23,11 @@ export function ZnodeDetail({ path, node }: { readonly path: string; readonly no
   return (
     <section aria-label={path}>
       <h3>{path}</h3>
-      <p>{node.data === '' ? t('zookeeper.panel.znodes.noData') : JSON.stringify(node.data)}</p>
+      <p>
+        {node.data
+          ? JSON.stringify(node.data.slice(0, longestData)) + (node.data.length > longestData ? '…' : '')
+          : t('zookeeper.panel.znodes.noData')}
+      </p>
       <dl className="fact-list">
         {zxidFields.map((field) => (
           <div key={field}>

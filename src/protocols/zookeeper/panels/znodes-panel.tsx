@@ -4,7 +4,7 @@ import { processOf } from '../../../kernel/world';
 import { useViewport } from '../../../views/events/use-viewport';
 import { rowWindow, scrollToRow } from '../../../views/events/windowing';
 import { contextOf } from '../explain/ensemble';
-import type { DataTree } from '../model/data/data-tree';
+import type { DataNode, DataTree } from '../model/data/data-tree';
 import { ZnodeDetail } from './znode-detail';
 import { treeMove, type ZnodeRow, znodeRows } from './znode-rows';
 import type { ZooKeeperPanelProps } from './zookeeper-panel';
@@ -20,7 +20,15 @@ export function ZnodesPanel({ process, before }: ZooKeeperPanelProps): JSX.Eleme
 
 const closedAtFirst: ReadonlySet<string> = new Set(['/zookeeper']);
 
-function ZnodeTree({ tree, before }: { readonly tree: DataTree; readonly before: DataTree | null }): JSX.Element {
+interface ZnodeTreeProps {
+  readonly tree: DataTree;
+  readonly before: DataTree | null;
+  /** What clients add to the row of a znode, and to its details. */
+  markOf?(path: string, node: DataNode): string;
+  detailOf?(path: string, node: DataNode): JSX.Element;
+}
+
+export function ZnodeTree({ tree, before, markOf, detailOf }: ZnodeTreeProps): JSX.Element {
   const t = useWords();
   const [closed, setClosed] = useState(closedAtFirst);
   const [wanted, choose] = useState('/');
@@ -67,11 +75,18 @@ function ZnodeTree({ tree, before }: { readonly tree: DataTree; readonly before:
       >
         <div role="presentation" style={{ height: offset }} />
         {rows.slice(first, end).map((row) => (
-          <ZnodeItem key={row.path} row={row} height={viewport.rowHeight} isChosen={row.path === chosen.path} />
+          <ZnodeItem
+            key={row.path}
+            row={row}
+            height={viewport.rowHeight}
+            isChosen={row.path === chosen.path}
+            mark={markOf?.(row.path, row.node) ?? ''}
+          />
         ))}
         <div role="presentation" style={{ height: (rows.length - end) * viewport.rowHeight }} />
       </div>
       <ZnodeDetail path={chosen.path} node={chosen.node} />
+      {detailOf?.(chosen.path, chosen.node)}
     </>
   );
 }
@@ -94,9 +109,13 @@ interface ZnodeItemProps {
   readonly row: ZnodeRow;
   readonly height: number;
   readonly isChosen: boolean;
+  readonly mark: string;
 }
 
-function ZnodeItem({ row, height, isChosen }: ZnodeItemProps): JSX.Element {
+/** No row has room for more, and data can be a megabyte long. */
+const longestInRow = 100;
+
+function ZnodeItem({ row, height, isChosen, mark }: ZnodeItemProps): JSX.Element {
   const t = useWords();
   const { path, name, node, level, isOpen, position, siblings, change } = row;
   return (
@@ -117,7 +136,8 @@ function ZnodeItem({ row, height, isChosen }: ZnodeItemProps): JSX.Element {
         {isOpen === null ? '' : isOpen ? '▾' : '▸'}
       </span>
       {name}
-      <span>{node.data === '' ? '' : JSON.stringify(node.data)}</span>
+      <b> {mark} </b>
+      <span>{node.data ? JSON.stringify(node.data.slice(0, longestInRow)) : ''}</span>
       {change === 'same' ? null : <i>{t(`zookeeper.panel.znodes.${change}`)}</i>}
     </div>
   );

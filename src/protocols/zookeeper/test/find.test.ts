@@ -246,18 +246,6 @@ it.each([
   expect(ids.slice(0, 4)).toContain('raft-election');
 });
 
-it.each([
-  'session过期',
-  '会话管理',
-  'how do watches work',
-  '监听通知是永久的吗',
-  'zk怎么实现锁',
-  'lock holder dies',
-  '客户端断线重连',
-])('offers for "%s" no run of another protocol or topic', (query) => {
-  expect(searchRuns(query, 'ZooKeeper')).toEqual({ ids: [], isAnswer: false });
-});
-
 /** The page also finds the table that compares what a write costs in each protocol. */
 const costs = {
   ...({ id: 'overview-costs', group: null, labelId: 'costs.show', aboutId: 'costs.about' } as const),

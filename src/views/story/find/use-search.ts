@@ -19,11 +19,16 @@ interface Results {
   readonly isAnswer: boolean;
 }
 
+type Entry = Registry['entries'][number];
+const nameOf = ({ portrait }: Entry, protocol: string): string => `${portrait.catalogue}.name.${protocol}`;
+/** A question about ZooKeeper is also about ZooKeeper with clients. So an extension goes by the name of the protocol that it extends. */
+const searchedAs = (entry: Entry): string => nameOf(entry, entry.replaces?.protocol ?? entry.protocol.id);
+
 /** The runs, overviews and actions that fit the query, best first. Null without a query. */
 export function useSearch(registry: Registry, overviews: readonly Overview[], query: string): Results | null {
   const t = useWords();
   // Without another name, the query means the current protocol.
-  const protocol = usePlayer(({ entry }) => t(`${entry.portrait.catalogue}.name.${entry.protocol.id}`));
+  const protocol = usePlayer(({ entry }) => t(searchedAs(entry)));
   const { scenarios } = registry;
   const { index, rest } = useMemo(() => {
     const index = emptyIndex();
@@ -78,7 +83,10 @@ const findableIn = (
 /** A run can be found by its texts in every language, and by the names of its protocol and its group. */
 function findableOf(source: ScenarioSource, registry: Registry, t: Translate): Findable {
   const texts = textsIn(source, registry);
-  const protocol = t(protocolOf(source, registry)?.name.id ?? '');
+  const name = protocolOf(source, registry)?.name.id;
+  const { entries } = registry;
+  const entry = entries.find((each) => nameOf(each, each.protocol.id) === name);
+  const protocol = entry === undefined ? '' : t(searchedAs(entry));
   const { rules, question } = source.parts.fields;
   const isCounterexample = rules !== undefined && question === undefined;
   return {

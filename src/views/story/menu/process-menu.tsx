@@ -22,10 +22,11 @@ interface ProcessMenuProps {
 /** Everything that the user can do to a process and to its links. */
 export function ProcessMenu({ process, world, anchor, perform, close }: ProcessMenuProps): JSX.Element {
   const t = useWords();
-  const { portrait, dialect } = usePlayer(({ entry }) => entry);
+  const { portrait, dialect, story } = usePlayer(({ entry }) => entry);
   const player = usePlayerStore();
   const name = nameIn(world, process.id);
   const timers = timerItems(process, (timer) => ownName(t, portrait, `timer.${timer}`));
+  const hasDisk = story.place(process, world).group !== 'clients';
   const others = world.processes.filter(({ id }) => id !== process.id);
   // The menu shows the link to one other process, which the user chooses.
   const [peer, choosePeer] = useState(others[0]?.id);
@@ -37,7 +38,7 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
   return (
     <Menu name={t('menu.of', { what: name })} {...{ anchor, close }}>
       <MenuSection title={name} items={[...lifeItems(process), ...clockItems(process)]} perform={perform} />
-      <MenuSection title={t('menu.section.disk')} items={diskItems(process)} perform={perform} />
+      {hasDisk && <MenuSection title={t('menu.section.disk')} items={diskItems(process)} perform={perform} />}
       {timers.length > 0 && <MenuSection title={t('menu.section.timers')} items={timers} perform={perform} />}
       {other !== undefined && (
         <section>

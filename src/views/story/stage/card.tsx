@@ -46,7 +46,7 @@ export const Card = memo(function Card(props: CardProps): JSX.Element {
 export const stepOf = ({ role, life }: Place, { step }: Sizes): number =>
   role === 'leads' && life === 'up' ? step : 0;
 
-const cardClass = (place: Place): string =>
+export const cardClass = (place: Place): string =>
   isDown(place) ? 'card-down' : place.life === 'paused' ? 'card-paused' : `card-${place.role}`;
 
 const cornerOf = ({ width }: Box): number => Math.min(12, width / 4);
@@ -65,7 +65,7 @@ function lowerHalf(box: Box, { line, bottom }: Row): string {
 }
 
 /** Slanted lines. An SVG pattern would need an id that is unique on the page. */
-function hatching({ x, width }: Box, top: number, line: number): string {
+export function hatching({ x, width }: Box, top: number, line: number): string {
   const [left, right, height] = [x + 3, x + width - 3, line - top];
   let path = '';
   for (let foot = left - height + 16; foot < right - 6; foot += 12) {

@@ -4,6 +4,7 @@ import type { ProcessId } from '../../../kernel/ids';
 import type { Place } from '../../../kernel/story';
 import { nameIn } from '../../../kernel/world';
 import type { AnyWorld } from '../../../player/contract';
+import { currentTrace } from '../../../player/selectors';
 import type { ToldRun } from '../../../player/told-run';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import type { Measures } from '../measures';
@@ -12,11 +13,12 @@ import { Card, stepOf } from './card';
 import { columnsOf } from './card-cells';
 import { describeCard } from './describe-card';
 import type { Box, Row } from './row';
+import { sceneryOf } from './scenery';
 import type { Sizes } from './sizes';
 import { usePointed } from './use-pointed';
 import { useSlide } from './use-slide';
 
-interface CardsProps {
+export interface CardsProps {
   readonly world: AnyWorld;
   readonly run: ToldRun;
   readonly row: Row;
@@ -32,6 +34,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   const words = useWords();
   const player = usePlayerStore();
   const step = usePlayer((state) => state.step);
+  const scenery = usePlayer(sceneryOf);
   const picture = useRef<SVGSVGElement>(null);
   useSlide(picture, row);
   const pointed = usePointed(world, places);
@@ -46,6 +49,16 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
     // React draws the verbs at the end of this event.
     queueMicrotask(() => document.querySelector<HTMLElement>('.verbs button')?.focus());
   };
+  const card = (position: number): object => {
+    const [{ id }, place] = [row.boxes[position] as Box, places[position] as Place];
+    const name = nameIn(world, id);
+    return {
+      ...{ className: 'card', role: 'button', tabIndex: 0 },
+      ...{ 'aria-pressed': id === chosen?.id, 'aria-label': describeCard(name, place, words) },
+      ...{ onClick: () => choose(id), onKeyDown: (event: KeyboardEvent) => chooseByKey(event, id) },
+      ...{ 'data-process': name, 'data-role': place.role, 'data-life': place.life, 'data-era': place.era },
+    };
+  };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG cannot be a fieldset.
     <svg
@@ -57,31 +70,20 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
       data-testid="stage"
       data-step={step}
     >
-      {row.boxes.map((box, i) => {
-        const place = places[i] as Place;
-        const name = nameIn(world, box.id);
-        const before = voteBefore(run.telling.lanes[i], place, world.now);
-        return (
-          // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain an HTML button.
-          <g
-            key={box.id}
-            className="card"
-            role="button"
-            tabIndex={0}
-            aria-pressed={box.id === chosen?.id}
-            aria-label={describeCard(name, place, words)}
-            onClick={() => choose(box.id)}
-            onKeyDown={(event) => chooseByKey(event, box.id)}
-            data-process={name}
-            data-role={place.role}
-            data-life={place.life}
-            data-era={place.era}
-          >
-            <Card {...{ box, row, sizes, name, place, before, words, columns }} pointed={pointed} />
-            {box.id === chosen?.id && <Outline box={box} {...edgesOf(place, row, sizes)} />}
-          </g>
-        );
-      })}
+      {scenery ? (
+        <scenery.Picture {...{ world, row, places, sizes, measures, card }} trace={currentTrace(player.getState())} />
+      ) : (
+        row.boxes.map((box, i) => {
+          const place = places[i] as Place;
+          const before = voteBefore(run.telling.lanes[i], place, world.now);
+          return (
+            <g key={box.id} {...card(i)}>
+              <Card {...{ box, row, sizes, place, before, words, columns, pointed }} name={nameIn(world, box.id)} />
+              {box.id === chosen?.id && <Outline box={box} {...edgesOf(place, row, sizes)} />}
+            </g>
+          );
+        })
+      )}
       {row.lines.map(({ from, to }) => (
         <path key={from} className="card-line" d={`M${from} ${row.line}H${to}`} />
       ))}

@@ -4,7 +4,7 @@ import { describeCard } from './describe-card';
 
 it('leaves no gap for a process whose memory says nothing', () => {
   const place: Place = {
-    ...{ role: 'plain', era: 'vacant', group: '', life: 'up', session: null, called: null, stance: [], kept: null },
+    ...{ role: 'plain', era: 'vacant', group: '', life: 'up', called: null, stance: [], kept: null },
     ...{ cells: [{ slot: 1, label: '1.1', era: 'vacant', where: 'disk', committed: true }], earlier: 0 },
   };
   expect(describeCard('C', place, (id, values) => `${id} ${JSON.stringify(values)}`)).toContain('{"card":"C",');

@@ -23,6 +23,7 @@ import { type Flight, flightsIn, placeOf, textsOf } from './flights';
 import { heldIn } from './held';
 import { Mark } from './mark';
 import { Messages, markOf } from './messages';
+import { sceneries } from './scenery';
 import { sizes as allSizes } from './sizes';
 import { useRow } from './use-row';
 import { translateTo, waysOver } from './ways';
@@ -59,7 +60,8 @@ export function PrintedStage({
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = world.processes.map((process) => story.place(process, world));
-  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
+  const scenery = sceneries.get(story);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
   const heights = places.map((place) => stepOf(place, sizes));
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats]);
   const wayOf = waysOver(row, measures, heights);
@@ -87,7 +89,8 @@ export function PrintedStage({
       <Crowd flights={faint} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
       <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
       <Cuts {...{ held, losses, sky }} />
-      {row.boxes.map((box, i) => {
+      {scenery && <scenery.Picture {...{ world, row, places, sizes, measures, trace, now }} />}
+      {(scenery ? [] : row.boxes).map((box, i) => {
         const place = places[i] as (typeof places)[number];
         const before = voteBefore(run.telling.lanes[i], place, now);
         return <Card key={box.id} {...{ box, row, sizes, place, before, words }} name={nameIn(world, box.id)} />;

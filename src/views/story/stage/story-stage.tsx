@@ -8,6 +8,7 @@ import { late } from '../../late/late';
 import { useStoryMeasures, useToldRun } from '../use-story';
 import { stepOf } from './card';
 import { Cards } from './cards';
+import { sceneryOf } from './scenery';
 import { sizes as allSizes } from './sizes';
 import { Sky } from './sky';
 import { useRow } from './use-row';
@@ -28,7 +29,7 @@ export function StoryStage(): JSX.Element {
   const hasActed = selection !== null && selection === acted;
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => story.place(process, world));
-  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures, usePlayer(sceneryOf));
   const steps = places.map((place) => stepOf(place, sizes)).join(' ');
   const position = chosen === null ? -1 : positionOf(world, chosen);
   const [box, process] = [row.boxes[position], world.processes[position]];

@@ -6,6 +6,7 @@ import type { AnyWorld } from '../../../player/contract';
 import type { Lane } from '../../../story/telling';
 import type { Measures } from '../measures';
 import { type Row, rowOf, type Seat } from './row';
+import type { Scenery } from './scenery';
 
 /** Where the cards stand. It returns the same objects until a cut or a group changes. */
 export function useRow(
@@ -13,6 +14,7 @@ export function useRow(
   places: readonly Place[],
   lanes: readonly Lane[],
   measures: Measures,
+  scenery?: Scenery,
 ): { readonly row: Row; readonly seats: readonly Seat[] } {
   // Messages would fly through the line at a cut that stops only one direction.
   const sides = sidesOf(world, 1);
@@ -23,7 +25,7 @@ export function useRow(
   const key = JSON.stringify(present);
   const seats = useMemo((): readonly Seat[] => JSON.parse(key), [key]);
   const isFull = useMemo(() => lanes.some(needsTwoLines), [lanes]);
-  const row = useMemo(() => rowOf(seats, measures, isFull), [seats, measures, isFull]);
+  const row = useMemo(() => (scenery?.rowOf ?? rowOf)(seats, measures, isFull), [seats, measures, isFull, scenery]);
   return { row, seats };
 }
 

@@ -1,4 +1,4 @@
-import { type JSX, memo, useMemo } from 'react';
+import { type ComponentType, type JSX, memo, useMemo } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Duration } from '../../../kernel/ids';
 import type { Flight, Telling } from '../../../story/telling';
@@ -25,7 +25,10 @@ export interface LanesProps {
  * The lanes of the whole known run. A cover hides everything right of the playhead, so the browser draws this only once
  * for each run and scale.
  */
-export const PastTime = memo(function PastTime(props: LanesProps): JSX.Element {
+export const PastTime = memo(function PastTime({
+  Overlay,
+  ...props
+}: LanesProps & { readonly Overlay: ComponentType<LanesProps> | undefined }): JSX.Element {
   const { top, bottom, width } = props.layout;
   return (
     <svg className="story-time" viewBox={`0 0 ${width} ${bottom}`} aria-hidden="true">
@@ -33,6 +36,7 @@ export const PastTime = memo(function PastTime(props: LanesProps): JSX.Element {
       <rect className="time-ground" y={top} width={width} height={bottom - top} />
       <LaneNames layout={props.layout} />
       <Lanes {...props} />
+      {Overlay && <Overlay {...props} />}
     </svg>
   );
 });
@@ -122,13 +126,14 @@ function breaksOf(scale: TimeScale, bar: number): readonly number[] {
 }
 
 /** Two slashes for each squeezed part of a lane. */
-function slashes(bars: readonly Bar[], breaks: readonly number[], { bar, ...layout }: TimeLayout): string {
+function slashes(bars: readonly Bar[], breaks: readonly number[], layout: TimeLayout): string {
+  const { bar } = layout;
   let d = '';
   for (const x of breaks) {
     for (const { fill, lane, ...part } of bars)
       if (fill !== null && part.from < x - bar / 2 && part.to > x + bar / 2)
         for (const offset of [-0.2, 0.12])
-          d += `M${short(x + (offset - 0.12) * bar)} ${short(layout.firstLane + lane * layout.pitch + bar)}l${short(bar * 0.3)} ${short(-bar)}`;
+          d += `M${short(x + (offset - 0.12) * bar)} ${short(laneTop(layout, lane) + bar)}l${short(bar * 0.3)} ${short(-bar)}`;
   }
   return d;
 }

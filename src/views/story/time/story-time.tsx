@@ -4,6 +4,7 @@ import type { ToldRun } from '../../../player/told-run';
 import { usePlayer } from '../../../player/use-player';
 import { secondAt } from '../../../story/reading';
 import type { Scene } from '../../../story/telling';
+import { sceneryOf } from '../stage/scenery';
 import { useScene, useStoryMeasures, useToldRun } from '../use-story';
 import { PastTime } from './past-time';
 import { PeriodLabels } from './period-labels';
@@ -24,7 +25,8 @@ export function StoryTime({ shared }: { readonly shared?: SharedTime | undefined
   const measures = useStoryMeasures();
   const run = useToldRun();
   const scene = useScene();
-  const layout = useTimeLayout(measures);
+  const scenery = usePlayer(sceneryOf);
+  const layout = useTimeLayout(measures, scenery);
   const { reading, ...told } = shared ?? { ...run, scene };
   const second = secondAt(reading, told.scene?.at ?? 0);
   const fresh = readablePart({ reading, ...told }, second, layout);
@@ -41,7 +43,7 @@ export function StoryTime({ shared }: { readonly shared?: SharedTime | undefined
     shared || !entrance ? '' : entrance === '1' ? t('story.time.hint') : isEarly ? t('story.time.scale') : '';
   return (
     <>
-      <PastTime {...lanes} />
+      <PastTime {...lanes} Overlay={scenery?.Lanes} />
       <PresentTime {...lanes} chapters={run.chapters} hint={hint} hold={(isHeld) => hold(isHeld ? [from, to] : null)}>
         <PeriodLabels periods={run.telling.periods} scale={scale} layout={layout} />
       </PresentTime>

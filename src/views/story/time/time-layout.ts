@@ -13,6 +13,8 @@ export interface TimeLayout {
   readonly firstLabel: number;
   readonly firstLane: number;
   readonly pitch: number;
+  /** The upper edge of each lane, if they are not evenly spaced. */
+  readonly tops?: readonly number[];
   readonly bar: number;
   readonly names: readonly { readonly text: string; readonly x: number; readonly y: number }[];
   readonly type: { readonly name: number; readonly period: number; readonly duration: number; readonly mark: number };
@@ -56,4 +58,5 @@ export function timeLayout({ kind, width, height, margin, time }: Measures, name
 /** Below this, a phone has the buttons. */
 const phoneBottom = 768;
 
-export const laneTop = ({ firstLane, pitch }: TimeLayout, lane: number): number => firstLane + lane * pitch;
+export const laneTop = ({ firstLane, pitch, tops }: TimeLayout, lane: number): number =>
+  tops?.[lane] ?? firstLane + lane * pitch;

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { currentTrace } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
 import type { Measures } from '../measures';
+import type { Scenery } from '../stage/scenery';
 import { useToldRun } from '../use-story';
 import { shownFlights } from './arrows';
 import { placeMarks } from './marks';
@@ -10,12 +11,13 @@ import { type TimeLayout, timeLayout } from './time-layout';
 import type { TimeScale } from './time-scale';
 
 /** The places of the lanes of the current run. `measures` must not be a new object each time. */
-export function useTimeLayout(measures: Measures): TimeLayout {
+export function useTimeLayout(measures: Measures, scenery?: Scenery): TimeLayout {
   const { processes } = usePlayer(currentTrace).setup;
   return useMemo(() => {
     const names = processes.map(({ name }) => name);
-    return timeLayout(measures, names);
-  }, [measures, processes]);
+    const even = timeLayout(measures, names);
+    return scenery?.spaced(even, processes) ?? even;
+  }, [measures, processes, scenery]);
 }
 
 /** What the lanes of the current run show. */

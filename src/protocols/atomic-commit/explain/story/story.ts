@@ -13,7 +13,7 @@ import { tallies } from './tallies';
 import { tokens } from './tokens';
 import { write } from './write';
 
-export const story: Story<AtomicCommit> = { claims, place, tokens, tallies, period, sequel, write, nodes: () => [] };
+export const story: Story<AtomicCommit> = { claims, place, tokens, tallies, period, sequel, write };
 
 /**
  * What is broken or blocked, and the newest event: an act of the user or a milestone of the transaction. Of claims that

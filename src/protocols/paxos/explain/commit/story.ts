@@ -22,7 +22,6 @@ const plain: Story<PaxosCommit> = {
     if (!hasBegun) return 'P1 transfer 10';
     return `${to !== null && participants.includes(to) ? nameIn(world, to) : 'P1'} read`;
   },
-  nodes: () => [],
 };
 
 /** Tells runs of Paxos Commit. */

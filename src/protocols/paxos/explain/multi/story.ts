@@ -68,7 +68,6 @@ const plain: Story<MultiPaxos> = {
     const target = to ?? leaderOf(world);
     return target === null ? null : `${nameIn(world, target)} propose v${world.requests.length + 1}`;
   },
-  nodes: () => [],
 };
 export const story = withBallotColours(plain, ({ setup }) => setup.config.proposers.length);
 

@@ -37,7 +37,6 @@ export const plainStory: Story<Paxos> = {
     const id = to !== null && proposers.includes(to) ? to : proposers[0];
     return id === undefined ? null : `${nameIn(world, id)} propose ${values[world.requests.length % values.length]}`;
   },
-  nodes: () => [],
 };
 /** Tells runs of Paxos. */
 export const story = withBallotColours(plainStory, ({ setup }) => setup.config.proposers.length);

@@ -36,7 +36,6 @@ export const story: Story<Raft> = {
     const target = to ?? leader?.id ?? null;
     return target === null ? null : `${nameIn(world, target)} set x ${newValue(world)}`;
   },
-  nodes: () => [],
 };
 
 /** A value that no client has written yet, so that the page never says the same of two writes. */

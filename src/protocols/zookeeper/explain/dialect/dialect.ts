@@ -1,9 +1,10 @@
 import type { Dialect } from '../../../../kernel/dialect';
 import type { ZooKeeper } from '../../model/state';
+import { writeRequest } from '../request-text';
 import { expectationForms, readExpectation } from './expectations';
 import { facts } from './facts';
 import { playing } from './playing';
-import { readRequest, requestVerbs, writeRequest } from './request-words';
+import { readRequest, requestVerbs } from './request-words';
 import { readSetup } from './setup-reader';
 import { writeSetup } from './setup-writer';
 

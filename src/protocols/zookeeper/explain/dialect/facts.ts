@@ -21,12 +21,21 @@ import {
   voteOf,
 } from '../ensemble';
 import { lastSyncMode, leaderships } from '../leaderships';
-import { writeRequest } from './request-words';
+import { writeRequest } from '../request-text';
 
 type Data = Readonly<Record<string, unknown>>;
 
 /** The state at the end of a run as JSON data. Its schema is public/schema/facts-1.json. */
-export function facts(trace: Trace<ZooKeeper>): Data {
+export const facts = (trace: Trace<ZooKeeper>): Data =>
+  ensembleFacts(
+    trace,
+    Array.from(slice(trace.head.world.requests), (each) => ({
+      ...requestFacts(each, writeRequest(each.request)),
+      zxid: zxidOf(each),
+    })),
+  );
+
+export function ensembleFacts(trace: Trace<ZooKeeper>, requests: readonly Data[]): Data {
   const { world } = trace.head;
   const leader = leaderOf(world);
   const teller = tellerOf(world);
@@ -41,10 +50,7 @@ export function facts(trace: Trace<ZooKeeper>): Data {
     epoch: currentEpoch(world),
     committed: hexZxid(committed(world)),
     servers: world.processes.map((server) => serverFacts(trace, server)),
-    requests: Array.from(slice(world.requests), (each) => ({
-      ...requestFacts(each, writeRequest(each.request)),
-      zxid: zxidOf(each),
-    })),
+    requests,
     leaderships: leaderships(trace).map(({ at, step, leader: id, epoch }) => ({ atUs: at, step, leader: id, epoch })),
     znodesOf: teller?.id ?? null,
     znodes: teller === null ? [] : znodeFacts(teller),
@@ -106,7 +112,7 @@ function znodeFacts(server: Server): readonly Data[] {
     : Array.from(nodes(context.tree), ({ path, data, stat }) => ({ path, data, stat: statFacts(stat) }));
 }
 
-const statFacts = (stat: Stat): Data => ({
+export const statFacts = (stat: Stat): Data => ({
   ...stat,
   czxid: hexZxid(stat.czxid),
   mzxid: hexZxid(stat.mzxid),

@@ -1,4 +1,3 @@
-import { unreachable } from '../../../../kernel/assert';
 import type { ReadWords, VerbHelp } from '../../../../kernel/dialect';
 import { ownValue } from '../../../../kernel/own-value';
 import { fail, helpIn, type Words } from '../../../shared/words';
@@ -64,28 +63,3 @@ function readVersion(words: Words, first: number): ReadWords<number> {
     return fail(first + 1, 'scenario.numberIn -1..999999999');
   return rest.length > 0 ? fail(first + 2, 'scenario.endOfLine') : { ok: true, value: Number(version) };
 }
-
-/** The request as a user would type it. */
-export function writeRequest(request: ZooKeeperRequest): string {
-  switch (request.type) {
-    case 'create':
-      return `create ${word(request.path)} ${JSON.stringify(request.data)}`;
-    case 'setData':
-      return `set ${word(request.path)} ${JSON.stringify(request.data)}${version(request.version)}`;
-    case 'delete':
-      return `delete ${word(request.path)}${version(request.version)}`;
-    case 'createSession':
-      return 'connect';
-    case 'getData':
-      return `get ${word(request.path)}`;
-    case 'exists':
-      return `exists ${word(request.path)}`;
-    case 'getChildren':
-      return `children ${word(request.path)}`;
-    default:
-      return unreachable(request);
-  }
-}
-
-const word = (text: string): string => (text === '' || /[\s"#\\]/.test(text) ? JSON.stringify(text) : text);
-const version = (number: number): string => (number === -1 ? '' : ` version ${number}`);

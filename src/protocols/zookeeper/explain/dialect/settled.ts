@@ -3,9 +3,9 @@ import type { ProcessId } from '../../../../kernel/ids';
 import type { Trace } from '../../../../kernel/trace';
 import { positionOf, processOf, type Running, type World } from '../../../../kernel/world';
 import { upcoming } from '../../../shared/upcoming';
-import { isQuorum } from '../../model/quorum-verifier';
+import { isQuorum, isVoter } from '../../model/quorum-verifier';
 import type { ServerContext, ZooKeeper } from '../../model/state';
-import { placeOf } from '../ensemble';
+import { contextOf, placeOf, type Server } from '../ensemble';
 
 /** A server that waits this many milliseconds between its attempts will not find a leader soon. */
 const vainWait = 12_800;
@@ -95,7 +95,12 @@ function isIdle(world: World<ZooKeeper>, { from, to, parcel }: Extract<AgendaIte
   if (parcel.type !== 'message') return false;
   return (
     parcel.message.type === 'PING' ||
-    (parcel.message.type === 'NOTIFICATION' &&
-      [from, to].some((id) => placeOf(processOf(world, id))?.state === 'OBSERVING'))
+    (parcel.message.type === 'NOTIFICATION' && [from, to].some((id) => learnsWithoutVote(processOf(world, id))))
   );
+}
+
+/** An observer, or a follower that is no member. A server answers every notification of these. */
+function learnsWithoutVote(server: Server | undefined): boolean {
+  const context = contextOf(server);
+  return context?.role?.type === 'learner' && !isVoter(context.config, context.self);
 }

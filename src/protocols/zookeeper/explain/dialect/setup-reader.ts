@@ -47,7 +47,7 @@ export const configLimits = {
   initialCounter: { from: 0, to: 2 ** 32 - 1 },
 } as const;
 
-const setupKeys = ['servers', 'observers', 'start', 'seed', 'timing', 'config', 'disks', 'rules'];
+export const setupKeys = ['servers', 'observers', 'start', 'seed', 'timing', 'config', 'disks', 'rules'];
 
 /** Reads a setup from a scenario's front matter, or lists its problems. */
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<ZooKeeper>> {
@@ -96,7 +96,7 @@ function readMembers(root: Field): Members {
 }
 
 /** Reads a number of servers, with ids from `first` on, or a list of ids. */
-function readIds(
+export function readIds(
   field: Field,
   { first, least, otherwise }: { readonly first: number; readonly least: number; readonly otherwise: number },
 ): readonly ProcessId[] {
@@ -109,7 +109,7 @@ function readIds(
 }
 
 /** Reads a list of distinct servers. */
-function readServers(field: Field): readonly ProcessId[] {
+export function readServers(field: Field): readonly ProcessId[] {
   const ids: ProcessId[] = [];
   for (const element of elements(field, 'zookeeper.scenario.listOfServers')) {
     const id = serverId(element.value);
@@ -120,7 +120,7 @@ function readServers(field: Field): readonly ProcessId[] {
   return ids;
 }
 
-const configKeys = [
+export const configKeys = [
   'tickTime',
   'initLimit',
   'syncLimit',

@@ -17,7 +17,7 @@ const latestNews = newsWith(writeAct);
 /** What the first picture needs of the story. The user cannot write yet. */
 export const firstStory: Story<ZooKeeper> = {
   claims: (past) => claims(past, latestNews),
-  ...{ place, tokens, tallies, sequel, write: () => null, nodes: () => [] },
+  ...{ place, tokens, tallies, sequel, write: () => null },
   period(world) {
     const { leader } = overviewOf(world);
     // The duration follows on the time line, so the name must not end in a number.

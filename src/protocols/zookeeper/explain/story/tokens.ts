@@ -6,8 +6,8 @@ import { nameIn, processOf, type World } from '../../../../kernel/world';
 import type { Transaction, ZooKeeperMessage } from '../../model/messages';
 import type { ZooKeeper, ZooKeeperRequest } from '../../model/state';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
-import { writeRequest } from '../dialect/request-words';
 import { logOf, type Server } from '../ensemble';
+import { writeRequest } from '../request-text';
 import { overviewOf } from './overview';
 import { say } from './say';
 

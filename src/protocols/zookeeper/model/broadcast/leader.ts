@@ -2,13 +2,13 @@ import type { ProcessId } from '../../../../kernel/ids';
 import { slice } from '../../../../kernel/vector';
 import type { WriteRequest } from '../data/data-tree';
 import { append, applyNext } from '../data/database';
-import { prepare, settle } from '../data/prepare-request';
+import { type Prepared, prepare, settle } from '../data/prepare-request';
 import { changeHandler, handlers, hear, leaderOf, ownLead, resign } from '../leader-role';
 import type { Arrival, Origin, Transaction } from '../messages';
 import { isQuorum, quorumSize } from '../quorum-verifier';
 import type { Proposal, Stable } from '../state';
 import { because, isInForce, own, persist, reach, sendPacket, type Turn } from '../turn';
-import { counterOf, lastCounter, nextZxid, shortZxid } from '../zxid';
+import { counterOf, lastCounter, nextZxid, shortZxid, type Zxid } from '../zxid';
 import { noteAck } from './heartbeat';
 import { type Asked, answerApplied, answerRead, expectAnswer, isRead } from './requests';
 
@@ -17,27 +17,32 @@ export function takeRequest(turn: Turn, asked: Asked): void {
   const { request, id, at } = asked;
   if (isRead(request)) return answerRead(turn, asked, request);
   expectAnswer(turn, asked, request);
-  propose(turn, request, { server: turn.context.self, request: id }, Math.floor(at / 1000));
+  propose(turn, preparing(turn, request), { server: turn.context.self, request: id }, Math.floor(at / 1000));
 }
 
 /** REQUEST: a write that a learner forwards for its client. */
 export function takeForwarded(turn: Turn, arrival: Arrival<'REQUEST'>): void {
   hear(turn, arrival);
   const { request, origin, time } = arrival.message;
-  propose(turn, request, origin, time);
+  propose(turn, preparing(turn, request), origin, time);
 }
+
+const preparing =
+  ({ context }: Turn, request: WriteRequest) =>
+  (zxid: Zxid): Prepared =>
+    prepare(context.tree, leaderOf(context).changes, request, zxid);
 
 /**
  * Turns a request into a transaction with the next zxid, even if it must fail. The leader logs it, and proposes it to
  * every follower whose synchronization has started (PrepRequestProcessor, Leader.propose).
  */
-function propose(turn: Turn, request: WriteRequest, origin: Origin, time: number): void {
-  const { lastProposed, changes, outstanding, tick } = leaderOf(turn.context);
+export function propose(turn: Turn, prepareAs: (zxid: Zxid) => Prepared, origin: Origin, time: number): void {
+  const { lastProposed, outstanding, tick } = leaderOf(turn.context);
   const zxid = nextZxid(lastProposed);
   // The next counter would run into the epoch, and two leaders could give out the same zxid (ZOOKEEPER-1277).
   if (counterOf(zxid) >= lastCounter || counterOf(zxid) === 0)
     return resign(turn, 'rollover', { zxid: shortZxid(zxid) });
-  const prepared = prepare(turn.context.tree, changes, request, zxid);
+  const prepared = prepareAs(zxid);
   const txn: Transaction = { zxid, time, body: prepared.body, origin };
   if (prepared.error !== null)
     because(turn, 'write-refused', { error: prepared.error, zxid: shortZxid(zxid), request: origin.request });
@@ -131,9 +136,10 @@ function commit(turn: Turn, { txn, acks }: Proposal): void {
     if (isForwarding)
       sendPacket(turn, sid, connection, isObserver ? { type: 'INFORM', zxid, txn } : { type: 'COMMIT', zxid });
   }
+  const { tree } = turn.context;
   applyNext(turn);
   own(turn).committed = turn.context.applied;
   reach(turn, 'committed', { zxid: shortZxid(zxid), sid: turn.context.self, acks });
   // The client gets its answer only now. An earlier one could report a write that the next leader drops.
-  answerApplied(turn, txn);
+  answerApplied(turn, txn, tree);
 }

@@ -46,7 +46,7 @@ export function commitProposal(turn: Turn, { message }: Arrival<'COMMIT'>): void
  * instead.
  */
 export function commitNext(turn: Turn, zxid: Zxid): void {
-  const { stable, applied } = turn.context;
+  const { stable, applied, tree } = turn.context;
   const pending = at(stable.history, applied);
   if (pending === undefined || pending.zxid !== zxid) {
     return impossible(turn, 'commitMismatch', {
@@ -56,7 +56,7 @@ export function commitNext(turn: Turn, zxid: Zxid): void {
   }
   applyNext(turn);
   own(turn).committed = turn.context.applied;
-  answerApplied(turn, pending);
+  answerApplied(turn, pending, tree);
 }
 
 /** INFORM in broadcast: an observer applies the transaction at once, because no quorum waits for its disk. */

@@ -38,7 +38,8 @@ export const expectAnswer = (turn: Turn, { id }: Asked, request: WriteRequest): 
   know(turn, { pending: [...turn.context.pending, { id, request, error: null }] });
 
 /** Answers the client whose write was just applied, if it is connected to this server. */
-export function answerApplied(turn: Turn, txn: Transaction): void {
+export function answerApplied(turn: Turn, txn: Transaction, before: DataTree): void {
+  if (turn.hooks !== null) return turn.hooks.applied(turn, txn, before);
   const { pending, self } = turn.context;
   const { origin, body } = txn;
   if (origin === null || origin.server !== self || !pending.some(({ id }) => id === origin.request)) return;

@@ -111,7 +111,7 @@ const history = fc.array(someWrite, { maxLength: 80 }).map((requests) => {
   return txns;
 });
 
-type TwinNode = { data: string; stat: { -readonly [K in keyof Stat]: Stat[K] }; readonly children: Set<string> };
+type TwinNode = { data: string | null; stat: { -readonly [K in keyof Stat]: Stat[K] }; readonly children: Set<string> };
 
 /** A second DataTree, written like ZooKeeper's own: one mutable table of all paths. */
 function twinOf(txns: readonly Txn[]): Map<string, TwinNode> {
@@ -136,7 +136,14 @@ function changeTwin(table: Map<string, TwinNode>, { zxid, time, body }: Txn): vo
     if (parentCversion > parent.stat.cversion) Object.assign(parent.stat, { cversion: parentCversion, pzxid: zxid });
     if (parent.children.has(path)) return;
     parent.children.add(path);
-    const counters = { version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0, dataLength: 0, numChildren: 0 };
+    const counters = {
+      version: 0,
+      cversion: 0,
+      aversion: 0,
+      ephemeralOwner: 0,
+      dataLength: 0,
+      numChildren: 0,
+    } as const;
     const stat = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, ...counters };
     table.set(path, { data, stat, children: new Set() });
   } else if (body.type === 'delete') {
@@ -157,7 +164,11 @@ function shown(table: ReadonlyMap<string, TwinNode>): Record<string, unknown> {
     const cversion = 2 * stat.cversion - children.size;
     return [
       path,
-      { path, data, stat: { ...stat, cversion, dataLength: Buffer.byteLength(data), numChildren: children.size } },
+      {
+        path,
+        data,
+        stat: { ...stat, cversion, dataLength: Buffer.byteLength(data ?? ''), numChildren: children.size },
+      },
     ] as const;
   });
   return Object.fromEntries(entries);

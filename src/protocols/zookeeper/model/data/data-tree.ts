@@ -9,6 +9,7 @@ import {
   type PersistentMap,
 } from '../../../../kernel/persistent-map';
 import { noZxid, type Zxid } from '../zxid';
+import type { ErrorCode } from './errors';
 import { childPath, configPath, namesOnPath, parentPath, znodeName } from './znode-path';
 
 /** A request that takes a zxid, even if it fails. A `version` of -1 matches any version. */
@@ -28,55 +29,29 @@ export type ReadRequest =
 /** The result of a write request. It is the same on every server, and a server can apply it twice. */
 export type TxnBody =
   /** `parentCversion` is the number of children ever created in the parent, including this one. */
-  | { readonly type: 'create'; readonly path: string; readonly data: string; readonly parentCversion: number }
+  | ({ readonly type: 'create'; readonly path: string; readonly parentCversion: number } & Creation)
   | { readonly type: 'delete'; readonly path: string }
   /** `version` is the new version of the znode. */
-  | { readonly type: 'setData'; readonly path: string; readonly data: string; readonly version: number }
-  | { readonly type: 'createSession' }
+  | { readonly type: 'setData'; readonly path: string; readonly data: Data; readonly version: number }
+  | { readonly type: 'setACL'; readonly path: string; readonly acl: Acl; readonly aversion: number }
+  /** Without clients, nobody keeps the session. */
+  | { readonly type: 'createSession'; readonly session?: string; readonly timeout?: number }
+  /** `parts` deletes the ephemeral znodes. */
+  | { readonly type: 'closeSession'; readonly session: string; readonly parts: readonly TxnBody[] }
+  | { readonly type: 'multi'; readonly parts: readonly TxnBody[] }
   | { readonly type: 'error'; readonly error: ErrorCode };
+
+/** Null if the client sent no data at all. */
+export type Data = string | null;
+
+/** By default, a new znode is persistent and open to all. */
+interface Creation {
+  readonly data: Data;
+  readonly kind?: Pick<DataNode, 'acl' | 'ephemeralOwner' | 'cleanup'>;
+}
 
 /** A transaction. `time` is the leader's clock when it prepared the request, in milliseconds. */
 export type Txn = { readonly zxid: Zxid; readonly time: number; readonly body: TxnBody };
-
-/** The codes of KeeperException: first system errors, then API errors. */
-const errorNumbers = {
-  SYSTEMERROR: -1,
-  RUNTIMEINCONSISTENCY: -2,
-  DATAINCONSISTENCY: -3,
-  CONNECTIONLOSS: -4,
-  MARSHALLINGERROR: -5,
-  UNIMPLEMENTED: -6,
-  OPERATIONTIMEOUT: -7,
-  BADARGUMENTS: -8,
-  UNKNOWNSESSION: -12,
-  NEWCONFIGNOQUORUM: -13,
-  RECONFIGINPROGRESS: -14,
-  APIERROR: -100,
-  NONODE: -101,
-  NOAUTH: -102,
-  BADVERSION: -103,
-  NOCHILDRENFOREPHEMERALS: -108,
-  NODEEXISTS: -110,
-  NOTEMPTY: -111,
-  SESSIONEXPIRED: -112,
-  INVALIDCALLBACK: -113,
-  INVALIDACL: -114,
-  AUTHFAILED: -115,
-  SESSIONMOVED: -118,
-  NOTREADONLY: -119,
-  EPHEMERALONLOCALSESSION: -120,
-  NOWATCHER: -121,
-  REQUESTTIMEOUT: -122,
-  RECONFIGDISABLED: -123,
-  SESSIONCLOSEDREQUIRESASLAUTH: -124,
-  QUOTAEXCEEDED: -125,
-  THROTTLEDOP: -127,
-} as const;
-
-/** The name of an error that a client can receive. */
-export type ErrorCode = keyof typeof errorNumbers;
-/** The number of an error in packets and in the transaction log. */
-export const errorNumber = (code: ErrorCode): number => errorNumbers[code];
 
 /** The Stat of a znode as a client sees it. */
 export interface Stat {
@@ -88,20 +63,22 @@ export interface Stat {
   /** The number of created and deleted children. It starts at -1 or less for ZooKeeper's own znodes. */
   readonly cversion: number;
   readonly aversion: number;
-  /** The session that owns an ephemeral znode; 0 for all others. */
-  readonly ephemeralOwner: number;
+  /** The session that owns an ephemeral znode; 0 for all others. Its id has 64 bits, so it is a hexadecimal text. */
+  readonly ephemeralOwner: string | 0;
   /** In bytes of UTF-8. */
   readonly dataLength: number;
   readonly numChildren: number;
   readonly pzxid: Zxid;
 }
 
-/** The two lists of ZooDefs.Ids that exist without ACLs in requests: all may do everything, or all may read. */
-export type Acl = 'OPEN_ACL_UNSAFE' | 'READ_ACL_UNSAFE';
+/** Who may do what. `perms` has one bit for each permission (ZooDefs.Perms). */
+export type Acl = readonly { readonly perms: number; readonly scheme: string; readonly id: string }[];
+/** All may do everything (ZooDefs.Ids.OPEN_ACL_UNSAFE). */
+export const openAcl: Acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 
 /** A znode in the tree (DataNode with its StatPersisted). */
 export interface DataNode {
-  readonly data: string;
+  readonly data: Data;
   readonly dataLength: number;
   readonly acl: Acl;
   readonly czxid: Zxid;
@@ -113,7 +90,9 @@ export interface DataNode {
   /** The number of children ever created. `statOf` computes the client's value from it. */
   readonly cversion: number;
   readonly aversion: number;
-  readonly ephemeralOwner: number;
+  readonly ephemeralOwner: Stat['ephemeralOwner'];
+  /** When the leader deletes it: after its last child, or after this many milliseconds without children or changes. */
+  readonly cleanup: 'container' | number | null;
   readonly children: PersistentMap<DataNode>;
 }
 
@@ -121,6 +100,8 @@ export interface DataNode {
 export interface DataTree {
   readonly root: DataNode;
   readonly count: number;
+  /** The timeout of each open session, in milliseconds (ZKDatabase.sessionsWithTimeouts). */
+  readonly sessions: PersistentMap<number>;
 }
 
 /**
@@ -136,7 +117,17 @@ export function applyTxn(tree: DataTree, txn: Txn): DataTree {
       return applyDelete(tree, txn, body.path);
     case 'setData':
       return setData(tree, { path: body.path, data: body.data, version: body.version, zxid: txn.zxid, time: txn.time });
+    case 'setACL': {
+      const { path, acl, aversion } = body;
+      const node = findNode(tree, path);
+      return node === null ? tree : replaceNode(tree, { path, node: { ...node, acl, aversion }, growth: 0 });
+    }
     case 'createSession':
+      return body.session ? { ...tree, sessions: mapSet(tree.sessions, body.session, body.timeout ?? 0) } : tree;
+    case 'closeSession':
+      return applyParts({ ...tree, sessions: mapDelete(tree.sessions, body.session) }, txn, body.parts);
+    case 'multi':
+      return applyParts(tree, txn, body.parts);
     case 'error':
       return tree;
     default:
@@ -144,9 +135,13 @@ export function applyTxn(tree: DataTree, txn: Txn): DataTree {
   }
 }
 
+const applyParts = (tree: DataTree, txn: Txn, parts: readonly TxnBody[]): DataTree =>
+  parts.reduce((before, body) => applyTxn(before, { ...txn, body }), tree);
+
 type Body<T extends TxnBody['type']> = Extract<TxnBody, { readonly type: T }>;
 
-function applyCreate(tree: DataTree, txn: Txn, { path, data, parentCversion }: Body<'create'>): DataTree {
+function applyCreate(tree: DataTree, txn: Txn, body: Body<'create'>): DataTree {
+  const { path, parentCversion } = body;
   const parent = findNode(tree, parentPath(path));
   if (parent === null) return tree;
   const name = znodeName(path);
@@ -157,14 +152,14 @@ function applyCreate(tree: DataTree, txn: Txn, { path, data, parentCversion }: B
     ...parent,
     cversion: isNews ? parentCversion : parent.cversion,
     pzxid: isNews ? txn.zxid : parent.pzxid,
-    children: exists ? parent.children : mapSet(parent.children, name, newNode(txn, data)),
+    children: exists ? parent.children : mapSet(parent.children, name, newNode(txn, body)),
   };
   return replaceNode(tree, { path: parentPath(path), node: changed, growth: exists ? 0 : 1 });
 }
 
-function newNode({ zxid, time }: Txn, data: string): DataNode {
-  const dataLength = utf8Length(data);
-  return { ...freshNode, data, dataLength, czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time };
+function newNode({ zxid, time }: Txn, { data, kind }: Creation): DataNode {
+  const dataLength = utf8Length(data ?? '');
+  return { ...freshNode, ...kind, data, dataLength, czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time };
 }
 
 function applyDelete(tree: DataTree, { zxid }: Txn, path: string): DataTree {
@@ -195,7 +190,7 @@ function subtreeSize(node: DataNode): number {
 
 interface Setting {
   readonly path: string;
-  readonly data: string;
+  readonly data: Data;
   readonly version: number;
   readonly zxid: Zxid;
   readonly time: number;
@@ -206,7 +201,7 @@ function setData(tree: DataTree, { path, data, version, zxid, time }: Setting): 
   if (node === null) return tree;
   return replaceNode(tree, {
     path,
-    node: copyOf(node, { data, dataLength: utf8Length(data), version, mzxid: zxid, mtime: time }, node.children),
+    node: copyOf(node, { data, dataLength: utf8Length(data ?? ''), version, mzxid: zxid, mtime: time }, node.children),
     growth: 0,
   });
 }
@@ -227,13 +222,15 @@ const copyOf = (node: DataNode, content: Content, children: DataNode['children']
   cversion: node.cversion,
   aversion: node.aversion,
   ephemeralOwner: node.ephemeralOwner,
+  cleanup: node.cleanup,
   children,
 });
 
 /** The length in UTF-8, the encoding that clients use. */
 export function utf8Length(text: string): number {
   let length = text.length;
-  for (let at = 0; at < text.length; at++) {
+  // A search skips plain text much faster than this loop, and data can be a megabyte long.
+  for (let at = length < 64 ? 0 : text.search(/[\x80-\uffff]|$/); at < text.length; at++) {
     const code = text.charCodeAt(at);
     if (code > 0x7ff) length += 2;
     else if (code > 0x7f) length += 1;
@@ -259,8 +256,8 @@ export function findNode(tree: DataTree, path: string): DataNode | null {
 
 type Replacement = { readonly path: string; readonly node: DataNode; readonly growth: number };
 
-function replaceNode(tree: DataTree, { path, node, growth }: Replacement): DataTree {
-  return { root: replaceBelow(tree.root, namesOnPath(path) ?? [], 0, node), count: tree.count + growth };
+export function replaceNode({ root, count, sessions }: DataTree, { path, node, growth }: Replacement): DataTree {
+  return { root: replaceBelow(root, namesOnPath(path) ?? [], 0, node), count: count + growth, sessions };
 }
 
 function replaceBelow(ancestor: DataNode, names: readonly string[], depth: number, node: DataNode): DataNode {
@@ -274,7 +271,7 @@ function replaceBelow(ancestor: DataNode, names: readonly string[], depth: numbe
 const freshNode: DataNode = {
   data: '',
   dataLength: 0,
-  acl: 'OPEN_ACL_UNSAFE',
+  acl: openAcl,
   czxid: noZxid,
   mzxid: noZxid,
   pzxid: noZxid,
@@ -284,6 +281,7 @@ const freshNode: DataNode = {
   cversion: 0,
   aversion: 0,
   ephemeralOwner: 0,
+  cleanup: null,
   children: emptyMap(),
 };
 
@@ -294,10 +292,11 @@ const freshNode: DataNode = {
 export const emptyTree: DataTree = {
   root: withChildren({ zookeeper: withChildren({ config: configNode(), quota: freshNode }) }),
   count: 4,
+  sessions: emptyMap(),
 };
 
 function configNode(): DataNode {
-  return { ...freshNode, acl: 'READ_ACL_UNSAFE', aversion: -1 };
+  return { ...freshNode, acl: [{ perms: 1, scheme: 'world', id: 'anyone' }], aversion: -1 };
 }
 
 function withChildren(nodesByName: Readonly<Record<string, DataNode>>): DataNode {
@@ -324,7 +323,7 @@ export function statOf(node: DataNode): Stat {
 }
 
 export type ReadResult =
-  | { readonly ok: true; readonly type: 'getData'; readonly data: string; readonly stat: Stat }
+  | { readonly ok: true; readonly type: 'getData'; readonly data: Data; readonly stat: Stat }
   | { readonly ok: true; readonly type: 'exists'; readonly stat: Stat }
   | { readonly ok: true; readonly type: 'getChildren'; readonly children: readonly string[]; readonly stat: Stat }
   | { readonly ok: false; readonly error: ErrorCode };
@@ -351,7 +350,7 @@ export function read(tree: DataTree, request: ReadRequest): ReadResult {
   }
 }
 
-export type Znode = { readonly path: string; readonly data: string; readonly stat: Stat };
+export type Znode = { readonly path: string; readonly data: Data; readonly stat: Stat };
 
 /** Every znode, including ZooKeeper's own, sorted by name. Each one comes directly before its descendants. */
 export const nodes = (tree: DataTree): Iterable<Znode> => subtree('/', tree.root);

@@ -58,7 +58,8 @@ function rollIfDue(turn: Turn): void {
   if (!isSnapshotDue(count, config.snapCount, draw)) return;
   const snapshot = snapshotNow(turn.context);
   because(turn, 'snapshot-due', { count, snapCount: config.snapCount, zxid: shortZxid(snapshot.zxid) });
-  know(turn, { stable: { ...stable, snapshot }, opensFile: true });
+  know(turn, { stable: turn.hooks === null ? { ...stable, snapshot } : stable, opensFile: true });
+  turn.hooks?.beginSnapshot(turn);
 }
 
 /** Whether a snapshot is due after this many entries (SyncRequestProcessor.shouldSnapshot). */

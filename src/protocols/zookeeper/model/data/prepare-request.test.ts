@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { zxidOf } from '../zxid';
-import { applyTxn, type DataTree, type ErrorCode, emptyTree, type TxnBody, type WriteRequest } from './data-tree';
+import { applyTxn, type DataTree, emptyTree, type TxnBody, type WriteRequest } from './data-tree';
+import type { ErrorCode } from './errors';
 import { emptyOutstanding, type Outstanding, prepare, settle } from './prepare-request';
 
 /** `/a` has version 3, and `/a/b` has version 0. */

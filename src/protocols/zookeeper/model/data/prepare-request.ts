@@ -13,11 +13,12 @@ import {
   type Acl,
   type DataNode,
   type DataTree,
-  type ErrorCode,
   findNode,
+  openAcl,
   type TxnBody,
   type WriteRequest,
 } from './data-tree';
+import type { ErrorCode } from './errors';
 import { hasParentPath, isSpecialPath, parentPath, pathProblem } from './znode-path';
 
 /**
@@ -90,7 +91,7 @@ function prepareCreate(context: Context, { path, data }: Request<'create'>): Pre
   const parentCversion = (parent.cversion + 1) | 0;
   return accepted(context, { type: 'create', path, data, parentCversion }, [
     { path: parentPath(path), node: { ...parent, cversion: parentCversion, childCount: parent.childCount + 1 } },
-    { path, node: { version: 0, cversion: 0, childCount: 0, acl: 'OPEN_ACL_UNSAFE' } },
+    { path, node: { version: 0, cversion: 0, childCount: 0, acl: openAcl } },
   ]);
 }
 
@@ -121,14 +122,14 @@ function prepareSetData(context: Context, { path, data, version: expected }: Req
   return accepted(context, { type: 'setData', path, data, version }, [{ path, node: { ...node, version } }]);
 }
 
-/** CREATE, DELETE and WRITE need the open list. The other list allows none of them. */
-const mayChange = (acl: Acl): boolean => acl === 'OPEN_ACL_UNSAFE';
+/** Without clients there are only two lists: all may do everything, or all may read. */
+const mayChange = (acl: Acl): boolean => acl[0]?.perms !== 1;
 
 /**
  * The next version, or null if the client expected another one (checkAndIncVersion). Versions are 32-bit integers. The
  * next version is never -1, because clients use it for any version (ZOOKEEPER-4743).
  */
-function nextVersion(current: number, expected: number): number | null {
+export function nextVersion(current: number, expected: number): number | null {
   if (expected !== -1 && expected !== current) return null;
   const next = (current + 1) | 0;
   return next === -1 ? 0 : next;

@@ -10,8 +10,12 @@ export function txnText({ body }: Transaction): string {
       return `delete ${body.path}`;
     case 'setData':
       return `set ${body.path} ${JSON.stringify(body.data)}`;
+    case 'setACL':
+      return `setAcl ${body.path}`;
     case 'createSession':
-      return 'createSession';
+    case 'closeSession':
+    case 'multi':
+      return body.type;
     case 'error':
       return `error ${body.error}`;
     default:

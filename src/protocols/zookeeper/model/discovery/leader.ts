@@ -13,7 +13,7 @@ import {
 } from '../leader-role';
 import type { Arrival } from '../messages';
 import { isQuorum, isVoter, quorumSize } from '../quorum-verifier';
-import type { LeaderRole, Stable } from '../state';
+import type { LeaderRole, ServerContext, Stable } from '../state';
 import { serve, syncLearner } from '../synchronization/leader';
 import {
   because,
@@ -29,29 +29,31 @@ import {
 } from '../turn';
 import { epoch as epochNumber, epochOf, noZxid, shortZxid, type Zxid, zxidOf } from '../zxid';
 
+/** What a server knows when it starts to lead. */
+export const firstLead = ({ stable, lastProcessed }: ServerContext): LeaderRole => ({
+  type: 'leader',
+  epoch: epochNumber(0),
+  epochIsFixed: false,
+  registered: [],
+  epochAcks: [],
+  newLeaderAcks: [],
+  summary: { currentEpoch: stable.currentEpoch, lastZxid: lastProcessed },
+  learners: {},
+  lastProposed: noZxid,
+  proposedAt: 0,
+  lastCommitted: noZxid,
+  outstanding: [],
+  changes: emptyOutstanding,
+  tick: 0,
+  serves: false,
+  waiting: [],
+  acked: stable.history.length,
+});
+
 /** Starts to lead: take a snapshot, accept learners, and collect their accepted epochs (Leader.lead). */
 export function takeLead(turn: Turn): void {
-  const { self, stable, lastProcessed } = turn.context;
-  const role: LeaderRole = {
-    type: 'leader',
-    epoch: epochNumber(0),
-    epochIsFixed: false,
-    registered: [],
-    epochAcks: [],
-    newLeaderAcks: [],
-    summary: { currentEpoch: stable.currentEpoch, lastZxid: lastProcessed },
-    learners: {},
-    lastProposed: noZxid,
-    proposedAt: 0,
-    lastCommitted: noZxid,
-    outstanding: [],
-    changes: emptyOutstanding,
-    tick: 0,
-    serves: false,
-    waiting: [],
-    acked: stable.history.length,
-  };
-  know(turn, { role });
+  const { self, stable } = turn.context;
+  know(turn, { role: firstLead(turn.context) });
   stopTimer(turn, 'notification');
   stopTimer(turn, 'finalize');
   persist(turn, { snapshot: snapshotNow(turn.context) });
@@ -70,7 +72,7 @@ export function registerLearner(
   const handler = handlerOf(turn.context, from, connection);
   if (handler === null) return;
   const acceptedEpoch = epochOf(message.zxid);
-  changeHandler(turn, handler, { stage: 'registered', acceptedEpoch });
+  changeHandler(turn, handler, { stage: 'registered', acceptedEpoch, isObserver: message.type === 'OBSERVERINFO' });
   offerEpoch(turn, from, acceptedEpoch);
 }
 

@@ -20,11 +20,13 @@ type Received = Arrival<'NOTIFICATION'>;
  * count, because they can name a leader that is gone.
  */
 export function lookForLeader(turn: Turn): void {
-  const { election, self, isObserver, config, lastProcessed, stable } = turn.context;
+  const { election, self, config, lastProcessed, stable } = turn.context;
   const round = election.round + 1;
-  const initial: Vote = isObserver
+  // A voter that only an open reconfiguration adds is no candidate, because some old voters do not know it (getInitId).
+  const leader = config.joint?.[0]?.includes(self) === false ? nullVote.leader : self;
+  const initial: Vote = !isVoter(config, self)
     ? { ...nullVote, electionEpoch: round }
-    : { leader: self, zxid: lastProcessed, electionEpoch: round, peerEpoch: stable.currentEpoch };
+    : { leader, zxid: lastProcessed, electionEpoch: round, peerEpoch: stable.currentEpoch };
   know(turn, {
     election: { round, proposal: initial, initial, received: {}, outOfElection: {}, wait: finalizeWait, decided: null },
     departure: null,

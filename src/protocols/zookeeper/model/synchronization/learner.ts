@@ -121,7 +121,10 @@ function applyUnlogged(turn: Turn, txn: Transaction): void {
 /** A truncation can keep some of the leader's own proposals. The leader sends these again, starting with this one. */
 function forgetSentAgain(turn: Turn, { zxid }: Transaction): void {
   const { syncMode } = learnerOf(turn.context);
-  if (syncMode === 'TRUNC' && isInForce(turn, 'truncate-divergent')) takeBack(turn, zxid);
+  if (syncMode !== 'TRUNC' || !isInForce(turn, 'truncate-divergent')) return;
+  takeBack(turn, zxid);
+  // The leader still waits for their ACKs.
+  changeRole(turn, { acked: Math.min(learnerOf(turn.context).acked, turn.context.stable.history.length) });
 }
 
 /**

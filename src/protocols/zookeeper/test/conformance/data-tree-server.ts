@@ -2,13 +2,13 @@ import { isRead } from '../../model/broadcast/requests';
 import {
   applyTxn,
   type DataTree,
-  type ErrorCode,
   type ReadRequest,
   read,
   type Stat,
   type Txn,
   type WriteRequest,
 } from '../../model/data/data-tree';
+import type { ErrorCode } from '../../model/data/errors';
 import { emptyOutstanding, prepare } from '../../model/data/prepare-request';
 import { hexZxid, nextZxid, type Zxid } from '../../model/zxid';
 
@@ -22,7 +22,7 @@ export interface Server {
 /** The reply to a client, without values that the tree also shows. */
 export interface Reply {
   readonly err: ErrorCode | 'OK';
-  readonly data?: string;
+  readonly data?: string | null;
 }
 
 /** Serves a request. Only a write takes a new zxid. */

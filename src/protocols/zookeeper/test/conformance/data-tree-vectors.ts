@@ -13,7 +13,7 @@ import { pathProblem } from '../../model/data/znode-path';
 import { type Zxid, zxidOf } from '../../model/zxid';
 import { create, remove, setData } from './data-tree-script';
 import { type Server, serve } from './data-tree-server';
-import { outside, type Row } from './report';
+import { outside, type Row, withClients } from './report';
 import { vector } from './vectors';
 
 const begin: Server = { tree: emptyTree, zxid: zxidOf(1, 0), log: [] };
@@ -125,7 +125,7 @@ const numbered = serveAll([create('/a'), create('/a/n'), create('/a/n/1'), creat
 export const treeVectors: readonly Row[] = [
   outside('E01', 'a request that cannot be read', 'about bytes on the wire'),
   vector('E02', 'setData on the empty path', error('BADARGUMENTS'), () => lastBody([setData('', 'x')])),
-  outside('E04', 'a failed multi leaves no change behind', 'needs multi'),
+  outside('E04', 'a failed multi leaves no change behind', withClients('multi')),
   vector('E05', 'version 0, expected 0', set(1), () => lastBody([create('/foo'), setData('/foo', 'x', 0)])),
   vector('E07', 'the smallest version, expected the same', set(-2147483647), () =>
     lastBody([setData('/foo', 'x', -2147483648)], withVersion(-2147483648)),
@@ -136,8 +136,8 @@ export const treeVectors: readonly Row[] = [
   vector('E10', 'version 0, expected 1', error('BADVERSION'), () =>
     lastBody([create('/foo'), setData('/foo', 'x', 1)]),
   ),
-  outside('E11', 'closing a session deletes its znodes', 'needs ephemeral znodes'),
-  outside('E13', 'a child watch on the root', 'needs watches'),
+  outside('E11', 'closing a session deletes its znodes', withClients('ephemeral znodes')),
+  outside('E13', 'a child watch on the root', withClients('watches')),
   vector(
     'E14',
     'cversion and pzxid of the root never move backwards',
@@ -151,7 +151,7 @@ export const treeVectors: readonly Row[] = [
     ['/a', '/a/n', '/a/n/1', '/'].map((path) => descendants(numbered, path)),
   ),
   vector('E17', 'a replayed create raises cversion and pzxid by one', [1, 1], raisedByReplay),
-  outside('E19', '105 sequential creates', 'needs sequential names'),
+  outside('E19', '105 sequential creates', withClients('sequential names')),
   vector(
     'E20',
     'delete a parent before and after its child',
@@ -178,10 +178,10 @@ export const treeVectors: readonly Row[] = [
       accepted: acceptedSequences.filter((path) => pathProblem(`${path}1`) === null),
     }),
   ),
-  ...['E25', 'E26', 'E28', 'E29'].map((id) => outside(id, 'lifetimes of TTL znodes', 'needs TTL znodes')),
-  outside('E31', 'a container goes with its last child', 'needs containers'),
-  ...['E32', 'E34', 'E35', 'E37', 'E38'].map((id) => outside(id, 'owners as numbers', 'needs ephemeral znodes')),
-  outside('E40', 'Stat of a parent and its ephemeral child', 'needs ephemeral znodes'),
+  ...['E25', 'E26', 'E28', 'E29'].map((id) => outside(id, 'lifetimes of TTL znodes', withClients('TTL znodes'))),
+  outside('E31', 'a container goes with its last child', withClients('containers')),
+  ...['E32', 'E34', 'E35', 'E37', 'E38'].map((id) => outside(id, 'owners as numbers', withClients('ephemeral znodes'))),
+  outside('E40', 'Stat of a parent and its ephemeral child', withClients('ephemeral znodes')),
   vector(
     'E41',
     'pzxid, cversion and numChildren of a parent that gets ten children',

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
   emptyTree,
-  errorNumber,
   findNode,
   nodeCount,
   type ReadRequest,
@@ -10,12 +9,13 @@ import {
   type WriteRequest,
   withConfig,
 } from '../../model/data/data-tree';
+import { errorNumber } from '../../model/data/errors';
 import { hexZxid, zxidOf } from '../../model/zxid';
 import { create, type Plan, type RecordedStep, remove, repeat, run, setData } from './data-tree-script';
 import { recordedStat, type Server } from './data-tree-server';
 import { treeVectors } from './data-tree-vectors';
 import { casesOf, type RecordedCase } from './recording';
-import { compared, itConforms, outside, type Row } from './report';
+import { compared, itConforms, outside, type Row, withClients } from './report';
 
 function recordedCase<O>(file: string, id: string): RecordedCase<O, RecordedStep> {
   const found = casesOf<O, RecordedStep>(file).find((each) => each.id === id);
@@ -25,16 +25,16 @@ function recordedCase<O>(file: string, id: string): RecordedCase<O, RecordedStep
 
 /** Why a step cannot run yet. */
 const needs = {
-  acls: 'needs ACLs',
-  ephemerals: 'needs ephemeral znodes',
-  sequences: 'needs sequential names',
-  containers: 'needs containers',
-  multi: 'needs multi',
-  sessions: 'needs sessions that close',
-  watches: 'needs watches',
+  acls: withClients('ACLs'),
+  ephemerals: withClients('ephemeral znodes'),
+  sequences: withClients('sequential names'),
+  containers: withClients('containers'),
+  multi: withClients('multi'),
+  sessions: withClients('sessions that close'),
+  watches: withClients('watches'),
   flags: 'a create request has no flags here',
   transport: 'about bytes on the wire',
-  operations: 'an operation that is not served here',
+  operations: withClients('more kinds of reads'),
 } as const;
 
 const lacking = (reason: string, standIns: readonly WriteRequest[] = []): Plan => ({
@@ -66,7 +66,7 @@ function freshTreeRows(): readonly Row[] {
     const ours = {
       stat: recordedStat(tree, path),
       children: children.ok && children.type === 'getChildren' ? children.children : children,
-      acl: [[findNode(tree, path)?.acl === 'READ_ACL_UNSAFE' ? 1 : 31, 'world', 'anyone']],
+      acl: findNode(tree, path)?.acl.map(({ perms, scheme, id }) => [perms, scheme, id]),
       ...('data' in recorded && data.ok && data.type === 'getData' ? { data: data.data } : {}),
     };
     return compared(`e-root-initial${path}`, fresh.title, { recorded, ours });
@@ -138,9 +138,8 @@ const txnTypes = { create: 1, delete: 2, setData: 5, error: -1, createSession: -
 const create2 = 15;
 
 function logged({ zxid, body }: Txn): LoggedTxn {
-  const about =
-    body.type === 'error' ? { err: errorNumber(body.error) } : body.type === 'createSession' ? {} : { path: body.path };
-  return { zxid: hexZxid(zxid), type: txnTypes[body.type], ...about };
+  const about = body.type === 'error' ? { err: errorNumber(body.error) } : 'path' in body ? { path: body.path } : {};
+  return { zxid: hexZxid(zxid), type: txnTypes[body.type as keyof typeof txnTypes], ...about };
 }
 
 /** Compares the transactions with the recorded log. create2 differs from create only in its reply. */

@@ -16,7 +16,7 @@ import {
 import { leaderOf, statesOf } from './observation';
 import { byLink, packetsSince, type RecordedPacket, tooEarly } from './packets';
 import { casesOf, type RecordedCase } from './recording';
-import { itConforms, outside, type Row } from './report';
+import { itConforms, outside, type Row, withClients } from './report';
 
 interface PacketOutcome {
   readonly packets?: readonly RecordedPacket[];
@@ -160,7 +160,7 @@ function withObserver(recorded: PacketCase, seed: number): Sighting {
   return { always: named('always'), race: named('race'), run };
 }
 
-const needsSync = 'needs the sync request';
+const needsSync = withClients('the sync request');
 
 function row(recorded: PacketCase): Row {
   const { id, title } = recorded;

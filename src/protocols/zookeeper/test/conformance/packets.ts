@@ -1,4 +1,4 @@
-import { errorNumber } from '../../model/data/data-tree';
+import { errorNumber } from '../../model/data/errors';
 import type { Packet, Transaction } from '../../model/messages';
 import { hexZxid } from '../../model/zxid';
 import type { Run } from './ensemble';
@@ -50,7 +50,7 @@ function asTapped(packet: Packet): Omit<RecordedPacket, 'frm' | 'to'> {
 
 function txnOf({ body }: Transaction): Pick<RecordedPacket, 'txn' | 'path' | 'err'> {
   if (body.type === 'error') return { txn: 'error', err: errorNumber(body.error) };
-  return body.type === 'createSession' ? { txn: body.type } : { txn: body.type, path: body.path };
+  return 'path' in body ? { txn: body.type, path: body.path } : { txn: body.type };
 }
 
 /** The packets on each link and direction, in order. The order between links depends on timing. */

@@ -24,7 +24,7 @@ import {
 } from './ensemble';
 import { hasZnode, leaderOf, modeOfServer, statesOf, syncModeOf } from './observation';
 import { casesOf, type RecordedCase, type RecordedStates, type RecordedStep, stepOf } from './recording';
-import { itConforms, outside, type Row } from './report';
+import { itConforms, outside, type Row, withClients } from './report';
 import { eventsOf, sameEvents } from './timeline';
 
 type Timelines = Readonly<Record<string, readonly string[]>>;
@@ -254,7 +254,7 @@ const notes: Readonly<Record<string, string>> = {
 
 function row(recorded: LossCase): Row {
   const { id, title } = recorded;
-  if (id.startsWith('j-readonly')) return outside(id, title, 'needs the read-only mode');
+  if (id.startsWith('j-readonly')) return outside(id, title, withClients('the read-only mode'));
   const story = stories[id];
   if (story === undefined) throw new Error(`${id} has a story`);
   return reproduced(recorded, (seed) => story(recorded, seed), notes[id]);

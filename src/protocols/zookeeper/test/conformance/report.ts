@@ -10,3 +10,6 @@ export function itConforms(name: string, rows: readonly Row[]): void {
     await expect(report(rows)).toMatchFileSnapshot(`./reports/${name}.txt`);
   });
 }
+
+/** The reason for a case that only the package with clients can run. */
+export const withClients = (what: string): string => `needs ${what}: see the report of zookeeper-service`;

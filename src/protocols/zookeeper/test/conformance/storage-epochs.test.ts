@@ -13,7 +13,7 @@ import {
 } from './ensemble';
 import { filesOf, leaderOf, listed, logged, statesOf, topLevel } from './observation';
 import { casesOf, type RecordedCase, type RecordedStates } from './recording';
-import { itConforms, outside, type Row } from './report';
+import { itConforms, outside, type Row, withClients } from './report';
 
 interface EpochRow {
   readonly leader: number;
@@ -112,8 +112,8 @@ function dying(recorded: StorageCase, seed: number): Sighting {
 
 function row(recorded: StorageCase): Row {
   const { id, title } = recorded;
-  if (id === 'x-ttl') return outside(id, title, 'needs TTL znodes');
-  if (id === 'x-one-server-quorum') return outside(id, title, 'a standalone server has no agreement');
+  if (id === 'x-ttl') return outside(id, title, withClients('TTL znodes'));
+  if (id === 'x-one-server-quorum') return outside(id, title, withClients('a standalone server'));
   if (id === 'x-rollover')
     return reproduced(recorded, (seed) => rollover(recorded, seed), 'without the survival of the session');
   if (id === 'x-epoch-per-election')

@@ -7,7 +7,7 @@ import { shortZxid, type Zxid, zxidOf } from '../../model/zxid';
 import { ask, create, ensembleOf, kill, openSession, type Run, settle, start, startTogether } from './ensemble';
 import { boot, configOf, contextOf, stableOf } from './machine-driver';
 import { hasZnode, leaderOf } from './observation';
-import { outside, type Row } from './report';
+import { outside, type Row, withClients } from './report';
 import { vector } from './vectors';
 
 /** The disk of server 0 with this log. */
@@ -78,8 +78,8 @@ export const historyVectors: readonly Row[] = [
     { counted: true, next: false },
     rollsOver,
   ),
-  outside('D25', 'servers are removed and added', 'needs reconfiguration'),
-  outside('D26', 'who may reconfigure', 'needs reconfiguration'),
+  outside('D25', 'servers are removed and added', withClients('reconfiguration')),
+  outside('D26', 'who may reconfigure', withClients('reconfiguration')),
   vector('K01', 'a log is cut and goes on', ['0.1', '0.200'], () =>
     truncated('0.1..0.100', zxidOf(0, 1), zxidOf(0, 200)),
   ),

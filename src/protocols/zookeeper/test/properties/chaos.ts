@@ -1,6 +1,6 @@
 import type { Act, Intervention } from '../../../../kernel/act';
 import { type Instant, instant, type ProcessId } from '../../../../kernel/ids';
-import type { Protocol } from '../../../../kernel/protocol';
+import type { Protocol, ProtocolTypes } from '../../../../kernel/protocol';
 import { actorOf, advanceTo, begin, eventName, extend, intervene } from '../../../../kernel/run';
 import type { Step, Trace } from '../../../../kernel/trace';
 import { at } from '../../../../kernel/vector';
@@ -14,7 +14,7 @@ import { drawEnsemble } from './ensembles';
 import { drawActs, drawRequest, drawTakeover } from './possible-acts';
 
 export type ZooKeeperTrace = Trace<ZooKeeper>;
-export type Plan = readonly Intervention<ZooKeeper>[];
+export type Plan<P extends ProtocolTypes = ZooKeeper> = readonly Intervention<P>[];
 export type Moment = (step: Step<ZooKeeper>) => boolean;
 
 /** A run of a random ensemble with random faults. Often only a quorum starts first, so that the others lag behind. */
@@ -123,7 +123,7 @@ function involvedIn({ steps, head }: ZooKeeperTrace): readonly ProcessId[] {
 }
 
 /** Runs a plan and skips impossible acts. */
-export function carryOut(protocol: Protocol<ZooKeeper>, setup: Setup<ZooKeeper>, plan: Plan): ZooKeeperTrace {
+export function carryOut<P extends ProtocolTypes>(protocol: Protocol<P>, setup: Setup<P>, plan: Plan<P>): Trace<P> {
   let trace = begin(protocol, setup);
   for (const { at: when, act } of plan) {
     const result = intervene(trace, act, when);

@@ -1,22 +1,22 @@
-import type { Protocol } from '../../../../kernel/protocol';
+import type { ProtocolEntry } from '../../../../kernel/entry';
+import type { Protocol, ProtocolTypes } from '../../../../kernel/protocol';
 import { rewind } from '../../../../kernel/run';
+import type { Trace } from '../../../../kernel/trace';
 import { at as elementAt, toArray } from '../../../../kernel/vector';
 import { commandFor } from '../../../../scenario/command-for';
 import { zookeeperEntry } from '../../entries';
-import { dialect } from '../../explain/dialect/dialect';
-import type { ZooKeeper } from '../../model/state';
 import { carryOut, type Plan, type ZooKeeperTrace } from './chaos';
 
 /** The acts of a run with their instants. */
-export const planOf = ({ interventions }: ZooKeeperTrace): Plan =>
+export const planOf = <P extends ProtocolTypes>({ interventions }: Trace<P>): Plan<P> =>
   toArray(interventions).map(({ at, act }) => ({ at, act }));
 
 /** Removes acts from a failing run as long as it still fails: first many at once, then one by one. */
-export function shrink(
-  protocol: Protocol<ZooKeeper>,
-  trace: ZooKeeperTrace,
-  isFaulty: (trace: ZooKeeperTrace) => boolean,
-): ZooKeeperTrace {
+export function shrink<P extends ProtocolTypes>(
+  protocol: Protocol<P>,
+  trace: Trace<P>,
+  isFaulty: (trace: Trace<P>) => boolean,
+): Trace<P> {
   // A run that stopped between two steps of the same instant can go differently if it runs by the clock.
   const again = carryOut(protocol, trace.setup, planOf(trace));
   if (!isFaulty(again)) return trace;
@@ -34,9 +34,10 @@ export function shrink(
 }
 
 /** A run as a scenario that a developer can replay. */
-export function scenarioOf(trace: ZooKeeperTrace): string {
-  const entry = zookeeperEntry;
-  const front = Object.entries(dialect.writeSetup(trace.setup)).map(
+export const scenarioOf = (trace: ZooKeeperTrace): string => scenarioIn(zookeeperEntry, trace);
+
+export function scenarioIn<P extends ProtocolTypes>(entry: ProtocolEntry<P>, trace: Trace<P>): string {
+  const front = Object.entries(entry.dialect.writeSetup(trace.setup)).map(
     ([key, value]) => `${key}: ${JSON.stringify(value)}`,
   );
   const lines: string[] = [];
@@ -46,5 +47,5 @@ export function scenarioOf(trace: ZooKeeperTrace): string {
     clock = elementAt(trace.steps, step)?.at ?? at;
     lines.push(commandFor(act, 'message' in act ? rewind(trace, step - 1) : trace, entry));
   }
-  return ['---', 'protocol: zookeeper', ...front, '---', ...lines, ''].join('\n');
+  return ['---', `protocol: ${entry.protocol.id}`, ...front, '---', ...lines, ''].join('\n');
 }

@@ -1,5 +1,7 @@
 import { instant } from '../../../../kernel/ids';
+import type { ProtocolTypes } from '../../../../kernel/protocol';
 import { advanceTo } from '../../../../kernel/run';
+import type { Trace } from '../../../../kernel/trace';
 import { at, toArray } from '../../../../kernel/vector';
 import { leaderOf } from '../../explain/ensemble';
 import { mustIntervene, type ZooKeeperTrace } from './chaos';
@@ -35,7 +37,7 @@ export function judge(trace: ZooKeeperTrace): Verdict {
 }
 
 /** The broken invariants, except after a known bug of ZooKeeper. */
-export function violationsIn(trace: ZooKeeperTrace): readonly string[] {
+export function violationsIn<P extends ProtocolTypes>(trace: Trace<P>): readonly string[] {
   if (trace.violations.length === 0) return [];
   const end = firstKnownBug(trace);
   const own = toArray(trace.violations).filter(({ step }) => end < 0 || step < end);
@@ -48,11 +50,11 @@ export function violationsIn(trace: ZooKeeperTrace): readonly string[] {
  */
 const knownBugs: readonly string[] = ['kept-after-truncation', 'cannot-truncate'];
 
-const firstKnownBug = ({ steps }: ZooKeeperTrace): number =>
+const firstKnownBug = <P extends ProtocolTypes>({ steps }: Trace<P>): number =>
   toArray(steps).findIndex(({ effects }) =>
     effects.some((effect) => effect.type === 'because' && knownBugs.includes(effect.rule)),
   );
-const meetsKnownBug = (trace: ZooKeeperTrace): boolean => firstKnownBug(trace) >= 0;
+export const meetsKnownBug = <P extends ProtocolTypes>(trace: Trace<P>): boolean => firstKnownBug(trace) >= 0;
 
 /** How often a client tries. A write can use up the counter of an epoch, and then the leader resigns. */
 const attempts = 3;

@@ -1,0 +1,153 @@
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { createTranslator, type Translate } from '../i18n/translator';
+import type { Instant } from '../kernel/ids';
+import type { ProtocolTypes } from '../kernel/protocol';
+import { nameIn } from '../kernel/world';
+import { runLine } from '../player/command-line';
+import { asRead } from '../player/front-matter-text';
+import { readShellLine, type Seat, untilAnswered } from '../player/shell-line';
+import { packages } from '../protocols/packages';
+import { perform } from '../scenario/play';
+import { readScript } from '../scenario/read-script';
+import { type ReadScript, readParts } from '../scenario/script';
+import { problemText } from '../scenario/transcript';
+import { type Answer, firstOf } from './answer';
+import type { Request } from './arguments';
+import { entries } from './entries';
+import { readSource } from './read-source';
+import { refuse } from './refuse';
+
+export type ConsoleRequest = Extract<Request, { readonly type: 'console' }>;
+
+export interface Terminal {
+  readonly input: Readable & { readonly isTTY?: boolean };
+  readonly output: Writable;
+  readonly errors: Writable;
+}
+
+/** A console between two lines. `clock` can be later than the last step. */
+interface Sitting extends Seat {
+  readonly clock: Instant;
+  readonly history: readonly string[];
+}
+
+/** Reads commands until the input ends. Virtual time passes only while a command runs. */
+export async function runConsole(request: ConsoleRequest, { input, output, errors }: Terminal): Promise<Answer> {
+  const opened = await open(request);
+  if ('status' in opened) return opened;
+  const words = createTranslator(request.language);
+  const terminal = input.isTTY === true;
+  let sitting = opened;
+  let status: Answer['status'] = 0;
+  const completer = (line: string): [string[], string] => [
+    [...sitting.shell.completions(line, sitting.trace.head.world, sitting.user)],
+    /\S*$/.exec(line)?.[0] ?? '',
+  ];
+  const prompt = (): string => sitting.shell.screen(sitting.trace, sitting.user).prompt;
+  output.write(printedSince(0, sitting, true));
+  const lines = createInterface({ input, terminal, prompt: prompt(), ...(terminal && { output, completer }) });
+  if (terminal) lines.prompt();
+  for await (const line of lines) {
+    // A terminal shows what you type. The output of a script should read the same.
+    if (!terminal) output.write(`${prompt()}${line}\n`);
+    const reply = replyTo(line, sitting, words);
+    if (reply === null) break;
+    sitting = { ...reply.sitting, history: line.trim() === '' ? sitting.history : [...sitting.history, line] };
+    output.write(reply.output);
+    if (reply.error !== null) errors.write(`${reply.error}\n`);
+    if (reply.error !== null && !terminal && status !== 2) status = reply.isMistake ? 2 : 1;
+    lines.setPrompt(prompt());
+    if (terminal) lines.prompt();
+  }
+  lines.close();
+  return { status, output: [], errors: [] };
+}
+
+/** Runs the scenario to its end, or a new cluster until it is at rest. */
+async function open({ file, language }: ConsoleRequest): Promise<Sitting | Answer> {
+  const explained = await Promise.all(packages.map(({ explain }) => explain()));
+  const shells = explained.flatMap(({ explanations }) =>
+    Object.entries(explanations).flatMap(([protocol, { shell }]) => (shell === undefined ? [] : { protocol, shell })),
+  );
+  const source = file === null ? null : readSource(file);
+  if (source?.ok === false) return refuse(language, source.id, source.values);
+  const fields = asRead({ ...shells[0]?.shell.fields, ...(shells[0] && { protocol: shells[0].protocol }) });
+  const read: ReadScript<ProtocolTypes> =
+    source === null
+      ? readParts({ file: '', parts: { fields, firstLine: 1, lines: [] } }, entries)
+      : readScript(source.source, entries);
+  const rejected = (problems: Parameters<typeof firstOf>[0]): Answer => ({
+    ...{ status: 2, output: [], errors: firstOf(problems, createTranslator(language)) },
+  });
+  if (!read.ok) return rejected(read.problems);
+  const { entry, setup, commands } = read.script;
+  const shell = shells.find(({ protocol }) => protocol === entry.protocol.id)?.shell;
+  const user = shell?.users(setup)[0];
+  if (shell === undefined || user === undefined) return refuse(language, 'cli.noConsole');
+  const { trace, scenes, refused } = perform(read.script);
+  if (refused !== null) return rejected([refused]);
+  const start = { trace, clock: scenes.at(-1)?.clock ?? trace.head.world.now };
+  const settled = commands.length === 0 ? runLine('run settled', entry, trace, start.clock) : null;
+  return { shell, entry, user, history: [], ...(settled?.type === 'done' ? settled : start) };
+}
+
+interface Reply {
+  readonly sitting: Sitting;
+  readonly output: string;
+  readonly error: string | null;
+  /** Whether the line could not be read. */
+  readonly isMistake?: true;
+}
+
+/** Null if the user quits. */
+function replyTo(line: string, sitting: Sitting, words: Translate): Reply | null {
+  const read = readShellLine(line, sitting);
+  const says = (lines: readonly string[]): Reply => ({ sitting, output: textOf(lines), error: null });
+  switch (read.type) {
+    case 'quit':
+      return null;
+    case 'nothing':
+      return says([]);
+    case 'help':
+      return says([...sitting.entry.dialect.requests.map(({ form }) => `\t${form}`), words('cli.consoleHelp')]);
+    case 'history':
+      return says(sitting.history.map((each, i) => `${i} - ${each}`));
+    case 'user':
+      return { ...says([]), sitting: { ...sitting, user: read.user } };
+    case 'command':
+      return carryOut(read.command, sitting, words);
+  }
+}
+
+function carryOut(command: string, before: Sitting, words: Translate): Reply {
+  const result = runLine(command, before.entry, before.trace, before.clock);
+  if (result.type === 'problem')
+    return {
+      sitting: before,
+      output: '',
+      isMistake: true,
+      error: problemText({ ...result.problem, file: '', line: 1 }, words),
+    };
+  const hasActed = result.trace.interventions.length > before.trace.interventions.length;
+  const trace = hasActed ? untilAnswered(result.trace, before.entry) : result.trace;
+  const sitting = { ...before, trace, clock: trace === result.trace ? result.clock : trace.head.world.now };
+  const error = result.notice?.kind === 'error' ? words(result.notice) : null;
+  return { sitting, output: printedSince(before.trace.steps.length, sitting, false), error };
+}
+
+/** Each line of another user begins with its name. */
+function printedSince(step: number, { shell, trace, user }: Sitting, withCommands: boolean): string {
+  const others = shell.users(trace.setup).filter((id) => id !== user);
+  const printed = shell.screen(trace, user).printed.filter((each) => each.step >= step);
+  const lines = printed.flatMap(({ process, prompt, text }) => {
+    if (prompt !== null && !withCommands) return [];
+    const own = `${prompt ?? ''}${text}`.split('\n');
+    return others.includes(process) ? own.filter(Boolean).map((line) => `${nameIn(trace, process)}| ${line}`) : own;
+  });
+  return textOf(lines);
+}
+
+/** Data comes from files and must not control the terminal. */
+const textOf = (lines: readonly string[]): string =>
+  lines.map((line) => `${line.replace(/(?!\t)\p{Cc}/gu, '\ufffd')}\n`).join('');

@@ -1,0 +1,12 @@
+import { entryOf, type ProtocolEntry } from '../../kernel/entry';
+import { dialect } from './explain/dialect/dialect';
+import { portrait } from './explain/portrait';
+import { story } from './explain/story/story';
+import { service } from './model/protocol';
+import type { Service } from './model/state';
+
+export const serviceEntry: ProtocolEntry<Service> = {
+  ...{ protocol: service, portrait, story, dialect },
+  replaces: { protocol: 'zookeeper', ifKey: 'clients' },
+};
+export const entries = [entryOf(serviceEntry)];

@@ -1,0 +1,25 @@
+import type { Dialect } from '../../../../kernel/dialect';
+import type { World } from '../../../../kernel/world';
+import { dialect as ensemble } from '../../../zookeeper/explain/dialect/dialect';
+import { serversIn } from '../../model/servers-only';
+import type { Service } from '../../model/state';
+import { clientExpectations, readExpectation } from './expectations';
+import { facts } from './facts';
+import { readRequest, requestVerbs, writeRequest } from './request-words';
+import { isSettled } from './settled';
+import { readSetup } from './setup-reader';
+import { writeSetup } from './setup-writer';
+
+const roles = Object.entries(ensemble.roles).map(([role, find]) => [
+  role,
+  (world: World<Service>) => find(serversIn(world)),
+]);
+
+/** What clients add to the scenario language of ZooKeeper. */
+export const dialect: Dialect<Service> = {
+  ...{ readSetup, writeSetup, readRequest, writeRequest, readExpectation, isSettled, facts },
+  roles: Object.fromEntries(roles),
+  requests: requestVerbs,
+  expectations: [...clientExpectations, ...ensemble.expectations],
+  samples: { message: 'PROPOSAL', answer: 'ACK', timer: 'tick', milestone: 'leaderElected' },
+};

@@ -1,0 +1,59 @@
+import type { Setup } from '../../../../kernel/world';
+import { isRecord } from '../../../shared/fields';
+import { serverName } from '../../../zookeeper/explain/dialect/server-names';
+import { writeSetup as writeEnsemble } from '../../../zookeeper/explain/dialect/setup-writer';
+import type { ZooKeeper } from '../../../zookeeper/model/state';
+import { type ClientOptions, defaultFeatures, type Service, type ServiceConfig } from '../../model/state';
+import { aclText } from '../../model/tree/acl';
+import { clientDefaults, numbersFor } from './setup-reader';
+
+type Data = Readonly<Record<string, unknown>>;
+
+/** The values that differ from their defaults. */
+const changed = (values: object, usual: Data): Data =>
+  Object.fromEntries(
+    Object.entries(values).flatMap(([key, value]) =>
+      key in usual && value !== usual[key] ? [[key, typeof value === 'boolean' ? (value ? 'on' : 'off') : value]] : [],
+    ),
+  );
+
+const withoutEmpty = (data: Data): Data =>
+  Object.fromEntries(
+    Object.entries(data).filter(([, value]) => typeof value !== 'object' || Object.keys(value ?? {}).length > 0),
+  );
+
+/** The front matter from which `readSetup` reads this setup. */
+export function writeSetup(setup: Setup<Service>): Data {
+  const { config } = setup;
+  const { config: base, ...ensemble } = writeEnsemble(setup as unknown as Setup<ZooKeeper>);
+  const numbers = Object.entries(numbersFor(config.tickTime)).map(([key, { otherwise }]) => [key, otherwise]);
+  const own = changed(
+    { ...config, ...config.features },
+    { ...Object.fromEntries(numbers), ...defaultFeatures, superDigest: null, whitelist: null },
+  );
+  const clients = config.clients.map((client) => [client.name, writeClient(client, config)] as const);
+  const isPlain = clients.every(([name, options], i) => name === `C${i + 1}` && Object.keys(options).length === 0);
+  const znodes = config.znodes.map(({ path, data, acl, children }) => [
+    path,
+    acl === null && children === 0 ? data : { data, children, ...(acl && { acl: aclText(acl) }) },
+  ]);
+  return {
+    ...ensemble,
+    clients: isPlain ? clients.length : Object.fromEntries(clients),
+    ...withoutEmpty({
+      spares: config.spares.map(serverName),
+      config: { ...(isRecord(base) ? base : {}), ...own },
+      znodes: Object.fromEntries(znodes),
+      programs: config.programs,
+    }),
+  };
+}
+
+function writeClient(client: ClientOptions, { voters, observers }: ServiceConfig): Data {
+  const { timeout, callbacks, ...options } = changed(client, clientDefaults);
+  const spans = Object.entries({ timeout, callbacks }).flatMap(([key, span]) =>
+    span === undefined ? [] : [[key, `${span}ms`]],
+  );
+  const isAll = client.servers.join() === [...voters, ...observers].join();
+  return { ...(isAll ? {} : { servers: client.servers.map(serverName) }), ...options, ...Object.fromEntries(spans) };
+}

@@ -1,0 +1,132 @@
+import type { ProcessId } from '../../../../kernel/ids';
+import { oncePer } from '../../../../kernel/once-per';
+import { actorOf } from '../../../../kernel/run';
+import type { Trace } from '../../../../kernel/trace';
+import { slice } from '../../../../kernel/vector';
+import { findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';
+import { parentPath } from '../../../zookeeper/model/data/znode-path';
+import type { Transaction } from '../../../zookeeper/model/messages';
+import { shortZxid, type Zxid } from '../../../zookeeper/model/zxid';
+import { type Answer, type Call, isWrite } from '../../model/calls';
+import { askerOf, type Service } from '../../model/state';
+import { firstTree } from '../../model/tree/first-tree';
+import { tellerIn } from '../overview';
+import type { History, Operation, Value } from './consistency';
+
+/** An operation as the page shows it. `client` is null for a write of the servers, such as the end of a session. */
+export interface Shown extends Operation {
+  readonly client: ProcessId | null;
+  readonly call: Call | null;
+  readonly answer: Answer | null;
+  readonly txn: Transaction | null;
+}
+
+/** Each znode is two registers: its data, and the list of its children. */
+const childrenOf = (path: string): string => `${path} children`;
+
+interface Sent {
+  readonly client: ProcessId;
+  readonly session: string;
+  readonly xid: number;
+  readonly call: Call;
+  readonly from: number;
+  to: number | null;
+  answer: Answer | null;
+}
+
+/** The reads and writes of all clients. The log says whether a write without an answer has happened. */
+export const operationsIn = oncePer((trace: Trace<Service>): History<Shown> => {
+  const sent = callsIn(trace);
+  const teller = tellerIn(trace.head.world);
+  const log = teller === null ? [] : [...slice(teller.stable.history, 0, teller.applied)];
+  const byKey = new Map(sent.map((each) => [`${each.client} ${each.session} ${each.xid}`, each]));
+  const times = new Map(
+    [...slice(trace.milestones)].map(({ milestone, facts, at }) => [`${milestone} ${facts.zxid}`, at]),
+  );
+  const writes = log.flatMap((txn): readonly Shown[] => {
+    const asker = askerOf(txn);
+    const own = asker && byKey.get(`${asker.client} ${asker.session} ${asker.xid}`);
+    const [from = 0, to = from] = ['proposed', 'committed'].map((name) => times.get(`${name} ${shortZxid(txn.zxid)}`));
+    const changes = new Map(changesIn(txn.body, txn.zxid));
+    const who = own ? shownOf(own) : { client: null, process: null, call: null, answer: null, from, to };
+    return changes.size === 0 ? [] : [{ ...who, txn, writes: changes, reads: null }];
+  });
+  const reads = sent.flatMap((each): readonly Shown[] => {
+    const found = isWrite(each.call) ? [] : partsOf(each);
+    return found.flatMap((part) => {
+      const read = readIn(part);
+      return read === null ? [] : [{ ...shownOf(part), txn: null, writes: new Map(), reads: read }];
+    });
+  });
+  const tree = firstTree(trace.setup.config);
+  const first = (register: string): Value => findNode(tree, register.replace(/ children$/, '')) && 0;
+  return { operations: [...writes, ...reads], first };
+});
+
+const shownOf = ({ client, session, call, answer, from, to }: Sent) => ({
+  client,
+  process: `${client} ${session}`,
+  call,
+  answer,
+  from,
+  to,
+});
+
+/** Every call that a client has sent, with its answer. */
+export function callsIn({ steps }: Trace<Service>): readonly Sent[] {
+  const sent: Sent[] = [];
+  const sessions = new Map<ProcessId, string>();
+  const open = new Map<string, Sent>();
+  for (const step of slice(steps)) {
+    const { occurrence, effects, at } = step;
+    const client = actorOf(step);
+    if (client === null) continue;
+    const message =
+      occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event.message : null;
+    if (message?.type === 'SESSION') sessions.set(client, message.session ?? '');
+    const answered = message?.type === 'REPLY' ? open.get(`${client} ${message.xid}`) : undefined;
+    if (answered !== undefined && message?.type === 'REPLY')
+      Object.assign(answered, { to: at, answer: message.answer });
+    for (const effect of effects) {
+      if (effect.type !== 'send' || effect.message.type !== 'CALL') continue;
+      const { xid, call } = effect.message;
+      // Calls that leave in one step still have an order.
+      const from = Math.max(at, (sent.at(-1)?.from ?? 0) + 0.001);
+      const own: Sent = { client, session: sessions.get(client) ?? '', xid, call, from, to: null, answer: null };
+      sent.push(own);
+      open.set(`${client} ${xid}`, own);
+    }
+  }
+  return sent;
+}
+
+function changesIn(body: TxnBody, zxid: Zxid): readonly (readonly [string, Value])[] {
+  if ('parts' in body) return body.parts.flatMap((part) => changesIn(part, zxid));
+  if (body.type === 'setData') return [[body.path, zxid]];
+  if (body.type !== 'create' && body.type !== 'delete') return [];
+  const value = body.type === 'create' ? zxid : null;
+  return [
+    [body.path, value],
+    [childrenOf(body.path), value],
+    [childrenOf(parentPath(body.path)), zxid],
+  ];
+}
+
+/** A server answers the reads of a `multi` one after another. */
+const partsOf = (sent: Sent): readonly Sent[] =>
+  sent.call.type === 'multiRead'
+    ? sent.call.parts.map((call, i) => ({
+        ...sent,
+        call,
+        answer: sent.answer?.parts?.[i] ?? null,
+        from: sent.from + i / 1e6,
+      }))
+    : [sent];
+
+/** The Stat names the write whose result a read has seen. An answer without one cannot be judged, unless the znode is missing. */
+function readIn({ call, answer }: Sent): Operation['reads'] {
+  if (!('watch' in call) || answer === null || (answer.stat === undefined && answer.error !== 'NONODE')) return null;
+  return call.type === 'getChildren'
+    ? { register: childrenOf(call.path), value: answer.stat?.pzxid ?? null }
+    : { register: call.path, value: answer.stat?.mzxid ?? null };
+}

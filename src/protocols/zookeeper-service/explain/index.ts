@@ -1,0 +1,6 @@
+import { explanationOf } from '../../package';
+import { form } from './dialect/form';
+import { explainer } from './explainer';
+import { shell } from './shell';
+
+export const explanations = { 'zookeeper-service': explanationOf({ explainer, form, shell }) };

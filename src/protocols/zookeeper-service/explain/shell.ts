@@ -1,0 +1,124 @@
+import type { ProcessId } from '../../../kernel/ids';
+import { mapEntries } from '../../../kernel/persistent-map';
+import type { Facts } from '../../../kernel/protocol';
+import type { Printed, Screen, Shell } from '../../../kernel/shell';
+import type { Trace } from '../../../kernel/trace';
+import { slice } from '../../../kernel/vector';
+import { type ClientRequest, nameIn, processOf, type World } from '../../../kernel/world';
+import { findNode } from '../../zookeeper/model/data/data-tree';
+import { recipesIn } from '../model/recipes/run';
+import { fourLetterWords, isWord } from '../model/server/four-letter-words';
+import { serverOf } from '../model/servers-only';
+import { optionsOf, readCommand, verbNames } from '../model/shell/commands';
+import { errorText, eventText } from '../model/shell/output';
+import type { Service } from '../model/state';
+import { portsOf } from '../model/tree/members';
+import { stateNames } from './dialect/facts';
+import { writeRequest } from './dialect/request-words';
+import { lastKnown, tellerIn } from './overview';
+
+/** zkCli (ZooKeeperMain). */
+export const shell: Shell<Service> = {
+  fields: { servers: 3, clients: 2 },
+  users: ({ config }) => config.clients.map(({ id }) => id),
+  ...{ commandFor, completions, screen },
+};
+
+/** zkCli knows both kinds of quotes, and no escapes (MyCommandOptions.parseCommand). */
+const wordsOf = (line: string): readonly string[] =>
+  (line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+
+/** A four-letter word goes to the server of the client, or to the port in `echo ruok | nc localhost 21811`. */
+function commandFor(line: string, world: World<Service>, user: ProcessId): string {
+  const [, piped, port] = /^echo\s+(\w+)\s*\|\s*nc\s+\S+\s+(\d+)$/.exec(line) ?? [];
+  const word = piped ?? line;
+  if (!isWord(word)) return `${nameIn(world, user)} ${writeRequest({ words: wordsOf(line) })}`;
+  const client = lastKnown(processOf(world, user));
+  const named = world.processes.find(({ id }) => portsOf(id).client === Number(port));
+  if (port !== undefined && named === undefined) return line;
+  return `${nameIn(world, named?.id ?? client?.server ?? world.setup.config.voters[0] ?? user)} ${word}`;
+}
+
+function completions(line: string, world: World<Service>, user: ProcessId): readonly string[] {
+  const [verb = '', ...rest] = line.trimStart().split(/\s+/);
+  const begun = rest.at(-1) ?? verb;
+  const choices = (): readonly string[] => {
+    if (rest.length === 0) return [...verbNames, ...fourLetterWords, 'help', 'history', 'quit'];
+    if (begun.startsWith('-')) return optionsOf(verb);
+    if (verb === 'recipe' && rest.length === 1) return Object.keys(recipesIn(world.setup.config));
+    return pathsLike(begun || '/', world, user);
+  };
+  const found = [...new Set(choices())].filter((choice) => choice.startsWith(begun)).sort();
+  // A path can go on with a child.
+  return found.map((choice) => (found.length > 1 || choice.startsWith('/') ? choice : `${choice} `));
+}
+
+/** The real zkCli asks its server for the children. This only looks, so that Tab does not change the run. */
+function pathsLike(begun: string, world: World<Service>, user: ProcessId): readonly string[] {
+  const client = lastKnown(processOf(world, user));
+  const server = serverOf(processOf(world, client?.server ?? user)) ?? tellerIn(world);
+  if (server === null || !begun.startsWith('/')) return [];
+  const parent = begun.slice(0, begun.lastIndexOf('/'));
+  const node = findNode(server.tree, (client?.options.chroot ?? '') + parent || '/');
+  return Array.from(mapEntries(node?.children ?? null), ([name]) => `${parent}/${name}`);
+}
+
+/** What the prompt of a client shows. */
+interface Status {
+  readonly server: number;
+  readonly state: string;
+  readonly count: number;
+}
+
+const promptOf = ({ server, state, count }: Status): string =>
+  `[zk: localhost:${portsOf(server).client}(${state}) ${count}] `;
+
+function screen(trace: Trace<Service>, user: ProcessId): Screen {
+  const { clients } = trace.setup.config;
+  const statuses = new Map<ProcessId, Status>(
+    clients.map(({ id, servers }) => [id, { server: servers[0] ?? 0, state: 'CONNECTING', count: 0 }]),
+  );
+  const printed: Printed[] = [];
+  for (const each of [...slice(trace.head.world.requests), ...slice(trace.milestones)].sort(byStep)) {
+    const process = 'target' in each ? each.target : each.process;
+    const status = statuses.get(process);
+    if ('target' in each) {
+      printed.push(...printedBy(each, status));
+      if (status !== undefined) statuses.set(process, { ...status, count: status.count + 1 });
+    } else if (status !== undefined) {
+      const { milestone, facts, step } = each;
+      statuses.set(process, statusAfter(status, milestone, facts));
+      const isNews = milestone === 'notified' && (process === user || facts.path !== null || facts.state === 'Expired');
+      const text = eventText(String(facts.state), String(facts.event), String(facts.path));
+      if (isNews) printed.push({ step, process, prompt: null, text });
+    }
+  }
+  const own = statuses.get(user);
+  return { printed: printed.sort(byStep), prompt: own === undefined ? '' : promptOf(own) };
+}
+
+const byStep = (a: { readonly step: number }, b: { readonly step: number }): number => a.step - b.step;
+
+function statusAfter(status: Status, milestone: string, facts: Facts): Status {
+  if (milestone === 'connected') return { ...status, server: Number(facts.server) };
+  const state = Object.entries(stateNames).find(([heard]) => milestone === 'notified' && heard === facts.state);
+  return state === undefined ? status : { ...status, state: state[1] };
+}
+
+/** A request to a server has no client, so it has the prompt of the system's shell. */
+function printedBy(asked: ClientRequest<Service>, status: Status | undefined): readonly Printed[] {
+  const { target: process, request, step, outcome } = asked;
+  const line = writeRequest(request);
+  const text = isWord(line) ? `echo ${line} | nc localhost ${portsOf(process).client}` : line;
+  const command = { step, process, prompt: status === undefined ? '$ ' : promptOf(status), text };
+  if (outcome === null) return [command];
+  const output = outcome.type === 'lost' ? lossOf(request.words) : outcome.result.output.replace(/\n$/, '');
+  return output === '' ? [command] : [command, { step: outcome.step, process, prompt: null, text: output }];
+}
+
+function lossOf(words: readonly string[]): string {
+  const read = readCommand(words);
+  if (!read.ok) return 'Connection refused';
+  const command = 'call' in read.value ? read.value.call : read.value;
+  return errorText('CONNECTIONLOSS', 'path' in command ? command.path : null);
+}

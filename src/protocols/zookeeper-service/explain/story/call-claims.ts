@@ -1,0 +1,211 @@
+import type { RequestId } from '../../../../kernel/ids';
+import type { Facts } from '../../../../kernel/protocol';
+import { actorOf } from '../../../../kernel/run';
+import type { Claim } from '../../../../kernel/story';
+import { at } from '../../../../kernel/vector';
+import { nameIn, processOf } from '../../../../kernel/world';
+import type { Words } from '../../../shared/words';
+import { shortZxid } from '../../../zookeeper/model/zxid';
+import { isConnected } from '../../model/client/state';
+import { isWord } from '../../model/server/four-letter-words';
+import { serverOf } from '../../model/servers-only';
+import type { ServiceResult } from '../../model/state';
+import { isStandalone } from '../../model/tree/members';
+import { type Asked, askedBy, verbOf } from '../call-text';
+import { staleReads } from '../history/consistency';
+import { operationsIn } from '../history/operations';
+import { clipped, type Milestone, shortPath, withoutZeros } from '../overview';
+import { clientIn, type Event, lastBefore, reaches, told } from './event';
+import { failure, recipeIn, say } from './say';
+import { usedUpWatch } from './watch-claims';
+
+const shortValue = (value: unknown): string => clipped(withoutZeros(String(value ?? '')), 10);
+
+/** The server of the acting client. */
+function serverIn(event: Event) {
+  const id = clientIn(event)?.server ?? event.actor;
+  return { server: nameIn(event.world, id), role: serverOf(processOf(event.world, id))?.role?.type };
+}
+
+/** What the user has typed. */
+export function requestClaim(event: Event, words: readonly string[]): Claim | null {
+  const [verb = '', name = ''] = words;
+  if (clientIn(event) === null) return isWord(verb) ? told(event, 'word', { word: verb }) : null;
+  if (verb === 'recipe') {
+    const recipe = recipeIn(event.world, name);
+    // These get their chapters from what they hold.
+    const more = /lock$|^master$|standby$/.test(recipe) ? {} : { chapter: 'recipes' };
+    return told(event, 'recipe', { recipe, called: clipped(name, 12) }, more);
+  }
+  const asked = askedBy(words);
+  const chapter = asked.watch || asked.type === 'addWatch' ? 'watches' : 'calls';
+  const together = callsAtOnce(event);
+  if (together.length > 1) {
+    const terms = event.world.setup.rulesOff.length === 0 ? [say('term.fifo')] : [];
+    return told(event, 'calls', { kind: 'several', way: 'several', ...listed(together) }, { chapter, terms });
+  }
+  const values = { ...withData(asked), verb: clipped(verb, 13), server: serverIn(event).server };
+  return told(event, 'calls', { ...values, way: wayOf(event, asked) }, { chapter });
+}
+
+/** Names as much of several calls as a reason has room for. */
+function listed(calls: readonly Words[]): Facts {
+  const verbs = calls.map(([verb = '']) => clipped(verb, 8));
+  const withPaths = calls.map((words, i) => `${verbs[i]} ${shortPath(askedBy(words).path)}`.trim());
+  const named = [withPaths, verbs].find((each) => each.join().length < 30) ?? verbs.slice(0, 3);
+  return { count: calls.length, verbs: named, more: named.length < calls.length };
+}
+
+/** A sentence names the new data only if it has room for it. */
+function withData({ type, path: full, data }: Asked): Facts {
+  const [path, value] = [shortPath(full), shortValue(data)];
+  return { kind: type === 'setData' && value !== '' && path.length + value.length <= 12 ? 'set' : type, path, value };
+}
+
+/** The calls that the actor has got with no step in between. The page shows only the last of their claims. */
+function callsAtOnce({ past, step, actor }: Event): readonly Words[] {
+  const calls: Words[] = [];
+  for (let index: number = step.index; ; index--) {
+    const { occurrence, at: time = 0 } = at(past.steps, index) ?? {};
+    const act = occurrence?.type === 'act' ? occurrence.act : null;
+    if (act?.type !== 'request' || act.process !== actor || step.at - time > calls.length) return calls;
+    const [verb = ''] = act.request.words;
+    if (['recipe', 'release', 'connect', 'reconnect'].includes(verb)) return calls;
+    calls.unshift(act.request.words);
+  }
+}
+
+/** What happens to a call next. */
+function wayOf(event: Event, { type, effect, watch }: Asked): string {
+  const client = clientIn(event);
+  const { role } = serverIn(event);
+  if (type === 'connect' || type === 'reconnect' || type === 'updateServerList') return type;
+  if (client === null || !isConnected(client)) return 'offline';
+  if (type === 'closeSession') return 'close';
+  if (type === 'addWatch') return 'lasting';
+  if (type === 'sync') return type;
+  if (effect === 'reads') return watch ? 'watch' : 'read';
+  if (effect !== 'writes' || role === undefined) return 'other';
+  return isStandalone(event.world.setup.config) ? 'alone' : role === 'leader' ? 'leader' : 'forwarded';
+}
+
+/** An answer without a call of a client: a server has got the request itself, or a client has refused the command. */
+export function answerClaim(event: Event, id: RequestId, { error, value }: ServiceResult): Claim | null {
+  const [verb = ''] = at(event.world.requests, id)?.request.words ?? [];
+  const isClient = clientIn(event) !== null;
+  if (isClient ? error === null : isWord(verb)) return null;
+  if (error === null) return told(event, 'direct', { value: shortValue(value) || 'OK' });
+  const because = isClient && verb === 'release' ? say('because.notHeld') : failure(error);
+  return told(event, 'failed', { call: 'other', verb: clipped(verb, 13) }, { because });
+}
+
+/** The result of a call. Of a recipe it tells only the creates, because `show` and `hold` tell the rest. */
+export function replyClaim(event: Event, facts: Facts): Claim | null {
+  const { by, error = null, zxid = null, value } = facts;
+  const call = String(facts.call).replace(/(?<=^create).+/, '');
+  const request = by === 'user' ? at(event.world.requests, facts.request as RequestId) : undefined;
+  const asked = request && askedBy(request.request.words);
+  const { server, role } = serverIn(event);
+  const values = {
+    call,
+    verb: clipped(request?.request.words[0] ?? verbOf(call), 13),
+    server,
+    path: shortPath(String(facts.path)),
+  };
+  const isWrite = call === 'create' || (asked?.effect === 'writes' && call !== 'closeSession');
+  if (error === 'CONNECTIONLOSS' && isWrite) return told(event, 'unknown', values, { isKey: true });
+  if (error === 'CONNECTIONLOSS' && (asked === undefined || reaches(event, 'disconnected'))) return null;
+  if (call === 'create' && error === null) return creation(event, String(value));
+  const program = by === 'recipe' ? clientIn(event)?.program : null;
+  if (error === 'NODEEXISTS' && program?.shows?.key === 'waits' && recipeIn(event.world, program.name) === 'herd_lock')
+    return told(event, 'inVain', {}, { isKey: true });
+  if (by === 'recipe' || (by === 'listener' && call === 'exists')) return null;
+  // The end of the session has its own claim.
+  if (call === 'closeSession' && error === null) return null;
+  const isRead = ['getData', 'getChildren', 'exists', 'listen'].includes(call) && zxid !== null;
+  if (isRead && (error === null || error === 'NONODE'))
+    return readClaim(event, { ...values, error, value: value ?? null }, asked?.watch ?? true);
+  if (error !== null) {
+    // These errors come from the leader, whatever the configuration is.
+    const isOrdered = isWrite && /^(NONODE|NODEEXISTS|BADVERSION|NOTEMPTY)$/.test(String(error)) && zxid !== null;
+    const terms = isOrdered && asked?.isOneCall ? [say('term.failed')] : [];
+    const because =
+      call === 'reconfig' && error === 'BADARGUMENTS' ? say('because.badMembers') : failure(String(error));
+    return told(event, 'failed', values, { because, terms });
+  }
+  const own = ['multi', 'setACL', 'addWatch', 'auth', 'setquota', 'sync'].includes(call) ? call : null;
+  const wasDenied = ({ process, facts: old }: Milestone): boolean =>
+    process === event.actor && old.error === 'NOAUTH' && old.path === facts.path && old.call !== 'delete';
+  const how =
+    call === 'delete' && lastBefore(event, wasDenied)
+      ? 'parent'
+      : (own ?? (isWrite ? 'write' : value ? 'answers' : 'other'));
+  const way = how === 'sync' && role === 'leader' ? 'ownSync' : how;
+  const answer = clipped(withoutZeros(String(value)), 24);
+  const done = told(event, 'done', { ...values, kind: call, ...(asked && withData(asked)), way, answer });
+  const path = `${clientIn(event)?.options.chroot}${facts.path}`;
+  const because = call === 'setData' && request !== undefined ? usedUpWatch(event, path, request.at) : null;
+  return because === null ? done : { ...done, because, isKey: true };
+}
+
+function creation(event: Event, path: string): Claim {
+  const { options, program } = clientIn(event) ?? {};
+  const full = `${options?.chroot}${path}`;
+  const kind = lifeOfCreated(event, full);
+  const before = lastBefore(
+    event,
+    ({ milestone, process }) => milestone === 'replied' && process === event.actor,
+  )?.facts;
+  const wasLost = program && before?.by === 'recipe' && before.error === 'CONNECTIONLOSS';
+  if (wasLost && String(before.call).startsWith('create') && (kind === 'queued' || kind === 'ephemeral'))
+    return told(event, 'createdOnce', { path: shortPath(path) }, { isKey: true });
+  const own = kind === 'persistent' && full !== path ? 'chroot' : kind;
+  return told(
+    event,
+    'created',
+    { path: shortPath(path), kind: own, full: clipped(full, 16) },
+    { terms: withoutZeros(path) === path ? [] : [say('term.zeros')] },
+  );
+}
+
+function readClaim(event: Event, values: Facts, isWatching: boolean): Claim {
+  const { call, error, server = null } = values;
+  const value = shortValue(call === 'getChildren' ? String(values.value ?? '').replaceAll(' ', ', ') : values.value);
+  const found = call === 'getChildren' ? (value === '' ? 'childless' : call) : value ? 'data' : 'empty';
+  const watch = !isWatching ? 'none' : error === null || call === 'exists' || call === 'listen' ? 'set' : 'unset';
+  const kind = error !== null ? 'missing' : call === 'exists' ? call : found;
+  const read = told(
+    event,
+    'reads',
+    { ...values, value, kind, watch },
+    { terms: isWatching ? [say('term.watch')] : [] },
+  );
+  const missed = missedBy(event);
+  if (missed === null) return read;
+  return { ...read, because: say('because.stale', { server, missed }), terms: [say('term.zxid')], isKey: true };
+}
+
+/** Looking for stale reads takes time, so the story does it only in runs of at most this many steps. */
+const longestRun = 5000;
+
+/** The finished write that the read of this step has missed. */
+function missedBy({ past, step, actor }: Event): string | null {
+  if (step.index > longestRun) return null;
+  const found = [...staleReads(operationsIn(past))].find(([{ client, to }]) => client === actor && to === step.at);
+  return found?.[1].txn ? shortZxid(found[1].txn.zxid) : null;
+}
+
+const effectsOf = (step: Event['step'] | undefined, actor: Event['actor']) =>
+  step !== undefined && actorOf(step) === actor ? step.effects : [];
+
+function lifeOfCreated({ past, step, actor }: Event, path: string): string {
+  for (let index: number = step.index; index >= Math.max(0, step.index - longestRun); index--)
+    for (const effect of effectsOf(at(past.steps, index), actor)) {
+      const call = effect.type === 'send' && effect.message.type === 'CALL' ? effect.message.call : null;
+      if (call?.type !== 'create' || !(call.isSequential ? path.slice(0, -10) === call.path : path === call.path))
+        continue;
+      if (call.life === 'ephemeral') return call.isSequential ? 'queued' : 'ephemeral';
+      return typeof call.life === 'number' ? 'ttl' : call.isSequential ? 'sequential' : call.life;
+    }
+  return 'other';
+}

@@ -1,0 +1,118 @@
+import type { ProcessId } from '../../../../kernel/ids';
+import { actorOf, newlyBroken, rewind, worldAt } from '../../../../kernel/run';
+import type { Claim, Past } from '../../../../kernel/story';
+import type { Step } from '../../../../kernel/trace';
+import { at } from '../../../../kernel/vector';
+import { nameIn, processOf } from '../../../../kernel/world';
+import { actClaims } from '../../../shared/act-claims';
+import { about, alarm, claim, news } from '../../../shared/story';
+import { brokenClaim } from '../../../zookeeper/explain/story/broken-claim';
+import { ruleOff } from '../../../zookeeper/explain/story/write-claims';
+import type { ZooKeeper } from '../../../zookeeper/model/state';
+import { hasEnded } from '../../model/client/state';
+import { serverCount } from '../../model/servers-only';
+import type { Service } from '../../model/state';
+import { writeRequest } from '../dialect/request-words';
+import { clipped, lastKnown, sessionOf, shortPath, withoutZeros } from '../overview';
+import { answerClaim, requestClaim } from './call-claims';
+import { type Event, told } from './event';
+import { milestoneClaim } from './milestone-claims';
+import { say } from './say';
+import { decisionClaim, serverDeath, toldRules } from './server-claims';
+
+/** What is broken, and the latest event. */
+export function claims(past: Past<Service>): readonly Claim[] {
+  const values = { count: serverCount(past), clients: past.setup.config.clients.length };
+  const opening = claim(say('claim.opening', values), news, {
+    because: say('because.opening', values),
+    chapter: say('chapter.opening'),
+  });
+  return [...broken(past), latestNews(past) ?? opening];
+}
+
+/** The promises to clients have sentences of their own. */
+const promises = /^(single-system|fifo|ephemeral|event|versions|equal|lock)-/;
+
+function broken(past: Past<Service>): readonly Claim[] {
+  const [found] = newlyBroken(past);
+  if (found === undefined) return [];
+  const { invariant, facts } = found;
+  if (!promises.test(invariant)) return [brokenClaim(past as unknown as Past<ZooKeeper>) ?? []].flat();
+  const id = (facts.client ?? facts.sid ?? 0) as ProcessId;
+  const values = { ...facts, name: nameIn(past, id), path: shortPath(String(facts.path ?? facts.lock ?? '')) };
+  const because = ruleOff(past.setup.rulesOff) ?? { id: 'zookeeper.story.because.broken', values: { invariant } };
+  return [claim(say(`broken.${invariant}`, values), alarm, { because, tone: 'broken', about: about(id) })];
+}
+
+const latest = new WeakMap<Step<Service>, Claim | null>();
+
+function latestNews(past: Past<Service>): Claim | null {
+  const passed: Step<Service>[] = [];
+  let found: Claim | null | undefined;
+  for (let index = past.steps.length - 1; index >= 0 && found === undefined; index--) {
+    const step = at(past.steps, index) as Step<Service>;
+    passed.push(step);
+    found = latest.has(step) ? latest.get(step) : (newsOf(past, step) ?? undefined);
+  }
+  for (const step of passed) latest.set(step, found ?? null);
+  return found ?? null;
+}
+
+/** Of the milestones of one step, the page tells the one that comes first here. */
+const order = ['holds', 'expired', 'authFailed', 'missed', 'shows', 'released', 'replied'];
+const rankOf = (milestone: string): number => (order.indexOf(milestone) + order.length + 1) % (order.length + 1);
+
+function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
+  const reached = step.effects.flatMap((effect) => (effect.type === 'reach' ? effect : []));
+  const { occurrence, index } = step;
+  const decided = step.effects.find((effect) => effect.type === 'because' && toldRules.includes(effect.rule));
+  const answered = step.effects.find((effect) => effect.type === 'reply');
+  if (reached.length === 0 && decided === undefined && answered === undefined && occurrence.type !== 'act') return null;
+  const past = rewind(
+    whole,
+    index,
+    index === whole.steps.length - 1 ? whole.head : { world: worldAt(whole, index), ghost: null },
+  );
+  const actor = actorOf(step);
+  const event = actor === null ? null : { past, step, actor, world: past.head.world };
+  let found: Claim | null = null;
+  for (const { milestone, facts } of reached.toSorted((a, b) => rankOf(a.milestone) - rankOf(b.milestone)))
+    found ??= event && milestoneClaim(event, milestone, facts);
+  if (event !== null && decided?.type === 'because') found ??= decisionClaim(event, decided.rule, decided.facts);
+  if (event !== null && answered !== undefined) found ??= answerClaim(event, answered.request, answered.result);
+  found ??= occurrence.type === 'act' ? actClaim(past, event) : null;
+  return found && { ...found, step: index };
+}
+
+const messages = ['CALL', 'REPLY', 'EVENT', 'REQUEST'];
+
+function actClaim(past: Past<Service>, event: Event | null): Claim | null {
+  const [plain = null] = actClaims(
+    past,
+    (request) => clipped(withoutZeros(writeRequest(request)), 12),
+    past.setup.config.voters,
+  );
+  const what =
+    plain?.because?.id === 'story.act.message' && plain.because.values.count === 1 && plain.because.values.what;
+  if (plain !== null && messages.includes(String(what))) return { ...plain, because: say(`message.${what}`) };
+  if (event === null || event.step.occurrence.type !== 'act') return plain;
+  const { act } = event.step.occurrence;
+  const process = processOf(event.world, event.actor);
+  if (act.type === 'request' && process?.status === 'up') return requestClaim(event, act.request.words) ?? plain;
+  if (act.type === 'request' && process?.kind === 'client')
+    return told(event, 'cannotCall', { kind: process.status === 'paused' ? 'paused' : 'down' });
+  if (act.type === 'crash' && process?.kind !== 'client') return serverDeath(event) ?? plain;
+  const client = lastKnown(process);
+  const { state } = sessionOf(event.world, process);
+  if (client === null || hasEnded(client) || state === 'none' || state === 'closed') return plain;
+  if (act.type === 'resume')
+    return told(
+      event,
+      'wakes',
+      { kind: state !== 'expired' ? 'alive' : (client.program?.holds?.kind ?? 'expired') },
+      { chapter: 'wakes' },
+    );
+  if (state === 'expired') return plain;
+  if (act.type === 'pause') return told(event, 'silent', {}, { chapter: 'silent', isKey: true });
+  return act.type === 'crash' || act.type === 'die' ? told(event, 'dies', {}, { chapter: 'dies' }) : plain;
+}

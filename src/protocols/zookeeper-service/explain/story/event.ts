@@ -1,0 +1,51 @@
+import type { ProcessId } from '../../../../kernel/ids';
+import type { Facts } from '../../../../kernel/protocol';
+import type { Claim, Past } from '../../../../kernel/story';
+import type { Step } from '../../../../kernel/trace';
+import { at } from '../../../../kernel/vector';
+import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { about, claim, news } from '../../../shared/story';
+import type { ClientContext } from '../../model/client/state';
+import { clientOf } from '../../model/servers-only';
+import type { Service } from '../../model/state';
+import type { Milestone } from '../overview';
+import { say } from './say';
+
+/** A step with the run up to it, and the world after it. */
+export interface Event {
+  readonly past: Past<Service>;
+  readonly step: Step<Service>;
+  readonly world: World<Service>;
+  readonly actor: ProcessId;
+}
+
+interface More extends Partial<Omit<Claim, 'chapter'>> {
+  readonly chapter?: string;
+}
+
+/** Neighbours with the same title are one chapter, so a title has only the values that it shows. */
+const nameless = ['calls', 'watches', 'recipes', 'reconfigured'];
+
+/** A claim about the actor, with the reason of the same name. */
+export function told({ world, actor }: Event, id: string, own: Facts, { chapter, ...more }: More = {}): Claim {
+  const values = { name: nameIn(world, actor), ...own };
+  return claim(say(`claim.${id}`, values), news, {
+    ...{ because: say(`because.${id}`, values), about: about(actor), ...more },
+    chapter:
+      chapter === undefined ? null : say(`chapter.${chapter}`, nameless.includes(chapter) ? {} : { name: values.name }),
+  });
+}
+
+export const clientIn = ({ world, actor }: Event): ClientContext | null => clientOf(processOf(world, actor));
+
+export const reaches = ({ step }: Event, milestone: Service['milestone']): boolean =>
+  step.effects.some((effect) => effect.type === 'reach' && effect.milestone === milestone);
+
+/** The newest milestone before this step that fits. */
+export function lastBefore({ past, step }: Event, fits: (milestone: Milestone) => boolean): Milestone | undefined {
+  for (let i = past.milestones.length - 1; i >= 0; i--) {
+    const each = at(past.milestones, i);
+    if (each !== undefined && each.step < step.index && fits(each)) return each;
+  }
+  return undefined;
+}

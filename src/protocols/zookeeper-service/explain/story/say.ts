@@ -1,0 +1,40 @@
+import type { Sentence } from '../../../../kernel/describe';
+import type { Facts } from '../../../../kernel/protocol';
+import type { World } from '../../../../kernel/world';
+import type { Running } from '../../model/recipes/program';
+import type { Service } from '../../model/state';
+import { clipped, shortPath, withoutZeros } from '../overview';
+
+/** A text about clients. */
+export const say = (id: string, values: Facts = {}): Sentence => ({ id: `zookeeper.service.${id}`, values });
+
+/** What the built-in recipes show. The page translates these, and prints anything else as it is. */
+const knownKeys =
+  'waits follows standsBy idle put took counts passed reads named sees progress reports gone registered calls'.split(
+    ' ',
+  );
+
+/** The name of the texts for a `show`, and their value. */
+export function shown({ key, value }: NonNullable<Running['shows']>): { readonly key: string; readonly value: string } {
+  const text = value.startsWith('/') ? shortPath(value) : withoutZeros(value) || '–';
+  return knownKeys.includes(key)
+    ? { key, value: clipped(text, 12) }
+    : { key: 'own', value: clipped(`${key} ${withoutZeros(value)}`.trim(), 14) };
+}
+
+export const secondsOf = (milliseconds: number): number => Math.round(milliseconds / 100) / 10;
+
+/** The name of a recipe in the texts. They describe only the built-in ones, which a scenario can replace. */
+export const recipeIn = ({ setup }: World<Service>, name: string): string =>
+  Object.hasOwn(setup.config.programs, name) ? 'own' : name.replaceAll('-', '_');
+
+const explainedErrors = [
+  ...['NONODE', 'NODEEXISTS', 'BADVERSION', 'NOTEMPTY', 'NOCHILDRENFOREPHEMERALS', 'BADARGUMENTS', 'UNIMPLEMENTED'],
+  ...['NOAUTH', 'INVALIDACL', 'AUTHFAILED', 'QUOTAEXCEEDED', 'NOWATCHER', 'NOTREADONLY', 'CONNECTIONLOSS'],
+  ...['SESSIONEXPIRED', 'SESSIONMOVED', 'UNKNOWNSESSION', 'EPHEMERALONLOCALSESSION'],
+  ...['RECONFIGDISABLED', 'RECONFIGINPROGRESS', 'NEWCONFIGNOQUORUM'],
+];
+
+/** An error, and what it means. */
+export const failure = (error: string): Sentence =>
+  say('because.failed', { error, meaning: explainedErrors.includes(error) ? error : 'other' });

@@ -1,0 +1,87 @@
+import type { ProcessId } from '../../../../kernel/ids';
+import type { Facts } from '../../../../kernel/protocol';
+import { worldAt } from '../../../../kernel/run';
+import type { Claim } from '../../../../kernel/story';
+import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import { isQuorum } from '../../../zookeeper/model/quorum-verifier';
+import { type ClientContext, isConnected } from '../../model/client/state';
+import { obeys } from '../../model/rules';
+import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
+import { isStandalone } from '../../model/tree/members';
+import { type Milestone, serves, shortPath, tellerIn } from '../overview';
+import { type Event, lastBefore, told } from './event';
+
+/** What clients notice of the agreement. */
+export function ensembleClaim(event: Event, milestone: string, facts: Facts): Claim | null {
+  const { world, actor } = event;
+  const isOwn = (names: readonly string[]) => (each: Milestone) =>
+    each.process === actor && names.includes(each.milestone);
+  if (milestone === 'serving') {
+    const count = serverOf(processOf(world, actor))?.tree.sessions?.size ?? 0;
+    const isFirst = lastBefore(event, (each) => each.milestone === 'serving') === undefined;
+    const kind = isStandalone(world.setup.config) ? 'alone' : 'quorum';
+    return told(event, 'serving', { count, kind }, isFirst ? {} : { chapter: 'serving' });
+  }
+  if (milestone === 'reconfigured') {
+    const known = lastBefore(event, (each) => each.milestone === milestone && each.facts.zxid === facts.zxid);
+    return known
+      ? null
+      : told(
+          event,
+          milestone,
+          { count: [facts.voters].flat().length, both: obeys(world.setup, 'reconfig-needs-both') },
+          { chapter: milestone },
+        );
+  }
+  if (milestone === 'upToDate') {
+    // Servers that join a new leader belong to its claim.
+    const since = lastBefore(event, (each) => each.milestone === 'serving')?.at ?? world.now;
+    const looked = lastBefore(event, isOwn(['leaderElected']))?.at ?? 0;
+    return looked > since && event.past.interventions.length > 0 ? told(event, 'rejoins', {}) : null;
+  }
+  if (milestone !== 'leaderLost' && milestone !== 'quorumLost') return null;
+  // A server that keeps failing to join has no clients to lose.
+  const last = lastBefore(event, isOwn(['upToDate', 'serving', 'leaderLost', 'quorumLost']))?.milestone;
+  const hadClients = clientsIn(world).some((each) => isOn(clientOf(each), actor));
+  const isNews = (last === 'upToDate' && hadClients) || last === 'serving';
+  return isNews ? told(event, milestone, {}) : null;
+}
+
+const isOn = (client: ClientContext | null, server: ProcessId): boolean =>
+  client !== null && isConnected(client) && client.server === server;
+
+/** What the crash of a server means for clients. Null if it means nothing. */
+export function serverDeath(event: Event): Claim | null {
+  const { world, actor } = event;
+  const before = worldAt(event.past, event.step.index - 1);
+  const server = serverOf(processOf(before, actor));
+  if (server === null || isStandalone(world.setup.config)) return null;
+  const hadLed = server === tellerIn(before) && server.role?.type === 'leader' && serves(processOf(before, actor));
+  const left = server.config.voters.filter((id) => isRunning(processOf(world, id)));
+  const hadClients = clientsIn(before).some((each) => isOn(clientOf(each), actor));
+  const effects = {
+    tooFew: !isQuorum(server.config, left),
+    election: hadLed,
+    clients: hadClients && !world.setup.config.features.localSessionsEnabled,
+  };
+  const [effect] = Object.entries(effects).find(([, fits]) => fits) ?? [];
+  const values = { kind: hadLed ? 'leader' : 'other', effect: effect ?? null };
+  return effect === undefined ? null : told(event, 'serverDies', values, { chapter: 'dies' });
+}
+
+/** The decisions of which a client learns nothing, or only an error. */
+export const toldRules = ['packet-too-large', 'watch-not-allowed', 'only-owner-writes', 'closing-session-refuses'];
+
+export const decisionClaim = (event: Event, rule: string, facts: Facts): Claim =>
+  told(
+    event,
+    rule,
+    {
+      ...facts,
+      ...(rule === 'watch-not-allowed' && {
+        client: nameIn(event.world, Number(facts.client)),
+        path: shortPath(String(facts.path)),
+      }),
+    },
+    { isKey: true },
+  );

@@ -1,0 +1,122 @@
+import type { Place, Story, Token } from '../../../../kernel/story';
+import { lifeOf } from '../../../../kernel/story';
+import { isRunning, nameIn, type Process, type World } from '../../../../kernel/world';
+import { placeCache, plainPlace } from '../../../shared/story';
+import { story as ensemble } from '../../../zookeeper/explain/story/story';
+import type { ZooKeeper } from '../../../zookeeper/model/state';
+import { epochOf } from '../../../zookeeper/model/zxid';
+import { pathOf } from '../../model/calls';
+import { hasEnded, isConnected } from '../../model/client/state';
+import { servingOf } from '../../model/server/turn';
+import { clientOf, clientsIn, serverOf, serversIn } from '../../model/servers-only';
+import type { Service, ServiceMessage } from '../../model/state';
+import { answerText, verbOf } from '../call-text';
+import { clipped, hasLost, lastKnown, serves, shortPath, tellerIn, withoutZeros } from '../overview';
+import { claims } from './claims';
+import { say, shown } from './say';
+
+/** Tells what clients see. The messages between the servers are the story of the agreement, so they stay out of the picture. */
+export const story: Story<Service> = {
+  ...{ claims, place, tokens, tallies: () => [], sequel: () => [] },
+  period(world) {
+    const holders = clientsIn(world).filter((each) => lastKnown(each)?.program?.holds && !hasLost(world, each));
+    const [holder] = holders;
+    const kind =
+      holder?.status === 'up' || holder?.status === 'paused' ? lastKnown(holder)?.program?.holds?.kind : 'dead';
+    if (holder !== undefined && holders.length === 1) return say(`period.${kind}`, { name: nameIn(world, holder.id) });
+    if (holder !== undefined) return say('period.several', { count: holders.length });
+    const waits = (each: Process<Service>): boolean => waiting.includes(clientOf(each)?.program?.shows?.key ?? '');
+    if (clientsIn(world).some(waits)) return say('period.free');
+    const teller = tellerIn(world);
+    return teller?.role?.type === 'leader' && teller.role.serves
+      ? say('period.serving', { name: nameIn(world, teller.self) })
+      : say('period.vacant');
+  },
+  write(world, to) {
+    const target = to ?? clientsIn(world).find((each) => each.status === 'up')?.id;
+    return target === undefined ? null : `${nameIn(world, target)} create -s /n- x`;
+  },
+};
+
+/** What a recipe shows while another client holds what it wants. */
+const waiting = ['waits', 'follows', 'standsBy'];
+
+const cached = placeCache<Service>();
+
+function place(process: Process<Service>, world: World<Service>): Place {
+  if (process.kind !== 'client') {
+    const own = ensemble.place(process as unknown as Process<ZooKeeper>, serversIn(world));
+    const server = serverOf(process);
+    // Its log is not on this stage, so a new entry must not count as a change of its lane.
+    const { role, era, life, called, stance } = own;
+    const isReadOnly = server !== null && servingOf(server).mode === 'readOnly';
+    return cached(process, `${role} ${era}`, () => ({
+      ...plainPlace,
+      role,
+      era,
+      life,
+      called,
+      stance: isReadOnly ? [say('stance.readOnly')] : stance,
+    }));
+  }
+  const isOver = hasLost(world, process);
+  return cached(process, String(isOver), () => ({
+    ...plainPlace,
+    group: 'clients',
+    kept: null,
+    life: lifeOf(process),
+    ...standing(process, world, isOver),
+  }));
+}
+
+function standing(process: Process<Service>, world: World<Service>, isOver: boolean): Partial<Place> {
+  const client = clientOf(process);
+  if (client === null || !isRunning(process)) return {};
+  const { program, server, state } = client;
+  const called = isConnected(client)
+    ? say('called.on', { server: nameIn(world, server ?? process.id) })
+    : say(`called.${state}`);
+  const shows = program?.shows && !hasEnded(client) ? shown(program.shows) : null;
+  const stance = program?.holds
+    ? [
+        say(isOver ? 'stance.believes' : `stance.${program.holds.kind}`, {
+          kind: program.holds.kind,
+          lock: shortPath(program.holds.name),
+        }),
+      ]
+    : shows === null
+      ? []
+      : [say(`stance.shows.${shows.key}`, shows)];
+  return { called, stance, era: isConnected(client) ? 'none' : 'vacant' };
+}
+
+function tokens(message: ServiceMessage, world: World<Service>): readonly Token[] {
+  const token = (form: Token['form'], label: string, more: Partial<Token> = {}): readonly Token[] => [
+    { form, label, era: 'none', final: false, wave: `${form} ${label}`, ...more },
+  ];
+  switch (message.type) {
+    case 'CONNECT':
+      // While nobody serves, the attempts would only be noise.
+      return world.processes.some(serves) ? token('request', 'connect') : [];
+    case 'SESSION':
+      return token(message.timeout > 0 ? 'yes' : 'no', '');
+    case 'CALL': {
+      const path = pathOf(message.call);
+      return token('request', [verbOf(message.call.type), ...(path === null ? [] : [shortPath(path)])].join(' '));
+    }
+    case 'REPLY': {
+      const { answer, zxid } = message;
+      const text = answer.path === undefined ? clipped(withoutZeros(answerText(answer)), 14) : shortPath(answer.path);
+      const era = zxid > 0 ? epochOf(zxid) : 'none';
+      return answer.error !== null
+        ? token('no', '')
+        : text === 'OK' || text === ''
+          ? token('yes', '', { era })
+          : token('entry', text, { era, final: true });
+    }
+    case 'EVENT':
+      return token('request', `${message.event.slice('Node'.length)} ${shortPath(message.path)}`, { final: true });
+    default:
+      return [];
+  }
+}

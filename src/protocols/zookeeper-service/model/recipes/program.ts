@@ -1,0 +1,181 @@
+import { oncePer } from '../../../../kernel/once-per';
+import { meant, type Words } from '../../../shared/words';
+import type { ClientEvent } from '../client/state';
+import { readCommand, verbNames } from '../shell/commands';
+import type { ServiceResult } from '../state';
+import { functionNames, type Value } from './values';
+
+/** One line of a recipe. `recipes.md` describes the language. */
+export type Line =
+  | { readonly type: 'nothing' | 'end' }
+  | { readonly type: 'label'; readonly name: string }
+  | { readonly type: 'takes'; readonly parameters: readonly (readonly [name: string, otherwise: string])[] }
+  | { readonly type: 'command' | 'function'; readonly into: string | null; readonly words: Words }
+  /** Without a test it always jumps. */
+  | { readonly type: 'goto'; readonly label: string; readonly test: Words; readonly when: boolean }
+  | { readonly type: 'onExpired'; readonly label: string }
+  | { readonly type: 'wait' | 'sleep' | 'show' | 'hold'; readonly words: Words };
+
+/** A recipe while a client runs it. */
+export interface Running {
+  readonly name: string;
+  readonly text: readonly string[];
+  /** The position of its current line. */
+  readonly at: number;
+  readonly variables: Readonly<Record<string, Value>>;
+  readonly waitsFor: 'nothing' | 'answer' | 'connection' | 'event' | 'time' | 'release' | 'end';
+  /** The result of the command of this line, once it has come. */
+  readonly result: ServiceResult | null;
+  /** Whether the answer to an earlier attempt of this line was lost. */
+  readonly isRetry: boolean;
+  /** The events that no `wait` has taken yet. */
+  readonly events: readonly ClientEvent[];
+  /** What it believes it has. */
+  readonly holds: { readonly kind: HoldKind; readonly name: string } | null;
+  readonly shows: { readonly key: string; readonly value: string } | null;
+}
+
+/** Only a shared lock can have several holders. */
+export const holdKinds = ['lock', 'shared', 'master', 'task'] as const;
+export type HoldKind = (typeof holdKinds)[number];
+
+export const comparisons = ['==', '!=', '<', '<=', '>', '>='];
+
+/** A mistake in a recipe. `line` counts from 0. */
+export interface Mistake {
+  readonly line: number;
+  readonly found: string;
+  readonly expected: string;
+}
+
+type Fault = Omit<Mistake, 'line'>;
+const fault = (found: string | undefined, expected: string): Fault => ({ found: found ?? '', expected });
+const own = (name: string): string => `zookeeper.scenario.program.${name}`;
+
+/** Splits a line at spaces outside of quotes, up to a comment. */
+const wordsOf = (line: string): Words =>
+  (line.replace(/(^|\s)#(?=(?:[^"]*"[^"]*")*[^"]*$).*/, '').match(/"[^"]*"|\S+/g) ?? []).map((word) =>
+    word.replace(/^"(.*)"$/, '$1'),
+  );
+
+/** Reads `500ms` or `2s` as milliseconds. */
+export function readSpan(text: string): number | null {
+  const [, number, unit] = /^(\d{1,6}(?:\.\d{1,3})?)(ms|s)$/.exec(text) ?? [];
+  return number === undefined ? null : Number(number) * (unit === 's' ? 1000 : 1);
+}
+
+const isKnown = (word: string): boolean => !word.includes('$');
+const keywords = ['takes', 'goto', 'if', 'unless', 'on', 'wait', 'sleep', 'show', 'hold', 'end'];
+/** These would end or replace the recipe itself. */
+const forbidden = ['recipe', 'release', 'connect', 'reconnect', 'updateServerList'];
+
+function readLine(text: string): Line | Fault {
+  const words = wordsOf(text);
+  const [first, ...rest] = words;
+  if (first === undefined) return { type: 'nothing' };
+  if (/^\w+:$/.test(first))
+    return rest.length > 0 ? fault(rest[0], 'scenario.endOfLine') : { type: 'label', name: first.slice(0, -1) };
+  if (rest[0] === '=')
+    return /^[a-z]\w*$/i.test(first) ? readAction(first, rest.slice(1)) : fault(first, own('variable'));
+  switch (first) {
+    case 'takes': {
+      const wrong = rest.find((word) => !/^[a-z]\w*=/i.test(word));
+      const parameters = rest.map(
+        (word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const,
+      );
+      return wrong === undefined ? { type: 'takes', parameters } : fault(wrong, own('parameter'));
+    }
+    case 'goto':
+    case 'if':
+    case 'unless':
+      return readJump(words);
+    case 'on':
+      return rest.length === 3 && rest[0] === 'expired' && rest[1] === 'goto'
+        ? { type: 'onExpired', label: rest[2] ?? '' }
+        : fault(text.trim(), own('onExpired'));
+    case 'wait':
+    case 'sleep':
+      return spanFault(rest, first === 'sleep') ?? { type: first, words: rest };
+    case 'hold':
+      if (meant(holdKinds, rest[0]) === undefined) return fault(rest[0], `scenario.oneOf ${holdKinds.join(', ')}`);
+      return rest.length < 2
+        ? fault('', 'zookeeper.scenario.path')
+        : (spanFault(rest.slice(2), false) ?? { type: first, words: rest });
+    case 'show':
+      return rest.length === 0 ? fault('', 'scenario.text') : { type: first, words: rest };
+    case 'end':
+      return rest.length > 0 ? fault(rest[0], 'scenario.endOfLine') : { type: first };
+    default:
+      return readAction(null, words);
+  }
+}
+
+function spanFault([span, more]: Words, isNeeded: boolean): Fault | null {
+  if (span === undefined ? isNeeded : isKnown(span) && readSpan(span) === null) return fault(span, 'scenario.span');
+  return more === undefined ? null : fault(more, 'scenario.endOfLine');
+}
+
+function readJump(words: Words): Line | Fault {
+  const test = words.slice(1, -2);
+  const isTest = test.length === 1 || (test.length === 3 && comparisons.includes(test[1] ?? ''));
+  const isRight = words.at(-2) === 'goto' && (words[0] === 'goto' ? words.length === 2 : isTest);
+  return isRight
+    ? { type: 'goto', label: words.at(-1) ?? '', test, when: words[0] !== 'unless' }
+    : fault(words.join(' '), own('jump'));
+}
+
+function readAction(into: string | null, words: Words): Line | Fault {
+  const [verb = ''] = words;
+  if (into !== null && functionNames.includes(verb)) return { type: 'function', into, words };
+  const verbs = verbNames.filter((name) => !forbidden.includes(name));
+  if (meant(verbs, verb) === undefined)
+    return fault(verb, `scenario.oneOf ${[...(into === null ? keywords : functionNames), ...verbs].join(', ')}`);
+  const read = readCommand(words);
+  // What a variable contains is not known yet.
+  return read.ok || !isKnown(words[read.word] ?? '')
+    ? { type: 'command', into, words }
+    : fault(words[read.word], read.expected);
+}
+
+/** The variables that every recipe has. */
+const given = ['self', 'error', 'event', 'where'];
+export const variablePattern = /\$(?:\{(\w+)\}|(\w+))/g;
+
+/** The lines of a recipe, or its first mistake. */
+export const readProgram = oncePer((text: readonly string[]): readonly Line[] | Mistake => {
+  const lines: Line[] = [];
+  for (const [line, each] of text.entries()) {
+    const read = readLine(each);
+    if ('expected' in read) return { line, ...read };
+    lines.push(read);
+  }
+  const labels = lines.flatMap((line) => (line.type === 'label' ? line.name : []));
+  const variables = [
+    ...given,
+    ...lines.flatMap((line) =>
+      'into' in line ? (line.into ?? []) : line.type === 'takes' ? line.parameters.map(([name]) => name) : [],
+    ),
+  ];
+  for (const [line, read] of lines.entries()) {
+    if ('label' in read && !labels.includes(read.label)) return { line, found: read.label, expected: own('label') };
+    const used = [
+      ...('words' in read ? read.words : 'test' in read ? read.test : []).join(' ').matchAll(variablePattern),
+    ];
+    const unknown = used.find(([, braced, plain]) => !variables.includes(braced ?? plain ?? ''));
+    if (unknown !== undefined)
+      return {
+        line,
+        found: unknown[0],
+        expected: `scenario.oneOf ${[...new Set(variables)].map((name) => `$${name}`).join(', ')}`,
+      };
+  }
+  return lines;
+});
+
+export function linesOf(text: readonly string[]): readonly Line[] {
+  const read = readProgram(text);
+  return 'expected' in read ? [] : read;
+}
+
+export const parametersOf = (text: readonly string[]) =>
+  linesOf(text).flatMap((line) => (line.type === 'takes' ? line.parameters : []));

@@ -1,0 +1,128 @@
+import { type FormEvent, type JSX, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useWords } from '../../../../i18n/use-words';
+import { nameIn } from '../../../../kernel/world';
+import { usePlayer, usePlayerStore } from '../../../../player/use-player';
+import { type Recall, recalled } from '../../../../views/command-box/recall';
+import { Button, Check, Select, verbatim } from '../../../../views/controls';
+import { useMeasures } from '../../../../views/story/measures';
+import { clipped } from '../../explain/overview';
+import { type Console, useConsole } from './use-console';
+import './console.css';
+
+/** zkCli next to the stage. It is not modal, so the run goes on, and the user can cause faults on the stage. */
+export function ConsoleDialog(): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const terminal = useConsole();
+  const { users, user, trace, choose } = terminal;
+  const [isSlow, setSlow] = useState(false);
+  const isWorkbench = usePlayer((state) => state.isWorkbench);
+  const place = useMeasures(false).kind === 'phone' ? 'below' : isWorkbench ? 'over' : 'beside';
+  useEffect(() => {
+    document.documentElement.dataset.console = place;
+    // On a phone, the button for the console is far below the stage.
+    window.scrollTo(0, 0);
+    return () => void delete document.documentElement.dataset.console;
+  }, [place]);
+  return (
+    <dialog open className="console" data-testid="dialog-console" aria-labelledby="console-title">
+      <div className="console-head field-row">
+        <h2 id="console-title">zkCli</h2>
+        <Select
+          className="field"
+          aria-label={t('zookeeper.service.panel.console.client')}
+          {...{ value: user, values: users, choose }}
+          say={(id) => nameIn(trace, id)}
+        />
+        <Check checked={isSlow} onChange={({ target }) => setSlow(target.checked)}>
+          {t('zookeeper.service.panel.console.slow')}
+        </Check>
+        <Button className="quiet" onClick={() => player.getState().openDialog(null)} aria-label={t('app.close')}>
+          ✕
+        </Button>
+      </div>
+      <Output {...terminal} />
+      <Prompt {...terminal} enter={(line) => terminal.enter(line, isSlow)} />
+    </dialog>
+  );
+}
+
+/** A run can have thousands of commands, and a znode a megabyte of data. */
+const [mostPrinted, longestText] = [300, 20_000];
+
+function Output({ printed, aside, trace, user }: Console): JSX.Element {
+  const t = useWords();
+  const scroller = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only new output scrolls, so that the user can read old output
+  useLayoutEffect(() => void scroller.current?.scrollTo(0, scroller.current.scrollHeight), [printed.length, aside]);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: users must be able to scroll with keys
+    <div className="console-output" role="log" aria-labelledby="console-title" tabIndex={0} ref={scroller}>
+      <p>{t('zookeeper.service.panel.console.welcome')}</p>
+      {printed
+        .map((each, position) => ({ ...each, position }))
+        .slice(-mostPrinted)
+        .map(({ position, process, prompt, text }) => (
+          <div key={position} className={process === user ? '' : 'is-other'}>
+            {process === user ? null : <b>{nameIn(trace, process)}</b>}
+            <pre>
+              {prompt === null ? null : <span>{prompt}</span>}
+              {prompt === null ? clipped(text, longestText).replace(/^\n/, '') : <kbd>{text}</kbd>}
+            </pre>
+          </div>
+        ))}
+      {aside === null ? null : <pre className={aside.isError ? 'is-error' : ''}>{aside.text}</pre>}
+    </div>
+  );
+}
+
+const newLine: Recall = { back: 0, draft: '' };
+
+interface PromptProps extends Pick<Console, 'prompt' | 'history' | 'complete'> {
+  enter(line: string): boolean;
+}
+
+function Prompt({ prompt, history, enter, complete }: PromptProps): JSX.Element {
+  const t = useWords();
+  const input = useRef<HTMLInputElement>(null);
+  const [text, setText] = useState('');
+  const [recall, setRecall] = useState(newLine);
+  useEffect(() => {
+    const opener = document.activeElement;
+    input.current?.focus();
+    return () => (opener instanceof HTMLElement ? opener.focus() : undefined);
+  }, []);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (!enter(text)) return;
+    setText('');
+    setRecall(newLine);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.nativeEvent.isComposing) return;
+    // In an empty line, Tab leaves the field.
+    if (event.key === 'Tab' && !event.shiftKey && text !== '') setText(complete(text));
+    // Elsewhere on the page, Escape only leaves a field.
+    else if (event.key === 'Escape') enter('quit');
+    else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
+      const next = recalled(recall, text, history, event.key === 'ArrowUp' ? 1 : -1);
+      setText(next.line);
+      setRecall(next.recall);
+    } else return;
+    event.preventDefault();
+  };
+  return (
+    <form onSubmit={submit}>
+      <span data-testid="console-prompt">{prompt}</span>
+      <input
+        ref={input}
+        aria-label={t('zookeeper.service.panel.console.command')}
+        enterKeyHint="send"
+        {...verbatim}
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+        onKeyDown={onKeyDown}
+      />
+    </form>
+  );
+}

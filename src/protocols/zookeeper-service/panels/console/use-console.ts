@@ -1,0 +1,111 @@
+import { useMemo, useState } from 'react';
+import { useWords } from '../../../../i18n/use-words';
+import type { ProcessId } from '../../../../kernel/ids';
+import type { ProtocolTypes } from '../../../../kernel/protocol';
+import { rewind } from '../../../../kernel/run';
+import type { Screen, Shell } from '../../../../kernel/shell';
+import { last } from '../../../../kernel/vector';
+import type { AnyTrace, PlayerState } from '../../../../player/contract';
+import { currentTrace, runUpTo } from '../../../../player/selectors';
+import { completedLine, readShellLine, untilAnswered } from '../../../../player/shell-line';
+import { useCalmPlayer, usePlayerStore } from '../../../../player/use-player';
+import { shell as zkCli } from '../../explain/shell';
+import { isConnected } from '../../model/client/state';
+import { clientOf } from '../../model/servers-only';
+import { serviceTrace } from '../service-run';
+
+/** The player does not know the types of the protocol. The console opens only for its runs. */
+const shell = zkCli as unknown as Shell<ProtocolTypes>;
+
+/** What the console says by itself. It is no part of the run, so the next line replaces it. */
+export interface Aside {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+export interface Console extends Screen {
+  readonly trace: AnyTrace;
+  readonly users: readonly ProcessId[];
+  readonly user: ProcessId;
+  readonly history: readonly string[];
+  readonly aside: Aside | null;
+  choose(user: ProcessId): void;
+  /** Returns whether the line was possible. Unless `isSlow`, the run jumps to the answer. */
+  enter(line: string, isSlow: boolean): boolean;
+  complete(line: string): string;
+}
+
+/** More would push the output out of sight. */
+const mostChoices = 60;
+
+/** zkCli at the playhead. */
+export function useConsole(): Console {
+  const t = useWords();
+  const player = usePlayerStore();
+  const whole = useCalmPlayer(currentTrace);
+  const step = useCalmPlayer((state) => state.step);
+  const trace = useMemo(() => runUpTo(whole, step), [whole, step]);
+  const users = shell.users(trace.setup);
+  const [wanted, choose] = useState(() => firstUser(player.getState(), trace));
+  const user = users.find((id) => id === wanted) ?? (users[0] as ProcessId);
+  const screen = useMemo(() => shell.screen(trace, user), [trace, user]);
+  const [history, setHistory] = useState(() =>
+    screen.printed.flatMap(({ process, prompt, text }) => (process === user && prompt !== null ? text : [])),
+  );
+  const [aside, setAside] = useState<Aside | null>(null);
+  const say = (lines: readonly string[]): void => setAside({ text: lines.join('\n'), isError: false });
+
+  const run = (command: string, isSlow: boolean): boolean => {
+    const before = player.getState();
+    const isDone = before.command(command);
+    const after = player.getState();
+    const complaint = complaintIn(after, t);
+    if (complaint !== null) setAside({ text: complaint, isError: true });
+    const isRequest = after.branches !== before.branches && lastActIn(after) === 'request';
+    if (!isDone || isRequest) after.dismissNotice();
+    if (!isDone || !isRequest) return isDone;
+    if (isSlow) after.play();
+    else after.stopAt(untilAnswered(rewind(currentTrace(after), after.step), after.entry).head.world.now);
+    return true;
+  };
+  const enter = (line: string, isSlow: boolean): boolean => {
+    const { entry, openDialog } = player.getState();
+    const read = readShellLine(line, { shell, entry, trace, user });
+    setAside(null);
+    if (read.type === 'command' && !run(read.command, isSlow)) return false;
+    if (read.type === 'user') choose(read.user);
+    if (read.type === 'quit') openDialog(null);
+    if (read.type === 'history') say(history.map((each, i) => `${i} - ${each}`));
+    if (read.type === 'help')
+      say([...entry.dialect.requests.map(({ form }) => form), '', t('zookeeper.service.panel.console.help')]);
+    if (read.type !== 'nothing') setHistory([...history, line]);
+    return true;
+  };
+  const complete = (line: string): string => {
+    const choices = shell.completions(line, trace.head.world, user);
+    const more = choices.length > mostChoices ? ['…'] : [];
+    if (choices.length > 1) say([[...choices.slice(0, mostChoices), ...more].join('  ')]);
+    else setAside(null);
+    return completedLine(line, choices);
+  };
+  return { ...screen, trace, users, user, history, aside, choose, enter, complete };
+}
+
+/** The selected client, or else one that can answer. */
+function firstUser({ selection }: PlayerState, trace: AnyTrace): ProcessId | undefined {
+  const selected = shell.users(trace.setup).find((id) => selection?.type === 'process' && selection.id === id);
+  const ready = serviceTrace(trace)?.head.world.processes.find((process) => {
+    const client = clientOf(process);
+    return process.status === 'up' && client !== null && isConnected(client);
+  });
+  return selected ?? ready?.id;
+}
+
+const lastActIn = (state: PlayerState): string | undefined =>
+  last(runUpTo(currentTrace(state), state.step).interventions)?.act.type;
+
+function complaintIn({ problem, notice }: PlayerState, t: ReturnType<typeof useWords>): string | null {
+  if (problem === null) return notice?.kind === 'error' ? t(notice) : null;
+  const { found, expected } = problem;
+  return t(`zookeeper.service.panel.${found === '' ? 'missing' : 'wrong'}`, { found, expected: t(expected) });
+}

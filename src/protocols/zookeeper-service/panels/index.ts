@@ -1,0 +1,34 @@
+import type { Overview, ProtocolPanel } from '../../../views/inspector/panel';
+import { panels as ofAgreement } from '../../zookeeper/panels';
+import { ConsistencyDialog } from './consistency/consistency-dialog';
+import { ConsoleDialog } from './console/console-dialog';
+import { RecipePanel, ThreadsPanel, WatchesPanel } from './inspector/client-panels';
+import { ProcessorsPanel } from './inspector/processors-panel';
+import { clientPanel, serverPanel, servicePanel, withoutClients } from './inspector/service-panel';
+import { SessionsPanel } from './inspector/sessions-panel';
+import { StartUpPanel } from './inspector/start-up-panel';
+import { ZnodesPanel } from './inspector/znodes-panel';
+import { needingClients } from './service-run';
+import { ZooCfgDialog } from './zoo-cfg/zoo-cfg-dialog';
+
+const tool = (name: string, component: Overview['component']): Overview => ({
+  ...{ id: `overview-${name}`, group: null, component },
+  ...{ labelId: `zookeeper.service.panel.${name}`, aboutId: `zookeeper.service.panel.${name}.about` },
+});
+
+export const overview = null;
+export const panels: readonly ProtocolPanel[] = [
+  serverPanel('znodes', ZnodesPanel),
+  serverPanel('sessions', SessionsPanel),
+  serverPanel('processors', ProcessorsPanel),
+  servicePanel('start-up', StartUpPanel),
+  ...ofAgreement.filter(({ id }) => id !== 'znodes').map(withoutClients),
+  clientPanel('threads', ThreadsPanel),
+  clientPanel('watches', WatchesPanel),
+  clientPanel('recipe', RecipePanel),
+];
+export const tools: readonly Overview[] = [
+  tool('console', needingClients('console', ConsoleDialog)),
+  tool('consistency', needingClients('consistency', ConsistencyDialog)),
+  tool('zoo-cfg', ZooCfgDialog),
+];

@@ -1,0 +1,43 @@
+import type { JSX } from 'react';
+import { nameIn } from '../../../../kernel/world';
+import { withoutZeros } from '../../explain/overview';
+import { usePanelWords } from '../use-panel-words';
+import { processorsOf, type Stay } from './processors';
+import { Items, Note, type ServerProps } from './service-panel';
+
+/** The request processors of a server, with the requests that are in them. */
+export function ProcessorsPanel({ server, earlier, world }: ServerProps): JSX.Element {
+  const say = usePanelWords();
+  const chains = processorsOf(server, earlier);
+  if (chains.length === 0) return <Note id="processors.none" />;
+  const lineOf = ({ client, text, reason }: Stay): string =>
+    say(`processors.${reason}`, {
+      request: `${client === null ? '' : `${nameIn(world, client)}: `}${withoutZeros(text)}`,
+    });
+  return (
+    <>
+      {chains.map((chain, i) => (
+        <section key={chain[0]?.processor}>
+          {i > 0 ? <h3>{say('processors.log')}</h3> : null}
+          <ol className="service-steps">
+            {chain.map(({ processor, stays }) => (
+              <li
+                key={processor}
+                className={
+                  stays.some(({ reason }) => reason !== 'passed') ? 'is-now' : stays.length > 0 ? 'is-done' : ''
+                }
+              >
+                <strong>{processor === 'Commit' ? 'CommitProcessor' : `${processor}RequestProcessor`}</strong>
+                {stays.length === 0 ? (
+                  <small>{say(`processor.${processor}`)}</small>
+                ) : (
+                  <Items lines={stays.map(lineOf)} />
+                )}
+              </li>
+            ))}
+          </ol>
+        </section>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+import type { ComponentType, JSX } from 'react';
+import { useSpokenLanguages } from '../../../i18n/use-spoken-languages';
+import { useWords } from '../../../i18n/use-words';
+import { assert } from '../../../kernel/assert';
+import type { Trace } from '../../../kernel/trace';
+import type { Setup } from '../../../kernel/world';
+import type { AnyTrace } from '../../../player/contract';
+import { asRead } from '../../../player/front-matter-text';
+import { currentTrace } from '../../../player/selectors';
+import { usePlayer, usePlayerStore } from '../../../player/use-player';
+import { titlesOf } from '../../../views/builder/titles-of';
+import { Button } from '../../../views/controls';
+import { Modal } from '../../../views/modal/modal';
+import { openAndPlay } from '../../../views/open-and-play';
+import { form } from '../explain/dialect/form';
+import { readSetup } from '../explain/dialect/setup-reader';
+import { writeSetup } from '../explain/dialect/setup-writer';
+import { shell } from '../explain/shell';
+import { service } from '../model/protocol';
+import type { Service } from '../model/state';
+
+/** The player does not know the types of the protocol. Null for a run of another one. */
+export const serviceTrace = (trace: AnyTrace): Trace<Service> | null =>
+  trace.protocol.id === service.id ? (trace as unknown as Trace<Service>) : null;
+
+/** The cluster for a user who has none. */
+export function usualSetup(): Setup<Service> {
+  const read = readSetup(shell.fields);
+  assert(read.ok, 'the shell has a valid setup');
+  return read.value;
+}
+
+/** Replaces the current run with a new cluster. Undo restores the old one. */
+export function useStart(): (setup: Setup<Service>, lines?: readonly string[]) => void {
+  const t = useWords();
+  const spoken = useSpokenLanguages();
+  const player = usePlayerStore();
+  return (setup, lines = []) => {
+    const { voters, clients } = setup.config;
+    const title = titlesOf(form.title({ servers: String(voters.length), clients: String(clients.length) }), t, spoken);
+    const fields = asRead({ title, protocol: service.id, ...writeSetup(setup) });
+    openAndPlay(player, { id: 'cluster', parts: { fields, firstLine: 1, lines } });
+  };
+}
+
+/** The search finds a dialog during any run. If that run has no clients, the dialog offers one that has. */
+export const needingClients = (name: string, Dialog: ComponentType) =>
+  function WithClients(): JSX.Element {
+    const t = useWords();
+    const player = usePlayerStore();
+    const start = useStart();
+    const hasClients = usePlayer((state) => Boolean(serviceTrace(currentTrace(state))?.setup.config.clients.length));
+    if (hasClients) return <Dialog />;
+    const begin = (): void => {
+      start(usualSetup(), ['run settled']);
+      player.getState().toEnd();
+      player.getState().openDialog('overview-console');
+    };
+    const footer = (
+      <Button type="submit" className="primary" onClick={begin}>
+        {t('zookeeper.service.panel.startCluster')}
+      </Button>
+    );
+    return (
+      <Modal id="no-clients" title={t(`zookeeper.service.panel.${name}`)} footer={footer}>
+        <p>{t('zookeeper.service.panel.noClients')}</p>
+      </Modal>
+    );
+  };

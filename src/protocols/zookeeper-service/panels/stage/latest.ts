@@ -1,0 +1,26 @@
+import type { ProcessId } from '../../../../kernel/ids';
+import type { Trace } from '../../../../kernel/trace';
+import { at, lowerBound } from '../../../../kernel/vector';
+import type { World } from '../../../../kernel/world';
+import { verbOf } from '../../explain/call-text';
+import { clipped, shortPath, withoutZeros } from '../../explain/overview';
+import type { Service } from '../../model/state';
+
+/** How many milestones it looks back. */
+const reach = 200;
+
+/** The last thing that a client has learnt, in the words of zkCli: a reply, or the event of a watch. */
+export function latestOf({ milestones }: Trace<Service>, world: World<Service>, client: ProcessId): string {
+  const end = lowerBound(milestones, (each) => each.at > world.now);
+  for (let i = end - 1; i >= Math.max(0, end - reach); i--) {
+    const { process, milestone, facts } = at(milestones, i) ?? {};
+    if (process !== client || facts === undefined) continue;
+    const path = typeof facts.path === 'string' ? shortPath(facts.path) : '';
+    if (milestone === 'notified' && path !== '') return `${facts.event} ${path}`;
+    if (milestone !== 'replied') continue;
+    const result = facts.error ?? (facts.value === facts.path ? null : facts.value);
+    const call = `${verbOf(String(facts.call))} ${path}`.trim();
+    return result ? `${call}: ${clipped(withoutZeros(String(result)), 24)}` : call;
+  }
+  return '';
+}

@@ -1,0 +1,180 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../../i18n/use-words';
+import { isDown, isToken, type Place } from '../../../../kernel/story';
+import type { Trace } from '../../../../kernel/trace';
+import { nameIn, type World } from '../../../../kernel/world';
+import { usePlayer } from '../../../../player/use-player';
+import { cardClass, hatching } from '../../../../views/story/stage/card';
+import { eraClass } from '../../../../views/story/stage/mark';
+import type { Box } from '../../../../views/story/stage/row';
+import type { PictureProps } from '../../../../views/story/stage/scenery';
+import type { Sizes } from '../../../../views/story/stage/sizes';
+import { textWidth } from '../../../../views/story/text-width';
+import { type Session, sessionOf } from '../../explain/overview';
+import { say } from '../../explain/story/say';
+import type { Service } from '../../model/state';
+import { Fitted, inLines } from './fitted';
+import { latestOf } from './latest';
+import type { Area, ServiceRow } from './layout';
+import { TreeBox } from './tree-box';
+
+/** A narrower tree needs the room for its title. */
+const roomForLabel = 560;
+
+export function Picture({ places, sizes, card, trace, now, ...props }: PictureProps): JSX.Element {
+  const [world, row] = [props.world as World<Service>, props.row as ServiceRow];
+  const t = useWords();
+  const { tree, serverTops, serverSize: size } = row;
+  const first = Math.min(...row.boxes.flatMap(({ id, x }) => (serverTops.has(id) ? x : [])));
+  const label = tree.width > roomForLabel ? t(say('stage.servers')) : '';
+  const labelStart = first - 10 - textWidth(label, sizes.kept);
+  return (
+    <>
+      <TreeBox {...{ world, row, sizes }} titleEnd={row.form === 'stacked' ? tree.x + tree.width : labelStart - 4} />
+      <text
+        className="service-note"
+        fontSize={sizes.kept}
+        x={labelStart}
+        y={row.top + 14 + size / 2 + sizes.kept * 0.35}
+      >
+        {label}
+      </text>
+      {row.boxes.map((box, i) => {
+        const [place, name] = [places[i] as Place, nameIn(world, box.id)];
+        const y = serverTops.get(box.id);
+        return (
+          <g key={box.id} {...card?.(i)}>
+            {y === undefined ? (
+              <Client
+                {...{ box, row, place, name, sizes, now }}
+                session={sessionOf(world, world.processes[i])}
+                latest={latestOf(trace as Trace<Service>, world, box.id)}
+              />
+            ) : (
+              <g className={`${cardClass(place)} ${eraClass(place.era)}`}>
+                <rect className="card-memory service-edge" x={box.x} y={y} width={size} height={size} rx={size / 5} />
+                <text
+                  className="card-name"
+                  x={box.x + size / 2}
+                  y={y + size * 0.69}
+                  fontSize={size * 0.54}
+                  textAnchor="middle"
+                >
+                  {name}
+                </text>
+              </g>
+            )}
+          </g>
+        );
+      })}
+      <path className="service-rift" d={row.rifts} />
+    </>
+  );
+}
+
+interface ClientProps {
+  readonly box: Box;
+  readonly row: ServiceRow;
+  readonly place: Place;
+  readonly name: string;
+  readonly session: Session;
+  readonly latest: string;
+  readonly sizes: Sizes;
+  readonly now: number | undefined;
+}
+
+/** What a client believes, and below it its session as the servers see it. */
+function Client({ box, row, place, name, session, latest, sizes, now }: ClientProps): JSX.Element {
+  const t = useWords();
+  const { top, foot } = row;
+  const height = foot - top;
+  const pad = Math.min(sizes.pad * 1.2, box.width * 0.08);
+  const [x, room] = [box.x + pad, box.width - 2 * pad];
+  const isSilent = place.life === 'paused';
+  const called = isDown(place) ? say('stage.down') : isSilent ? say('stage.silent') : place.called;
+  const [status, statusSize] = [called === null ? '' : t(called), Math.min(sizes.words, height * 0.18)];
+  const stance = place.stance.map((part) => (isToken(part) ? part.label : t(part))).join(' ');
+  const size = Math.min(sizes.words * 1.05, height * 0.185);
+  const lines = inLines(isDown(place) ? '' : stance || latest, room, size * 0.9);
+  const nameSize = Math.min(sizes.name, height * 0.26, (room * sizes.name) / textWidth(name, sizes.name, true));
+  const beside = room - textWidth(name, nameSize, true) - 6;
+  const bar = { x, y: top + height * 0.84, width: room, height: Math.max(6, height * 0.065) };
+  const own = { session, bar, size: Math.min(sizes.kept, height * 0.15) };
+  const look = isDown(place) ? 'card-down' : isSilent ? 'service-silent' : 'card-plain';
+  return (
+    <g className={`${look} ${eraClass(place.era)}`}>
+      <rect
+        className="card-memory service-edge"
+        x={box.x}
+        y={top}
+        width={box.width}
+        height={height}
+        rx={Math.min(12, box.width / 8)}
+      />
+      {isSilent && <path className="service-hatch" d={hatching(box, top, top + height * 0.54)} />}
+      <text className="card-name" x={x} y={top + height * 0.17 + nameSize * 0.35} fontSize={nameSize}>
+        {name}
+      </text>
+      <Fitted
+        className="service-note"
+        x={x + room}
+        y={top + height * 0.18}
+        room={beside}
+        size={statusSize}
+        textAnchor="end"
+      >
+        {textWidth(status, statusSize * 0.75, true) > beside ? '' : status}
+      </Fitted>
+      {lines.map((line, i) => (
+        <Fitted
+          key={line}
+          className={stance === '' ? 'card-words' : 'card-name'}
+          {...{ x, room, y: top + height * (lines.length > 1 ? 0.375 + i * 0.15 : 0.43) }}
+          size={lines.length > 1 ? Math.min(size, height * 0.15) : size}
+        >
+          {line}
+        </Fitted>
+      ))}
+      {now === undefined ? <RunningSession {...own} /> : <SessionBar {...own} now={now / 1000} />}
+    </g>
+  );
+}
+
+interface SessionProps {
+  readonly session: Session;
+  readonly bar: Area;
+  readonly size: number;
+}
+
+/** It follows the playhead between two steps, too. */
+function RunningSession(props: SessionProps): JSX.Element {
+  const tenths = usePlayer(({ playhead }) => Math.floor(playhead / 100_000));
+  return <SessionBar {...props} now={tenths * 100} />;
+}
+
+function SessionBar({ session, bar, size, now }: SessionProps & { readonly now: number }): JSX.Element {
+  const t = useWords();
+  const tracked = session.state === 'open' ? session.tracked : null;
+  const left = tracked === null ? 0 : Math.max(0, tracked.expiresAt - Math.max(now, tracked.heardAt));
+  const share = tracked === null ? Number(session.state === 'frozen') : left / (tracked.expiresAt - tracked.heardAt);
+  const [word, state] = [
+    t(say('stage.session')),
+    t(say(`stage.session.${session.state}`, { seconds: (left / 1000).toFixed(1) })),
+  ];
+  const y = bar.y - size * 0.85;
+  const hasRoom = textWidth(`${word}  ${state}`, size, true) < bar.width;
+  return (
+    <g className={`service-session is-${session.state}`} data-session={session.state}>
+      {hasRoom && (
+        <text className="service-note" x={bar.x} y={y + size * 0.35} fontSize={size}>
+          {word}
+        </text>
+      )}
+      <Fitted className="service-left" x={bar.x + bar.width} y={y} room={bar.width} size={size} textAnchor="end">
+        {state}
+      </Fitted>
+      <rect className="service-bar" {...bar} rx={bar.height / 2} />
+      <rect className="service-rest" {...bar} width={bar.width * share} rx={bar.height / 2} />
+    </g>
+  );
+}

@@ -1,0 +1,162 @@
+import type { Sentence } from '../../../../kernel/describe';
+import { mapEntries, mapGet } from '../../../../kernel/persistent-map';
+import { slice } from '../../../../kernel/vector';
+import { nameIn, type World } from '../../../../kernel/world';
+import { type DataNode, emptyTree, findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';
+import { childPath, parentPath } from '../../../zookeeper/model/data/znode-path';
+import type { Transaction } from '../../../zookeeper/model/messages';
+import type { ServerContext } from '../../../zookeeper/model/state';
+import { clipped, ownerOf, shortPath, tellerIn } from '../../explain/overview';
+import { say } from '../../explain/story/say';
+import { linkAt, servingOf } from '../../model/server/turn';
+import { serverOf } from '../../model/servers-only';
+import { askerOf, type Service } from '../../model/state';
+
+/** A znode that exists, that has just been deleted, or that somebody waits for. */
+export interface ShownNode {
+  readonly path: string;
+  readonly node: DataNode | null;
+  /** The path below the nearest znode above it in the picture, and how many of those there are. */
+  readonly name: string;
+  readonly depth: number;
+  readonly owner: string | null;
+  readonly watchers: readonly string[];
+  /** A server whose copy has been older for a while. */
+  readonly behind: Sentence | null;
+  /** Why it is gone. */
+  readonly cause: Sentence | null;
+}
+
+export interface ShownTree {
+  /** The deepest znode that is above all others. */
+  readonly root: ShownNode;
+  readonly nodes: readonly ShownNode[];
+  /** How many znodes have no room. */
+  readonly hidden: number;
+}
+
+/** A deleted znode stays in the picture for this many transactions. */
+const recent = 4;
+const isOwn = (path: string): boolean => !`${path}/`.startsWith('/zookeeper/');
+const isBelow = (path: string, above: string): boolean =>
+  path !== above && (above === '/' || path.startsWith(`${above}/`));
+
+/** At most `room` znodes: first those that have just changed, then the watched ones. The work does not grow with the tree. */
+export function shownTree(world: World<Service>, teller: ServerContext, room: number): ShownTree {
+  const { tree, applied, stable } = teller;
+  const servers = world.processes.flatMap((process) => serverOf(process) ?? []);
+  const changes = [...slice(stable.history, Math.max(0, applied - recent), applied)]
+    .flatMap((txn) =>
+      partsOf(txn.body)
+        .slice(-room)
+        .map((part) => ({ ...part, txn })),
+    )
+    .toReversed();
+  const watched = servers.flatMap((server) =>
+    Object.values(servingOf(server).watches).flatMap((table) => firstOf(mapEntries(table), room).map(([path]) => path)),
+  );
+  const all = [
+    ...new Set([...changes.map(({ path }) => path), ...watched, ...firstOf(below('/', tree.root), room + 4)]),
+  ].filter(isOwn);
+  let root = all.find((path) => path !== '/') ?? '/';
+  while (root !== '/' && !(all.some((path) => isBelow(path, root)) && all.every((path) => !isBeside(path, root))))
+    root = parentPath(root);
+  const above = root === '/' ? 0 : root.split('/').length - 1;
+  const others = all.filter((path) => isBelow(path, root));
+  const count = tree.count - emptyTree.count - above;
+  const isFull = others.length > room || count > room;
+  const paths = others.slice(0, isFull ? room - 1 : room).toSorted(inTreeOrder);
+  const shown = (path: string): ShownNode => {
+    const node = findNode(tree, path);
+    const parents = paths.filter((each) => isBelow(path, each));
+    const parent = parents.at(-1) ?? root;
+    const deletion = node === null ? changes.find((change) => change.path === path)?.txn : undefined;
+    const session = deletion?.body.type === 'closeSession' ? deletion.body.session : node?.ephemeralOwner;
+    return {
+      ...{
+        path,
+        node,
+        depth: parents.length,
+        name: path === root ? path : path.slice(parent === '/' ? 0 : parent.length + 1),
+      },
+      owner: session ? ownerOf(world, session) : null,
+      watchers: [...new Set(servers.flatMap((server) => watchersOf(world, server, path)))].toSorted(),
+      behind: node && behindIn(world, servers, path, node),
+      cause: deletion === undefined ? null : causeOf(world, deletion),
+    };
+  };
+  const nodes = paths.map(shown);
+  return { root: shown(root), nodes, hidden: Math.max(0, count - nodes.filter(({ node }) => node !== null).length) };
+}
+
+/** Every server lags for a moment after a write. Only a longer lag is news, in milliseconds. */
+const usualLag = 15;
+
+function behindIn(
+  world: World<Service>,
+  servers: readonly ServerContext[],
+  path: string,
+  node: DataNode,
+): Sentence | null {
+  const isOlder = (server: ServerContext): boolean =>
+    servingOf(server).mode !== 'none' && (findNode(server.tree, path)?.mzxid ?? -1) < node.mzxid;
+  const server = world.now / 1000 - node.mtime > usualLag ? servers.find(isOlder) : undefined;
+  if (server === undefined) return null;
+  const [name, copy] = [nameIn(world, server.self), findNode(server.tree, path)];
+  return copy === null
+    ? say('stage.notYet', { name })
+    : say('stage.older', { name, value: clipped(copy.data ?? '', 12) });
+}
+
+const isBeside = (path: string, root: string): boolean => path !== root && !isBelow(path, root) && !isBelow(root, path);
+
+/** Each znode comes directly before its descendants. */
+const inTreeOrder = (a: string, b: string): number => (a.replaceAll('/', '\0') < b.replaceAll('/', '\0') ? -1 : 1);
+
+const partsOf = (body: TxnBody): readonly { readonly path: string }[] =>
+  'parts' in body ? body.parts.flatMap(partsOf) : 'path' in body ? [body] : [];
+
+function firstOf<T>(all: Iterable<T>, count: number): readonly T[] {
+  const found: T[] = [];
+  for (const each of all) if (found.push(each) >= count) break;
+  return found;
+}
+
+function* below(path: string, node: DataNode): Generator<string> {
+  for (const [name, child] of mapEntries(node.children)) {
+    const next = childPath(path, name);
+    if (!isOwn(next)) continue;
+    yield next;
+    yield* below(next, child);
+  }
+}
+
+const watchersOf = (world: World<Service>, server: ServerContext, path: string): readonly string[] =>
+  Object.values(servingOf(server).watches)
+    .flatMap((table) => mapGet(table, path) ?? [])
+    .flatMap(({ link }) => linkAt(server, link)?.stream?.client ?? [])
+    .map((client) => nameIn(world, client));
+
+function causeOf(world: World<Service>, txn: Transaction): Sentence {
+  const asker = askerOf(txn);
+  if (txn.body.type === 'closeSession') return say('stage.gone.session');
+  return asker?.call === 'deleteContainer'
+    ? say('stage.gone.reaped')
+    : say('stage.gone.deleted', { name: whoAsked(world, txn) });
+}
+
+function whoAsked(world: World<Service>, txn: Transaction): string {
+  const { body, origin } = txn;
+  if (body.type === 'closeSession') return ownerOf(world, body.session);
+  const id = askerOf(txn)?.client ?? origin?.server ?? tellerIn(world)?.self;
+  return id === undefined ? '' : nameIn(world, id);
+}
+
+/** A transaction in a few words, such as "A creates n-1". */
+export function txnInShort(world: World<Service>, txn: Transaction): Sentence {
+  const { body } = txn;
+  const asker = askerOf(txn);
+  const isExpiry = body.type === 'closeSession' && asker?.client == null;
+  const type = isExpiry ? 'expiry' : asker?.call === 'reconfig' && body.type !== 'error' ? 'reconfig' : body.type;
+  return say(`stage.txn.${type}`, { name: whoAsked(world, txn), path: 'path' in body ? shortPath(body.path) : '' });
+}

@@ -1,0 +1,226 @@
+import type { JSX } from 'react';
+import type { Translate } from '../../../../i18n/translator';
+import { useWords } from '../../../../i18n/use-words';
+import type { Era } from '../../../../kernel/story';
+import { slice } from '../../../../kernel/vector';
+import type { World } from '../../../../kernel/world';
+import { Mark, markWidth } from '../../../../views/story/stage/mark';
+import { At, Sign } from '../../../../views/story/stage/pieces';
+import type { Sizes } from '../../../../views/story/stage/sizes';
+import { textWidth } from '../../../../views/story/text-width';
+import type { ServerContext } from '../../../zookeeper/model/state';
+import { epochOf, shortZxid, type Zxid } from '../../../zookeeper/model/zxid';
+import { clipped, tellerIn, withoutZeros } from '../../explain/overview';
+import { say } from '../../explain/story/say';
+import type { Service } from '../../model/state';
+import { permsText } from '../../model/tree/acl';
+import { cutTo, Fitted } from './fitted';
+import type { Area, ServiceRow } from './layout';
+import { type ShownNode, shownTree, txnInShort } from './shown-tree';
+
+interface TreeBoxProps {
+  readonly world: World<Service>;
+  readonly row: ServiceRow;
+  readonly sizes: Sizes;
+  /** The title ends here, because the servers follow. */
+  readonly titleEnd: number;
+}
+
+const eye = 'M1 8q7 -9 14 0q-7 9 -14 0zM8 6.500a1.500 1.500 0 1 0 .010 0';
+const eraOf = (zxid: Zxid): Era => Math.max(1, epochOf(zxid)) as Era;
+/** A box of this width has room for two columns of znodes. */
+const twoColumns = 340;
+
+/** The tree as the leader has it, and below it the newest transactions. */
+export function TreeBox({ world, row, sizes, titleEnd }: TreeBoxProps): JSX.Element {
+  const t = useWords();
+  const { x, y, width, height } = row.tree;
+  const isPhone = row.form === 'stacked';
+  const end = isPhone ? y + height : row.foot;
+  const teller = tellerIn(world);
+  const frame = <rect className="service-box" {...row.tree} rx={12} />;
+  const left = x + sizes.pad * 1.3;
+  const head = isPhone ? 30 : row.serverSize + 26;
+  const middle = y + head / 2 + 1;
+  if (teller === null)
+    return (
+      <>
+        {frame}
+        <Fitted className="service-note" x={left} y={(y + end) / 2} room={width - 40} size={sizes.words}>
+          {t(say('stage.allDown'))}
+        </Fitted>
+      </>
+    );
+  const area = end - y - head - (isPhone ? 4 : 8);
+  const lines = Math.floor(area / (sizes.words * 1.45));
+  const { root, nodes, hidden } = shownTree(world, teller, width >= twoColumns ? 2 * lines : lines);
+  const count = nodes.length + (hidden > 0 ? 1 : 0);
+  const columns = count > lines ? 2 : 1;
+  const inColumn = Math.max(1, Math.ceil(count / columns));
+  const pitch = Math.min(area / inColumn, sizes.words * 2.6);
+  const room = (x + width - left) / columns;
+  const placeOf = (i: number): Area => ({
+    ...{ x: left + Math.floor(i / inColumn) * room, y: y + head + ((i % inColumn) + 0.5) * pitch },
+    ...{ width: room - sizes.pad, height: pitch },
+  });
+  const [name, forName] = [withoutZeros(root.name), (titleEnd - left) * 0.78];
+  const largest = isPhone ? sizes.words + 2 : sizes.name * 0.9;
+  const size = Math.max(sizes.kept * 0.9, Math.min(largest, (largest * forName) / textWidth(name, largest, true)));
+  const title = cutTo(name, forName + 1, size, true);
+  const after = left + textWidth(title, size, true) + 14;
+  const last = placeOf(nodes.length);
+  return (
+    <g data-testid="tree">
+      {frame}
+      {!isPhone && <Log {...{ world, teller, sizes }} area={{ x, y: end, width, height: y + height - end }} />}
+      <text className="card-name" x={left} y={middle + size * 0.35} fontSize={size}>
+        {title}
+      </text>
+      <Notes shown={root} x={after} y={middle} room={titleEnd - after} size={sizes.kept} />
+      {nodes.map((shown, i) => (
+        <Znode
+          key={shown.path}
+          {...{ shown, sizes }}
+          place={placeOf(i)}
+          isFirst={i % inColumn === 0 || (nodes[i - 1]?.depth ?? 0) < shown.depth}
+        />
+      ))}
+      {(hidden > 0 || count === 0) && (
+        <Fitted className="service-note" x={last.x + 8} y={last.y} room={last.width} size={sizes.kept}>
+          {t(count === 0 ? say('stage.empty') : say('stage.more', { count: hidden }))}
+        </Fitted>
+      )}
+    </g>
+  );
+}
+
+interface ZnodeProps {
+  readonly shown: ShownNode;
+  readonly place: Area;
+  readonly sizes: Sizes;
+  /** Whether no line of a sibling ends directly above it. */
+  readonly isFirst: boolean;
+}
+
+function Znode({ shown, place, sizes, isFirst }: ZnodeProps): JSX.Element {
+  const { node, cause, depth, name, path } = shown;
+  const height = Math.min(place.height - 4, sizes.words * 1.75);
+  const stem = place.x + 8 + Math.min(depth, 4) * sizes.words;
+  const from = stem + sizes.words * 0.9;
+  const end = place.x + place.width;
+  const label = cutTo(withoutZeros(name), (end - from) * 0.5, height * 0.6, true);
+  const token = { form: cause === null ? 'entry' : 'truncate', label, final: true } as const;
+  const width = markWidth(token, height);
+  const after = from + width + sizes.words * 0.6;
+  return (
+    <g data-znode={path}>
+      <path
+        className="service-twig"
+        d={`M${stem} ${place.y - place.height * (isFirst ? 0.55 : 1)}V${place.y}H${from - 5}`}
+      />
+      <At x={from + width / 2} y={place.y}>
+        <Mark {...token} era={node === null ? 'none' : eraOf(node.mzxid)} final={node !== null} height={height} />
+      </At>
+      <Notes shown={shown} x={after} y={place.y} room={end - after} size={Math.min(sizes.words, height * 0.72)} />
+    </g>
+  );
+}
+
+interface NotesProps {
+  readonly shown: ShownNode;
+  readonly x: number;
+  readonly y: number;
+  readonly room: number;
+  readonly size: number;
+}
+
+/** Whose it is, what it holds or why it is gone, and who watches it. */
+function Notes({ shown, x, y, room, size }: NotesProps): JSX.Element {
+  const t = useWords();
+  const { owner, watchers } = shown;
+  const [whose, note] = [owner === null ? '' : t(say('stage.of', { name: owner })), noteOn(shown, t)];
+  const widthOf = (text: string): number => (text === '' ? 0 : textWidth(text, size, true) + size * 0.6);
+  const names = watchers.length > 4 ? `×${watchers.length}` : watchers.join(' ');
+  const long = t(say('stage.watches', { names, count: watchers.length }));
+  const free = room - widthOf(whose) - (names === '' ? 0 : size * 1.2);
+  const watching = names === '' ? '' : widthOf(note) + widthOf(long) <= free ? long : names;
+  const fitted = cutTo(note, free - widthOf(watching) - 4, size);
+  const sign = x + widthOf(whose) + widthOf(fitted);
+  const line = { y: y + size * 0.35, fontSize: size };
+  return (
+    <>
+      <text className="card-name" x={x} {...line}>
+        {whose}
+      </text>
+      <text className="service-note" x={x + widthOf(whose)} {...line}>
+        {fitted}
+      </text>
+      {watching !== '' && <Sign d={eye} x={sign + size / 2} y={y} size={size} />}
+      <text className="card-words" x={sign + size * 1.25} {...line}>
+        {watching}
+      </text>
+    </>
+  );
+}
+
+function noteOn({ node, cause, owner, behind }: ShownNode, t: Translate): string {
+  if (node === null) return t(cause ?? say('stage.absent'));
+  const { data, cleanup, acl } = node;
+  // The recipes write the name of their client into its znode.
+  const value = data && data !== owner ? [`= ${clipped(data, 40)}`] : [];
+  const kind = cleanup === null ? [] : [cleanup === 'container' ? 'container' : 'ttl'];
+  const rights = acl.map(({ scheme, id, perms }) => `${scheme}:${id.replace(/:.*/, '')}:${permsText(perms)}`).join(',');
+  const guard = rights === 'world:anyone:cdrwa' ? [] : [rights];
+  const notes = [...value, ...kind.map((key) => t(say(`stage.${key}`))), ...guard, ...(behind ? [t(behind)] : [])];
+  return notes.join(' · ');
+}
+
+interface LogProps extends Pick<TreeBoxProps, 'world' | 'sizes'> {
+  readonly teller: ServerContext;
+  readonly area: Area;
+}
+
+/** As many of the newest transactions as fit. Those that are not committed are open. */
+function Log({ world, teller: { stable, applied }, area, sizes }: LogProps): JSX.Element {
+  const t = useWords();
+  const { x, y, width, height } = area;
+  const [size, mark] = [sizes.kept, Math.min(sizes.cell, height - 14)];
+  const first = Math.max(0, stable.history.length - 6);
+  const entries = [...slice(stable.history, first)].map((txn, i) => {
+    const token = {
+      form: 'entry',
+      label: shortZxid(txn.zxid),
+      era: eraOf(txn.zxid),
+      final: first + i < applied,
+    } as const;
+    const { id, values } = txnInShort(world, txn);
+    const [text, plate] = [t(id, values), markWidth(token, mark)];
+    return { token, text, plate, width: plate + textWidth(text, size, true) + size * 1.4 };
+  });
+  while (entries.length > 1 && entries.reduce((sum, each) => sum + each.width, sizes.pad) > width) entries.shift();
+  return (
+    <>
+      <path className="card-disk" d={`M${x} ${y}h${width}v${height - 12}q0 12 -12 12h${24 - width}q-12 0 -12 -12z`} />
+      <path className="card-line" d={`M${x} ${y}h${width}`} />
+      {entries.map(({ token, text, plate }, i) => (
+        <At
+          key={token.label}
+          x={entries.slice(0, i).reduce((sum, each) => sum + each.width, x + sizes.pad * 1.3)}
+          y={y + height / 2}
+        >
+          <At x={plate / 2} y={0}>
+            <Mark {...token} height={mark} />
+          </At>
+          <text
+            className={i === entries.length - 1 ? 'card-words' : 'service-note'}
+            x={plate + 7}
+            y={size * 0.35}
+            fontSize={size}
+          >
+            {text}
+          </text>
+        </At>
+      ))}
+    </>
+  );
+}

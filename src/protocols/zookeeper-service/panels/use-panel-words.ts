@@ -1,0 +1,8 @@
+import { useWords } from '../../../i18n/use-words';
+import type { Facts } from '../../../kernel/protocol';
+
+/** The texts of these panels and dialogs, by the end of their ids. */
+export function usePanelWords(): (id: string, values?: Facts) => string {
+  const t = useWords();
+  return (id, values = {}) => t(`zookeeper.service.panel.${id}`, values);
+}

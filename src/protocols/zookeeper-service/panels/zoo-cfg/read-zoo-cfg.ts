@@ -1,0 +1,139 @@
+import type { Problem } from '../../../../kernel/dialect';
+import type { Setup } from '../../../../kernel/world';
+import { isRecord } from '../../../shared/fields';
+import { readSetup } from '../../explain/dialect/setup-reader';
+import { writeSetup } from '../../explain/dialect/setup-writer';
+import type { Member } from '../../model/calls';
+import { defaultFeatures, type Feature, type Service } from '../../model/state';
+import { isIgnored, keyOf, numberKeys, renamed, wordsOf } from './keys';
+
+/** `line` counts from 1. `expected` is as in the problems of a scenario. */
+export interface Mistake {
+  readonly line: number;
+  readonly found: string;
+  readonly expected: string;
+}
+
+export type ReadZooCfg =
+  | { readonly ok: true; readonly setup: Setup<Service> }
+  | { readonly ok: false; readonly mistakes: readonly Mistake[] };
+
+/** What a line sets, and where that goes in the front matter of a scenario. */
+type Setting = { readonly line: number; readonly key: string; readonly text: string } & Meaning;
+type Meaning =
+  | { readonly type: 'server'; readonly member: Member }
+  | { readonly type: 'group'; readonly ids: readonly number[] }
+  | { readonly type: 'weight' | 'config'; readonly name: string; readonly value: unknown }
+  | { readonly type: 'ignored' };
+type Fault = Omit<Mistake, 'line'>;
+
+const own = (name: string): string => `zookeeper.service.panel.zoo-cfg.expected.${name}`;
+const settingNames = [...new Set([...numberKeys, ...Object.keys(defaultFeatures), ...Object.keys(renamed)])];
+
+/** The cluster of a zoo.cfg (QuorumPeerConfig.parseProperties), with empty disks. Clients, znodes and the network stay as in `base`. */
+export function readZooCfg(text: string, base: Setup<Service>): ReadZooCfg {
+  const settings: Setting[] = [];
+  const mistakes: Mistake[] = [];
+  for (const [i, whole] of text.split(/\r\n?|\n/).entries()) {
+    const line = whole.trim();
+    if (/^(?:[#!]|$)/.test(line)) continue;
+    const [, key = '', value = ''] = /^([^\s=:]+)\s*[=:]\s*(.*)$/.exec(line) ?? [];
+    const read = key === '' ? { found: line, expected: own('line') } : meaningOf(key, value);
+    // ZooKeeper would silently take the last one.
+    const earlier = settings.find((each) => each.key === key);
+    if (earlier !== undefined) mistakes.push({ line: i + 1, found: key, expected: `${own('once')} ${earlier.line}` });
+    else if ('expected' in read) mistakes.push({ ...read, line: i + 1 });
+    else settings.push({ ...read, line: i + 1, key, text: value });
+  }
+  if (mistakes.length > 0) return { ok: false, mistakes };
+  const read = readSetup(fieldsOf(settings, base));
+  if (read.ok) return { ok: true, setup: read.value };
+  const found = read.problems.map((problem) => mistakeOf(problem, settings));
+  return { ok: false, mistakes: found.sort((a, b) => a.line - b.line) };
+}
+
+/** A host, the ports for the quorum and for the election, the role, and the address for clients (QuorumServer). */
+const address = /^(?:\[[\da-f:]+\]|[\w.-]+):\d{1,5}:\d{1,5}(?::(participant|observer))?(?:;(?:\S+:)?\d{1,5})?$/i;
+
+function meaningOf(key: string, text: string): Meaning | Fault {
+  const [, kind, number] = /^(server|group|weight)\.(\d{1,5})$/.exec(key) ?? [];
+  const wrong = (expected: string): Fault => ({ found: text, expected });
+  if (kind === 'server') {
+    const [whole, role] = address.exec(text) ?? [];
+    const member = { id: Number(number), isObserver: role?.toLowerCase() === 'observer' };
+    return whole === undefined ? wrong(own('server')) : { type: 'server', member };
+  }
+  if (kind === 'group')
+    return /^\d{1,5}(:\d{1,5})*$/.test(text)
+      ? { type: 'group', ids: text.split(':').map(Number) }
+      : wrong(own('group'));
+  if (kind === 'weight') return { type: 'weight', name: `S${Number(number)}`, value: text };
+  if (isIgnored(key)) return { type: 'ignored' };
+  const name = settingNames.find((each) => keyOf(each) === key);
+  if (name === undefined) return { found: key, expected: `${own('name')} ${keysLike(key).join(', ')}` };
+  if (name in defaultFeatures) {
+    const words = wordsOf(name as Feature);
+    const value = ['on', 'off'][words.indexOf(text.toLowerCase())];
+    return value === undefined ? wrong(`scenario.oneOf ${words.join(', ')}`) : { type: 'config', name, value };
+  }
+  const list = text.split(',').flatMap((word) => word.trim() || []);
+  const isUsual = name === 'whitelist' ? list.includes('*') : name.endsWith('SessionTimeout') && text === '-1';
+  return isUsual ? { type: 'ignored' } : { type: 'config', name, value: name === 'whitelist' ? list : text };
+}
+
+/** The keys that begin like this one, or else all. */
+function keysLike(key: string): readonly string[] {
+  const all = ['server.N', 'group.N', 'weight.N', ...settingNames.map(keyOf)];
+  const near = all.filter((each) => each.slice(0, 3).toLowerCase() === key.slice(0, 3).toLowerCase());
+  return near.length > 0 ? near : all;
+}
+
+function fieldsOf(settings: readonly Setting[], base: Setup<Service>): Readonly<Record<string, unknown>> {
+  const listed = settings.flatMap((each) => (each.type === 'server' ? each.member : []));
+  const members = listed.length > 0 ? listed : [{ id: 1, isObserver: false }];
+  const ids = (isObserver: boolean): readonly number[] =>
+    members.flatMap((member) => (member.isObserver === isObserver ? member.id : [])).sort((a, b) => a - b);
+  const named = (type: Setting['type']) =>
+    Object.fromEntries(
+      settings.flatMap((each) => ('name' in each && each.type === type ? [[each.name, each.value]] : [])),
+    );
+  const groups = settings.flatMap((each) => (each.type === 'group' ? [each.ids] : []));
+  const spares = base.config.spares.filter((spare) => listed.length > 0 && members.every(({ id }) => id !== spare));
+  const names = [...members.map(({ id }) => id), ...spares].map((id) => `S${id}`);
+  const { disks: _, clients, ...fields } = writeSetup(base);
+  const { commitLogFloor, syncRule, initialCounter } = base.config;
+  const config = { commitLogFloor, syncRule, initialCounter, ...named('config'), weights: named('weight') };
+  return {
+    ...{ ...fields, servers: ids(false), observers: ids(true), spares, start: 'all' },
+    clients: isRecord(clients) ? withServers(clients, names) : clients,
+    config: groups.length > 0 ? { ...config, groups } : config,
+  };
+}
+
+/** A client forgets the servers that are gone. If none is left, it uses all. */
+function withServers(clients: Readonly<Record<string, unknown>>, names: readonly string[]): unknown {
+  const entries = Object.entries(clients).map(([name, given]) => {
+    const { servers, ...options } = isRecord(given) ? given : {};
+    const left = [servers].flat().filter((server) => names.includes(String(server)));
+    return [name, left.length > 0 ? { ...options, servers: left } : options];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Finds the line that a problem of the front matter comes from. */
+function mistakeOf({ path: [first, name, inner], found, expected }: Problem, settings: readonly Setting[]): Mistake {
+  const ofType = (type: Setting['type']): readonly Setting[] => settings.filter((each) => each.type === type);
+  const named = (wanted: unknown) => settings.find((each) => 'name' in each && each.name === wanted);
+  const blamed = (): Setting | undefined => {
+    if (first !== 'config') return ofType('server').at(-1);
+    if (name === 'groups') return ofType('group').at(typeof inner === 'number' ? inner : -1);
+    return name === 'weights' ? named(inner) : named(name);
+  };
+  const longest = named('maxSessionTimeout');
+  // The default of the shortest timeout is wrong only because of the longest one.
+  if (name === 'minSessionTimeout' && blamed() === undefined && longest !== undefined)
+    return { line: longest.line, found: longest.text, expected: own('longest') };
+  const { line = 1, text = '' } = blamed() ?? {};
+  if (name === 'groups' && inner === undefined) return { line, found: text, expected: own('groups') };
+  return { line, found: first === 'config' ? found : text, expected };
+}

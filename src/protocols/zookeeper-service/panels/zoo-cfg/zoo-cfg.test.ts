@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { readSetup } from '../../explain/dialect/setup-reader';
+import { isStandalone } from '../../model/tree/members';
+import { readZooCfg } from './read-zoo-cfg';
+import { writeZooCfg } from './write-zoo-cfg';
+
+function setupOf(fields: Readonly<Record<string, unknown>>) {
+  const read = readSetup(fields);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.value;
+}
+const base = setupOf({ servers: 3, clients: { A: { servers: ['S3'] }, B: { servers: ['S1', 'S3'] } } });
+
+function configIn(text: string) {
+  const read = readZooCfg(text, base);
+  if (!read.ok) throw new Error(JSON.stringify(read.mistakes));
+  return read.setup.config;
+}
+
+describe('zoo.cfg', () => {
+  it.each([
+    { servers: 1 },
+    { servers: [4] },
+    { servers: [2, 4, 7], observers: 2, spares: 1, config: { tickTime: 500, maxSessionTimeout: 7000, whitelist: [] } },
+    {
+      servers: 4,
+      config: {
+        groups: [
+          [1, 2],
+          [3, 4],
+        ],
+        weights: { S1: 3, S4: 0 },
+        snapshotSizeFactor: -1,
+      },
+    },
+    {
+      config: {
+        leaderServes: 'off',
+        readOnlyMode: 'on',
+        maxBuffer: 99,
+        whitelist: ['ruok', 'stat'],
+        superDigest: 'a:b=',
+      },
+    },
+  ])('reads what it writes for %j', (fields) => {
+    const setup = setupOf(fields);
+    const other = setupOf({ servers: 9, spares: setup.config.spares });
+    expect(readZooCfg(writeZooCfg(setup.config), setup.config.spares.length > 0 ? setup : other)).toEqual({
+      ok: true,
+      setup,
+    });
+  });
+
+  it('reads a real file', () => {
+    const lines = ['# ms', 'tickTime = 1000', 'dataDir=/tmp', 'clientPort=2181', 'autopurge.purgeInterval=1'];
+    const servers = ['server.2=[::1]:2888:3888;0.0.0.0:2181', 'server.1=zoo1:2888:3888', 'server.5=zoo5:1:2:observer'];
+    expect(configIn([...lines, ...servers, 'minSessionTimeout=-1'].join('\r\n'))).toMatchObject({
+      ...{ tickTime: 1000, minSessionTimeout: 2000, voters: [1, 2], observers: [5] },
+      clients: [{ servers: [1, 2, 5] }, { servers: [1] }],
+    });
+  });
+
+  it('means a standalone server if it names none', () => expect(isStandalone(configIn('tickTime=50'))).toBe(true));
+
+  it.each([
+    ['tickTime', 'tickTime', 'expected.line'],
+    ['ticktime=5', 'ticktime', 'name tickTime'],
+    ['tickTime=fast', 'fast', 'numberIn 2..600000'],
+    ['initLimit=4', 'initLimit', 'once 1'],
+    ['server.3=zoo3:2888', 'zoo3:2888', 'expected.server'],
+    ['group.1=1,2', '1,2', 'expected.group'],
+    ['group.1=1', '1', 'expected.groups'],
+    ['weight.9=1', 'S9', 'S1, S2'],
+    ['skipACL=true', 'true', 'yes, no'],
+    ['maxSessionTimeout=10', '10', 'expected.longest'],
+    ['4lw.commands.whitelist=ruok, nope', 'nope', 'srvr'],
+  ])('names the line of %s', (line, found, expected) => {
+    const text = `initLimit=5\nserver.1=a:1:2\n\n${line}\nserver.2=b:1:2`;
+    const mistake = { line: 4, found, expected: expect.stringContaining(expected) };
+    expect(readZooCfg(text, base)).toEqual({ ok: false, mistakes: [mistake] });
+  });
+});

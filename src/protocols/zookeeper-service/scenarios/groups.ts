@@ -1,0 +1,10 @@
+/** The groups that scenarios name in their front matter, in the order of a course. */
+export const groups: readonly string[] = [
+  'locks',
+  'sessions',
+  'watches',
+  'znodes',
+  'recipes',
+  'running',
+  'serviceRules',
+];

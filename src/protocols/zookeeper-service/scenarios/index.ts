@@ -1,0 +1,9 @@
+import type { Parts } from '../../../scenario/parts';
+
+export { groups } from './groups';
+
+export const scenarios: Readonly<Record<string, Parts>> = import.meta.glob('./*.txt', {
+  query: '?parts',
+  import: 'default',
+  eager: true,
+});

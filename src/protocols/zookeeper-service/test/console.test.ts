@@ -1,0 +1,82 @@
+import { PassThrough, Readable } from 'node:stream';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import '../../../cli/provide-texts';
+import { readArguments } from '../../../cli/arguments';
+import { runConsole } from '../../../cli/console';
+
+async function typeInto(input: Readable, args: readonly string[] = []) {
+  const request = readArguments(['console', ...args]);
+  if (request.type !== 'console') throw new Error(request.type);
+  const [output, errors] = [new PassThrough(), new PassThrough()];
+  const answer = await runConsole(request, { input, output, errors });
+  const text = (stream: PassThrough): string => String(stream.read() ?? '').replace(/:218\d\d\(/g, '(');
+  return { status: answer.status, output: text(output), errors: text(errors) + answer.errors.join('\n') };
+}
+const script = (...lines: readonly string[]): Readable => Readable.from([lines.join('\n')]);
+
+describe('ensemble console', () => {
+  it('prints the prompts, the output and the events of zkCli', async () => {
+    const lines = ["create /a 'x y'", 'get -w /a', 'C2', 'set /a {"b":1}', 'get /a', 'get /b', 'ruok', 'quit', 'ls /'];
+    const { status, output } = await typeInto(script(...lines));
+    expect(status).toBe(0);
+    expect(output).toBe(`
+WATCHER::
+
+WatchedEvent state:SyncConnected type:None path:null
+[zk: localhost(CONNECTED) 0] create /a 'x y'
+Created /a
+[zk: localhost(CONNECTED) 1] get -w /a
+x y
+[zk: localhost(CONNECTED) 2] C2
+[zk: localhost(CONNECTED) 0] set /a {"b":1}
+C1| WATCHER::
+C1| WatchedEvent state:SyncConnected type:NodeDataChanged path:/a
+[zk: localhost(CONNECTED) 1] get /a
+{"b":1}
+[zk: localhost(CONNECTED) 2] get /b
+Node does not exist: /b
+[zk: localhost(CONNECTED) 3] ruok
+imok
+[zk: localhost(CONNECTED) 3] quit
+`);
+  });
+
+  it('says what it expected, and goes on', async () => {
+    const { status, output, errors } = await typeInto(script('gett /a', 'ls -x /', 'crash S9', 'ls /'));
+    expect(status).toBe(2);
+    expect(errors).toMatch(/^found "gett", expected one of create, .*\nfound "-x", expected one of -s, .*\nfound "S9"/);
+    expect(output).toMatch(/ls \/\n\[zookeeper\]\n$/);
+  });
+
+  it('takes faults, and reports a lost connection', async () => {
+    const { output } = await typeInto(script('crash S1', 'crash S2', 'ls /', 'echo srvr | nc localhost 21813'));
+    expect(output).toContain('(CONNECTING) 0] ls /\nKeeperErrorCode = ConnectionLoss for /\n');
+    expect(output).toContain('not currently serving requests');
+  });
+
+  it('completes verbs and paths in a terminal, and recalls commands', async () => {
+    // Readline edits nothing in a dumb terminal.
+    vi.stubEnv('TERM', 'xterm');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const keys = [...'getAll\t/zoo\t/q\t\r', '\u001b[A', '\r'];
+    const input = Object.assign(new PassThrough(), { isTTY: true });
+    const typed = typeInto(input);
+    // Keys that arrive together are pasted text, in which Tab does not complete.
+    for (const key of keys) {
+      input.write(key);
+      while (input.readableLength > 0 || input.isPaused()) await new Promise(setImmediate);
+      await new Promise(setImmediate);
+    }
+    input.end();
+    expect((await typed).output.match(/getAllChildrenNumber \/zookeeper\/quota[^\n]*\n0\n/g)).toHaveLength(2);
+  });
+
+  it('continues a scenario, if that has clients', async () => {
+    expect((await typeInto(script('ls /lock'), ['lock-holder-silent'])).output).toContain('state:Expired');
+    expect(await typeInto(script(), ['main-job'])).toMatchObject({
+      status: 2,
+      errors: expect.stringContaining('no console'),
+      output: '',
+    });
+  });
+});

@@ -1,0 +1,64 @@
+import { expect, test } from '@playwright/test';
+import { violationsIn } from '../../../../../e2e/accessibility';
+import { inWorkbench, stage, toEnd } from '../../../../../e2e/ensemble-page';
+
+test.use(inWorkbench);
+
+test('a command of the console is an act of the run', async ({ page }) => {
+  await page.goto('/#scenario=lock-holder-silent');
+  await expect(stage(page)).toBeVisible();
+  await toEnd(page);
+  await page.getByTestId('open-overview-console').click();
+  const dialog = page.getByTestId('dialog-console');
+  const [input, output] = [dialog.getByRole('textbox'), dialog.getByRole('log')];
+  const enter = async (line: string): Promise<void> => {
+    await input.fill(line);
+    await input.press('Enter');
+  };
+  await enter('B');
+  await enter('create /markup <b>x</b>');
+  await input.fill('get -w /mar');
+  await input.press('Tab');
+  await input.press('Enter');
+  await expect(output).toContainText(/get -w \/markup\s*<b>x<\/b>/);
+  await enter('set /markup');
+  await expect(output).toContainText('Expected: the new data');
+  await input.press('ArrowUp');
+  await expect(input).toHaveValue('get -w /markup');
+  await enter('delete /markup');
+  await expect(output).toContainText('type:NodeDeleted path:/markup');
+  expect(await violationsIn(page, { part: '[data-testid=dialog-console]' })).toEqual([]);
+  await expect(async () => {
+    await page.getByTestId('stepBack').click();
+    expect(await output.textContent()).not.toContain('path:/markup');
+  }).toPass({ intervals: [0] });
+  await expect(output).toContainText('Created /markup');
+  await input.press('Escape');
+  await expect(dialog).toBeHidden();
+});
+
+test('the panels, the history and zoo.cfg are accessible, and a wrong zoo.cfg is not lost', async ({ page }) => {
+  await page.goto('/#scenario=session-stale-read');
+  await expect(stage(page)).toBeVisible();
+  await toEnd(page);
+  for (const tab of ['znodes', 'processors', 'votes']) {
+    await page.locator(`#inspector-tab-${tab}`).click();
+    expect(await violationsIn(page, { part: '[data-testid=inspector]' }), tab).toEqual([]);
+  }
+  await page.getByTestId('open-overview-consistency').click();
+  const history = page.getByTestId('dialog-consistency');
+  await expect(history).toContainText('sequentially consistent, but not linearizable');
+  await expect(history).toContainText('It missed “set /x new”');
+  expect(await violationsIn(page, { part: '[data-testid=dialog-consistency]' })).toEqual([]);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('open-overview-zoo-cfg').click();
+  const editor = page.getByTestId('dialog-zoo-cfg');
+  await editor.getByRole('textbox').fill('server.8=a:1:2\nserver.9=b');
+  await page.keyboard.press('Escape');
+  await page.getByTestId('open-overview-zoo-cfg').click();
+  await expect(editor).toContainText('Line 2: “b” does not fit.');
+  expect(await violationsIn(page, { part: '[data-testid=dialog-zoo-cfg]' })).toEqual([]);
+  await editor.getByRole('textbox').fill('server.8=a:1:2\nserver.9=b:1:2');
+  await editor.getByRole('button', { name: 'Start this cluster' }).click();
+  await expect(stage(page).locator('[data-process="S9"]')).toBeVisible();
+});

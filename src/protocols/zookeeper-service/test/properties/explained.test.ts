@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import { hasText } from '../../../../i18n/translator';
+import type { Sentence, Subject } from '../../../../kernel/describe';
+import { rewind, worldAfter, worldAt } from '../../../../kernel/run';
+import { isEventful } from '../../../../kernel/story';
+import type { Step } from '../../../../kernel/trace';
+import { slice, toArray } from '../../../../kernel/vector';
+import { dialect } from '../../explain/dialect/dialect';
+import { explainer } from '../../explain/explainer';
+import { portrait } from '../../explain/portrait';
+import { story } from '../../explain/story/story';
+import type { Service } from '../../model/state';
+import { type Run, randomRuns } from './chaos';
+import { traits } from './setups';
+import { judge } from './verdict';
+
+const runsPerTrait = 2;
+
+describe('a random run can be told and explained', () => {
+  it.each(traits)('with the trait %s', (trait) => {
+    const ids = new Set<string>();
+    for (const { trace: shaken } of randomRuns({ from: 10 * traits.indexOf(trait), count: runsPerTrait, trait })) {
+      const { trace } = judge(shaken);
+      let world = worldAt(trace, -1);
+      for (const step of slice(trace.steps)) {
+        const before = world;
+        world = worldAfter(trace, world, step);
+        if (!isEventful(step, before, story)) continue;
+        const past = rewind(trace, step.index, { world, ghost: null });
+        for (const sentence of [...told(past, step), ...(step.index % 10 === 0 ? answered(past) : [])])
+          if (sentence) ids.add(sentence.id);
+      }
+      expect(dialect.facts(trace)).toHaveProperty('clients.length', trace.setup.config.clients.length);
+    }
+    expect(ids.size).toBeGreaterThan(30);
+    expect([...ids].filter((id) => !hasText('en', id) || !hasText('zh-CN', id))).toEqual([]);
+  });
+});
+
+function told(past: Run, step: Step<Service>): readonly (Sentence | null | undefined)[] {
+  const { world } = past.head;
+  for (const process of world.processes) portrait.process(process, world);
+  for (const effect of step.effects) if (effect.type === 'send') portrait.message(effect.message, past.setup);
+  return [
+    ...story.claims(past).flatMap(({ says, because, chapter, terms }) => [says, because, chapter, ...terms]),
+    ...world.processes
+      .map((process) => story.place(process, world))
+      .flatMap(({ called, stance }) => [called, ...stance.filter((each) => 'id' in each)]),
+    ...[story.period(world), ...portrait.narrate(past, step)],
+    ...step.effects.map((each) =>
+      each.type === 'because' ? explainer.otherwise(past, step, each.rule, each.facts) : null,
+    ),
+  ];
+}
+
+function answered(past: Run): readonly Sentence[] {
+  const { world } = past.head;
+  const subjects: readonly Subject[] = [
+    ...world.processes.map(({ id }) => ({ type: 'process', id }) as const),
+    ...toArray(world.requests).map(({ id }) => ({ type: 'request', id }) as const),
+    { type: 'whole' },
+  ];
+  return subjects
+    .flatMap((about) => explainer.questions(past, world, about))
+    .flatMap((question) => [
+      question.asked,
+      ...explainer.answer(past, world, question).map(({ sentence }) => sentence),
+    ]);
+}

@@ -1,0 +1,89 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import { processId } from '../../../kernel/ids';
+import type { Trace } from '../../../kernel/trace';
+import { handoutInput } from '../../../pictures/picture-fixture';
+import { playerOf, stillClock } from '../../../player/player-fixture';
+import { endOf } from '../../../player/timeline';
+import { measure } from '../../../views/story/measures';
+import { PrintedStage } from '../../../views/story/stage/printed-stage';
+import { sceneries } from '../../../views/story/stage/scenery';
+import { entries } from '../entries';
+import type { Service } from '../model/state';
+import { countdownsIn } from '../panels/stage/countdowns';
+import { rowOf } from '../panels/stage/layout';
+import { scenery } from '../panels/stage/scenery';
+
+const runOf = (znodes: string, commands: string, end = 'run settled') =>
+  handoutInput(
+    playerOf(
+      `---\nservers: 3\nclients: {A: {timeout: 4s}, B: {}}\nznodes: ${znodes}\n---\nrun settled\n${commands}\n${end}\n`,
+      stillClock(),
+      entries[0],
+    ),
+  );
+
+/** The words in the picture at the end of a run. */
+function wordsOf(...run: Parameters<typeof runOf>): string {
+  const part = runOf(...run);
+  sceneries.set(part.entry.story, scenery);
+  const markup = renderToStaticMarkup(<PrintedStage {...part} now={endOf(part.trace)} />);
+  return markup.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
+}
+
+const line = 'A recipe lock\nrun settled\nB recipe lock\nrun settled';
+
+it.each([
+  ['owners and watches', line, '/lock n-0 of A B watches n-1 of B'],
+  ['an expired session', `${line}\npause A`, 'n-0 of A deleted with its session'],
+  ['what a silent client believes', `${line}\npause A`, 'A silent thinks it has the lock session expired'],
+  ['who has deleted a znode', 'B delete /lock', '/lock deleted by B'],
+  ['a watch on a missing znode', 'A stat -w /b', '/b does not exist A watches'],
+  ['that a holder has lost its znode', `${line}\nB delete /lock/n-0000000000`, 'thinks it has the lock'],
+  ['an ACL', 'A setAcl /lock ip:10.0.0.1:r', 'ip:10.0.0.1:r'],
+  ['the last reply', 'A get /b', 'get /b: NONODE'],
+  ['that nobody runs the timeouts', 'crash S1\ncrash S2\nrun 100ms\npause A', 'session on hold'],
+])('the stage shows %s', (_, commands, words) => {
+  expect(wordsOf('{/lock: ""}', commands)).toContain(words);
+});
+
+it('the stage shows the changed znode of a large tree, and counts the others', () => {
+  const words = wordsOf('{/q: {children: 10000}}', 'A set /q/n-0000007777 x');
+  const shown = words.slice(words.indexOf(' /q '), words.indexOf(' more')).match(/n-\d+/g) ?? [];
+  expect(words).toContain('n-7777 = x');
+  expect(words).toContain(`and ${10_000 - shown.length} more`);
+});
+
+it('the countdown of a silent client ends when its session expires', () => {
+  const trace = runOf('{}', 'pause A').trace as Trace<Service>;
+  const expiry = trace.milestones.tail.find(({ milestone }) => milestone === 'sessionExpired');
+  const client = trace.setup.processes.find(({ name }) => name === 'A');
+  const last = client && countdownsIn(trace).get(client.id)?.at(-1);
+  expect(Math.abs((last?.end ?? 0) - (expiry?.at ?? Number.NaN))).toBeLessThan(10);
+});
+
+it.each([1440, 390])('no two boxes overlap, and all are on the page, at a width of %i', (width) => {
+  const measures = measure({ width, height: width > 390 ? 900 : 844 }, false);
+  for (const servers of [1, 3, 5, 9])
+    for (const clients of [0, 1, 2, 5, 9]) {
+      const seats = Array.from({ length: servers + clients }, (_, i) => ({
+        ...{ id: processId(i + 1), side: 0, hasDisk: i < servers },
+        group: i < servers ? '' : 'clients',
+      }));
+      const edges = [...new Map(rowOf(seats, measures).boxes.map((box) => [box.x, box])).values()]
+        .toSorted((a, b) => a.x - b.x)
+        .flatMap(({ x, width }) => [x, x + width]);
+      const all = [0, ...edges, measures.width];
+      expect(all).toEqual(all.toSorted((a, b) => a - b));
+    }
+});
+
+it('the stage shows the old copy of a server that is behind', () => {
+  const words = wordsOf('{/x: old}', 'latency S3 S1 900ms\nA set /x new\nrun 100ms\nB get /x', '');
+  expect(words).toContain('/x = new · S1 still has “old”');
+});
+
+it('the time line says that a dead holder blocks the others', () => {
+  const { entry, trace } = runOf('{/lock: ""}', `${line}\ncrash A\nrun 1s`, '');
+  expect(entry.story.period(trace.head.world)).toEqual({ id: 'zookeeper.service.period.dead', values: { name: 'A' } });
+});

@@ -1,0 +1,148 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { entries as all } from '../../../cli/entries';
+import { createTranslator } from '../../../i18n/translator';
+import type { Sentence } from '../../../kernel/describe';
+import { toArray } from '../../../kernel/vector';
+import { perform } from '../../../scenario/play';
+import { tell } from '../../../story/telling';
+import { scriptOf } from '../../shared/test/script';
+import { explanations } from '../explain';
+
+const [english, chinese] = [createTranslator('en'), createTranslator('zh-CN')];
+const limits = [
+  { t: english, claim: 56, reason: 85 },
+  { t: chinese, claim: 22, reason: 40 },
+];
+
+/** An id without a text is returned as it is. */
+const unfit = (first: Sentence, others: readonly (Sentence | null)[]): readonly string[] =>
+  limits.flatMap(({ t, claim, reason }) =>
+    [first, ...others]
+      .map((sentence) => (sentence === null ? '' : t(sentence)))
+      .filter((text, i) => text.length > (i === 0 ? claim : reason) || text.includes('zookeeper.')),
+  );
+
+/** Each claim with its reason, in English. All sentences must fit the page in both languages. */
+function toldIn(text: string) {
+  const script = scriptOf(text, all);
+  const { trace } = perform(script);
+  const claims = toArray(tell(trace, script.entry.story).scenes).map(({ claim }) => claim);
+  expect(claims.flatMap(({ says, because, terms }) => unfit(says, [because, ...terms]))).toEqual([]);
+  const lines = claims.map(({ says, because }) => `${english(says)} ${because ? english(because) : ''}`);
+  return { trace, claims, lines, text: lines.join('\n') };
+}
+
+const shipped = (id: string) => toldIn(readFileSync(new URL(`../scenarios/${id}.txt`, import.meta.url), 'utf8'));
+const clients = 'clients: {A: {servers: [S1], timeout: 4s}, B: {servers: [S2]}}';
+const toldAfter = (...commands: readonly string[]) =>
+  toldIn(
+    [
+      '---',
+      'servers: 3',
+      clients,
+      'znodes: {/x: old}',
+      '---',
+      ...['', ...commands].map((each) => `${each}\nrun settled`),
+    ].join('\n'),
+  );
+
+describe('the story of the service', () => {
+  it('hands the lock over in the order of its causes', () => {
+    const said = shipped('lock-holder-silent').claims.map(({ says }) => english(says).replace(/[\d.]+ s/, '… s'));
+    expect(said.slice(said.indexOf('B waits for n-0.') + 1, said.indexOf('B has the lock.') + 2)).toEqual([
+      'A falls silent, but its session is still open.',
+      'No sign of A for … s. Its session expires.',
+      'Node n-0 is deleted with the session of A.',
+      'B hears that n-0 is gone.',
+      'B has the lock.',
+      'A wakes up and still thinks it has the lock.',
+    ]);
+  });
+
+  it.each([
+    ['lock-herd', /is too late, and must wait again/],
+    ['lock-reply-lost', /cannot know whether its write was done.*does not create two/s],
+    ['session-stale-read', /“old” from \/x\. That is old data/],
+    ['watch-missed-znode', /came and went while it was away/],
+    ['znode-limits', /too large a packet/],
+  ])('tells the point of %s', (id, point) => {
+    expect(shipped(id).text).toMatch(point);
+  });
+
+  it('says that a watch is used up only while it is not set again', () => {
+    const { lines } = toldAfter('A get -w /x', 'B set /x 1', 'B set /x 2', 'A get -w /x', 'B set /x 3');
+    const writes = lines.filter((line) => line.startsWith('B has set'));
+    expect(writes.map((line) => line.includes('A is not notified'))).toEqual([false, true, false]);
+  });
+
+  it('does not promise an event after a read that has failed', () => {
+    expect(toldAfter('A get -w /y').lines.at(-1)).toMatch(/sets no watch/);
+    expect(toldAfter('A stat -w /y').lines.at(-1)).toMatch(/will tell A/);
+  });
+
+  it('names all calls that a client sends at once', () => {
+    expect(toldAfter('A set /x 1\nA get /x').text).toMatch(/A sends two calls at once.* set \/x, get \/x\./);
+  });
+
+  it('gives the calls of all clients the same chapter', () => {
+    const titles = toldAfter('A get /x', 'B get /x').claims.flatMap(({ chapter }) => chapter ?? []);
+    expect(new Set(titles.map((title) => JSON.stringify(title))).size).toBe(2);
+  });
+
+  it('says that no majority is left only after the second crash', () => {
+    const deaths = toldAfter('crash S1', 'crash S2').lines.filter((line) => / dies\./.test(line));
+    expect(deaths.map((line) => line.includes('No majority'))).toEqual([false, true]);
+  });
+});
+
+describe('the explainer of the service', () => {
+  const { explainer } = explanations['zookeeper-service'];
+
+  function answerTo(question: string, ...commands: readonly string[]): string {
+    const { trace } = toldAfter(...commands);
+    const asked = explainer.questions(trace, trace.head.world, { type: 'whole' });
+    const found = asked.find((each) => english(each.asked) === question);
+    const answer = found === undefined ? [] : explainer.answer(trace, trace.head.world, found);
+    return answer.map(({ sentence }) => english(sentence)).join(' ');
+  }
+
+  it('tells a watch that waits from one that is used up', () => {
+    const question = 'Why has A had no new event about /x?';
+    expect(answerTo(question, 'A get -w /x')).toMatch(/has not fired/);
+    expect(answerTo(question, 'A get -w /x', 'B set /x 1')).toMatch(/has already fired/);
+  });
+
+  it('names the cut that keeps a client from its server', () => {
+    expect(answerTo('Why is A not connected?', 'cut A S1')).toMatch(/The network to S1 is cut/);
+  });
+});
+
+describe('the story in corner cases', () => {
+  const pair = 'clients: {A: {servers: S1, timeout: 4s}, B: {servers: S3}}\nznodes: {/x: a}';
+  const linesOf = (commands: string, more = ''): string =>
+    toldIn(`---\nservers: 3\n${pair}\n${more}\n---\nrun settled\n${commands}\n`).lines.join('\n');
+
+  it.each([
+    ['isolate S3\nrun 8s', 'S3 tries to end the session of A, but cannot.'],
+    ['die A\ncrash S3\nrun 9s', 'The count began again with this leader.'],
+    ['A addWatch /x\nA get -w /x\nrun settled\nB set /x b\nrun settled', 'has replaced its lasting watch'],
+    ['A getAllChildrenNumber /x\nrun settled', 'S1 answers from its own memory: 0'],
+  ])('after %j says “%s”', (commands, sentence) => {
+    expect(linesOf(commands)).toContain(sentence);
+  });
+
+  it('says that a local session ends with the service of its server', () => {
+    expect(linesOf('crash S2 S3\nrun 1s', 'config: {localSessionsEnabled: on}')).toContain('was local to S1');
+  });
+
+  it('finds a stale read in a multi', () => {
+    const commands = 'cut S1 S3\nB create /y\nrun 100ms\nA multi get /y\nrun 100ms\nexpect history sequential';
+    const { scenes } = perform(scriptOf(`---\nservers: 3\n${pair}\n---\nrun settled\n${commands}\n`, all));
+    expect(scenes.at(-1)?.outcome).toMatchObject({ holds: true });
+  });
+
+  it.each(['shared-lock w', 'lock /l banana', 'lock l'])('refuses the recipe %s', (words) => {
+    expect(() => linesOf(`A recipe ${words}`)).toThrow();
+  });
+});
