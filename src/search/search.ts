@@ -32,8 +32,8 @@ const synonyms = [...english.same, ...chinese.same].map((phrases) => ({ phrases,
 /** People ask about these, but few runs are about them. An answer must mention them. */
 const subjects = `${english.subjects}, ${chinese.subjects}`.split(', ');
 /**
- * These mean something else in each protocol: a row lock of 2PC says nothing about a lock in ZooKeeper. Only a run of the meant
- * protocol that mentions the topic is even near.
+ * These mean something else in each protocol: a row lock of 2PC says nothing about a lock in ZooKeeper. Only a run of the current
+ * or the main protocol that mentions the topic is even near.
  */
 const ownTopics = new RegExp(`${english.ownTopics}|${chinese.ownTopics}`, 'i');
 /** "What is a partition?" is not a wish to split the network. */
@@ -241,7 +241,7 @@ function searchWhole(index: SearchIndex, query: string, { least = 'one word', pr
   const shareOfProtocol = protocolsMeant(asked, protocol ?? main, main);
   const candidates = findables.filter((findable) => shareOfProtocol(findable) > 0);
   const [topic] = ownTopics.exec(query) ?? [];
-  const meant: readonly Findable['protocol'][] = asked.length > 0 ? asked : [protocol ?? main];
+  const meant: readonly Findable['protocol'][] = asked.length > 0 ? asked : [protocol, main].filter(Boolean);
   const queried = fitsWithoutSeams(termsOf(query), words);
   const terms = queried.map(({ fits }) => fits);
   // A rare word says more about what is meant than one that most candidates have.

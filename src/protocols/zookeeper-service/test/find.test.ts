@@ -23,6 +23,7 @@ describeSearch([
   ['how do watches work', 'watch-once'],
   ['Watcher 是一次性的吗', 'watch-once'],
   ['Curator listener', 'watch-listeners'],
+  ['lock holder dies', 'lock-holder-silent', 'Paxos'],
   ['节点有哪几种', 'znode-kinds'],
   ['watch fires once', 'watch-once'],
   ['addWatch', 'watch-once'],
