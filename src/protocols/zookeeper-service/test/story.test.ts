@@ -127,6 +127,10 @@ describe('the story in corner cases', () => {
     ['isolate S3\nrun 8s', 'S3 tries to end the session of A, but cannot.'],
     ['die A\ncrash S3\nrun 9s', 'The count began again with this leader.'],
     ['A addWatch /x\nA get -w /x\nrun settled\nB set /x b\nrun settled', 'has replaced its lasting watch'],
+    ['crash A\nstart A\nrun 8s', 'An earlier session of A expires.'],
+    ['crash A\nstart A', 'A starts, without a session.'],
+    ['A recipe master\nrun 1s\ncrash A\nstart A\nrun 1s\nA recipe master\nrun 1s', 'of its own earlier session'],
+    ['A ls -w /x\nrun settled', 'when a child comes or goes'],
     ['A getAllChildrenNumber /x\nrun settled', 'S1 answers from its own memory: 0'],
   ])('after %j says “%s”', (commands, sentence) => {
     expect(linesOf(commands)).toContain(sentence);

@@ -172,7 +172,8 @@ function readClaim(event: Event, values: Facts, isWatching: boolean): Claim {
   const { call, error, server = null } = values;
   const value = shortValue(call === 'getChildren' ? String(values.value ?? '').replaceAll(' ', ', ') : values.value);
   const found = call === 'getChildren' ? (value === '' ? 'childless' : call) : value ? 'data' : 'empty';
-  const watch = !isWatching ? 'none' : error === null || call === 'exists' || call === 'listen' ? 'set' : 'unset';
+  const isSet = error === null || call === 'exists' || call === 'listen';
+  const watch = !isWatching ? 'none' : !isSet ? 'unset' : call === 'getChildren' ? 'children' : 'set';
   const kind = error !== null ? 'missing' : call === 'exists' ? call : found;
   const read = told(
     event,

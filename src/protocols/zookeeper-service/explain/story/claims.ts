@@ -102,6 +102,7 @@ function actClaim(past: Past<Service>, event: Event | null): Claim | null {
   if (act.type === 'request' && process?.kind === 'client')
     return told(event, 'cannotCall', { kind: process.status === 'paused' ? 'paused' : 'down' });
   if (act.type === 'crash' && process?.kind !== 'client') return serverDeath(event) ?? plain;
+  if (act.type === 'start' && process?.kind === 'client') return told(event, 'clientStarts', {});
   const client = lastKnown(process);
   const { state } = sessionOf(event.world, process);
   if (client === null || hasEnded(client) || state === 'none' || state === 'closed') return plain;

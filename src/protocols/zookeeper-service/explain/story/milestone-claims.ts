@@ -6,7 +6,7 @@ import { about } from '../../../shared/story';
 import { hasEnded } from '../../model/client/state';
 import { servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
-import { canCommit, clipped, type Milestone, ownerOf, sessionOf, shortPath } from '../overview';
+import { canCommit, clipped, lastKnown, type Milestone, ownerOf, sessionOf, shortPath } from '../overview';
 import { replyClaim } from './call-claims';
 import { clientIn, type Event, lastBefore, told } from './event';
 import { recipeIn, say, secondsOf, shown } from './say';
@@ -53,6 +53,7 @@ export function milestoneClaim(event: Event, milestone: string, facts: Facts): C
       return holdClaim(event, facts, path);
     case 'shows': {
       const { key, value } = shown({ key: String(facts.key), value: String(facts.value) });
+      if (key === 'follows' && value === name(event.actor)) return told(event, 'followsItself', {});
       return told(
         event,
         `shows.${key}`,
@@ -117,6 +118,7 @@ function sessionEnd(event: Event, milestone: string, facts: Facts): Claim {
   const name = clipped(ownerOf(event.world, String(facts.session)), 8);
   const owner = clientsIn(event.world).find(({ id }) => nameIn(event.world, id) === name);
   const more = { about: about(owner?.id ?? event.actor) };
+  const isEarlier = owner !== undefined && lastKnown(owner)?.session !== facts.session;
   if (milestone === 'sessionExpired') {
     const values = {
       name,
@@ -129,6 +131,7 @@ function sessionEnd(event: Event, milestone: string, facts: Facts): Claim {
     const isWrite = server !== null && mapGet(server.tree.sessions, String(facts.session)) !== undefined;
     if (isWrite && !canCommit(event.world, server))
       return told(event, 'cannotExpire', { client: name }, { terms: [say('term.expiry')] });
+    if (isEarlier) return told(event, 'earlierExpired', { name }, more);
     const isNewCount = isWrite && event.step.at / 1000 - Number(facts.silence) - servingOf(server).since < 2;
     const terms = isWrite ? [say('term.expiry')] : [];
     return told(event, milestone, { ...values, isNewCount }, { ...more, chapter: 'expires', terms, isKey: true });
@@ -138,7 +141,7 @@ function sessionEnd(event: Event, milestone: string, facts: Facts): Claim {
   return told(
     event,
     milestone,
-    { ...facts, name, count: paths.length, path: shortPath(String(paths[0]), 11) },
+    { ...facts, name, isEarlier, count: paths.length, path: shortPath(String(paths[0]), 11) },
     { ...more, next, terms: [say('term.zxid')] },
   );
 }
@@ -151,7 +154,7 @@ function holdClaim(event: Event, { kind = null, lock, recipe }: Facts, path: str
       each.id !== actor && clientOf(each)?.program?.holds?.name === lock && sessionOf(world, each).state === 'expired',
   );
   const own = told(event, `holds.${kind}`, { path }, { chapter: `holds.${kind}`, isKey: rival !== undefined });
-  if (rival === undefined)
+  if (rival === undefined || clientOf(rival)?.program?.holds?.kind === 'shared')
     return {
       ...own,
       because: say('because.holds', { recipe: recipeIn(world, String(recipe)), kind }),

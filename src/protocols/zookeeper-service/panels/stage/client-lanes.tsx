@@ -17,13 +17,21 @@ import { type Countdown, countdownsIn } from './countdowns';
 export function ClientLanes(props: LanesProps): JSX.Element {
   const trace = usePlayer(currentTrace) as Trace<Service>;
   const countdowns = useMemo(() => countdownsIn(trace), [trace]);
+  const t = useWords();
+  const { layout } = props;
+  const labelSize = layout.type.duration * 0.85;
   return (
     <>
       {props.telling.lanes.map((lane, i) =>
         trace.setup.processes[i]?.kind === 'client' ? (
           <g key={lane.id}>
             <path className="service-teeth" d={teeth(countdowns.get(lane.id) ?? [], i, props)} />
-            <Stances {...props} lane={lane} top={laneTop(props.layout, i)} />
+            {laneTop(layout, i) - laneTop(layout, i - 1) - layout.bar > 1.4 * labelSize && (
+              <text className="service-note" x={layout.names[0]?.x} y={laneTop(layout, i) - 5} fontSize={labelSize}>
+                {t('zookeeper.service.stage.session')}
+              </text>
+            )}
+            <Stances {...props} lane={lane} top={laneTop(layout, i)} />
           </g>
         ) : null,
       )}
