@@ -1,3 +1,4 @@
+import { refusedPaths } from '../../../zookeeper/test/conformance/data-tree-vectors';
 import { digestOf } from '../../model/tree/acl';
 import { quotaText, readQuota } from '../../model/tree/quota';
 import { bytes } from './errors';
@@ -14,21 +15,6 @@ const all = 'world:anyone:cdrwa';
 export function treeVectors(): readonly Row[] {
   const clients = { A: { servers: [1] }, B: { servers: [3], raw: true } };
   const vector = vectorsWith({ clients, config: { extendedTypesEnabled: true, checkInterval: 100 } });
-  const badPaths = [
-    '',
-    '//',
-    '///',
-    '/./',
-    '/foo/.',
-    '/../',
-    '/foo/../',
-    '/foo/./',
-    '/foo/..',
-    '/\u0001foo',
-    '/foo/bar/',
-    '/foo//bar',
-    'foo',
-  ];
   return [
     outside('E01', 'a request that cannot be read', bytes),
     vector('E02', 'setData on the empty path', ['B set "" x => BADARGUMENTS']),
@@ -71,7 +57,7 @@ export function treeVectors(): readonly Row[] {
       'E23',
       'paths that a client refuses, and prefixes of sequential names',
       [
-        ...badPaths.map((path) => `A create ${JSON.stringify(path)} => BADARGUMENTS`),
+        ...refusedPaths.map((path) => `A create ${JSON.stringify(path)} => BADARGUMENTS`),
         ...['A create /a', ...['/a/', '/a/.', '/a/..'].map((path) => `A create -s ${path}`)],
         ...['/a//', '/a/./', '/a/../'].map((path) => `A create -s ${path} => BADARGUMENTS`),
       ],

@@ -57,7 +57,7 @@ function descendants({ tree }: Server, path: string): number {
   ).length;
 }
 
-const refusedPaths = [
+export const refusedPaths = [
   '',
   '//',
   '///',
