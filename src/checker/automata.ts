@@ -1,5 +1,7 @@
 import type { ConnectionId, ProcessId } from '../kernel/ids';
 import type { Bounds } from '../kernel/model';
+import type { Effect, ProtocolTypes } from '../kernel/protocol';
+import type { ClientRequest } from '../kernel/world';
 import { Interner } from './intern';
 import {
   type Arrival,
@@ -9,14 +11,18 @@ import {
   cutShort,
   type Dial,
   ownSteps,
+  refereeOf,
   ringing,
   type Span,
   type Stimulus,
+  seen,
   toTheEnd,
 } from './local';
 
+type Any = ProtocolTypes;
+
 /** A value with a number that fits into a cell of a row. */
-interface Numbered<T> {
+export interface Numbered<T> {
   readonly number: number;
   readonly value: T;
 }
@@ -44,6 +50,9 @@ export class Table<T extends object, N extends Numbered<T>> {
   }
 }
 
+export const numbering = <T extends object>(interner: Interner): Table<T, Numbered<T>> =>
+  new Table(interner, (value, number) => ({ value, number }));
+
 export type Signal = Numbered<Stimulus>;
 
 /** A state of the automaton of one process. */
@@ -61,8 +70,8 @@ export interface Local extends Numbered<Body> {
   choices: Map<number, readonly Signal[]> | null;
   /** By the number of a link: the link without the messages that this process would ignore. */
   sifted: Map<number, number> | null;
-  /** The number of what the auditor sees of it, or 0 if that is not known yet. */
-  sight: number;
+  /** The number of what the referee sees of it. */
+  readonly sight: number;
 }
 
 /** A transition of that automaton. */
@@ -77,15 +86,21 @@ export interface Reaction {
   readonly sent: readonly { readonly to: number; readonly signal: Signal }[];
   readonly dials: readonly Dial[];
   readonly clocks: Numbered<Beat['spans']> | null;
-  /** Only the first reactions keep their steps, because they take most of the memory. */
-  readonly beats: readonly Beat[] | null;
-  /** What the auditor has said about it: for the first ghost, and for all others. */
-  firstGhost: number;
-  firstVerdict: Verdict | null;
-  verdicts: Map<number, Verdict> | null;
+  /** What the referee has to judge, and what it sees of the process at that step. */
+  readonly deeds: readonly Numbered<Charge>[];
+  /** The request that it takes and the answers that it gives, or null. */
+  readonly dealings: Numbered<Dealings> | null;
 }
-/** The number of the next ghost, or a question about another process that decides it. */
-export type Verdict = number | { readonly position: number; readonly bySight: Map<number, Verdict> };
+
+export interface Charge {
+  readonly deed: unknown;
+  readonly sight: number;
+}
+export interface Dealings {
+  readonly self: ProcessId;
+  readonly asked: Pick<ClientRequest<Any>, 'id' | 'request'> | null;
+  readonly replies: readonly Extract<Effect<Any>, { readonly type: 'reply' }>[];
+}
 
 /** The timers of a process that keep time. */
 export interface Clock extends Numbered<Readonly<Record<string, Span>>> {
@@ -114,8 +129,7 @@ export const emptyLink = 0;
 /** A link that is cut takes nothing. */
 export const cutLink = 1;
 
-const reactionsWithBeats = 30_000;
-const bytesPer = { reaction: 350, beats: 2000, local: 500, link: 500, entry: 40 } as const;
+const bytesPer = { reaction: 350, local: 500, link: 500, entry: 40 } as const;
 
 /** The machines as automata that grow on demand. XState runs once for each state of a process and each event. */
 export class Automata {
@@ -124,6 +138,7 @@ export class Automata {
   readonly locals: Table<Body, Local>;
   readonly clocks: Table<Clock['value'], Clock>;
   readonly links: Table<Link['value'], Link>;
+  readonly sights: Table<readonly [unknown], Numbered<readonly [unknown]>>;
   reactions = 0;
   /** Whether a process is down in any situation so far. */
   hasDown = false;
@@ -131,6 +146,8 @@ export class Automata {
   entries = 0;
   readonly cast: Cast;
   readonly #changes: Table<Beat['spans'], Numbered<Beat['spans']>>;
+  readonly #charges: Table<Charge, Numbered<Charge>>;
+  readonly #dealings: Table<Dealings, Numbered<Dealings>>;
   readonly #timers: Bounds['timers'];
   readonly #most: Readonly<Record<string, number>>;
 
@@ -141,8 +158,11 @@ export class Automata {
     // Every state contains the configuration. This way it is read only once.
     this.cast = { model, setup: { ...setup, config: interner.of(setup.config) } };
     [this.#timers, this.#most] = [timers, most];
-    this.signals = new Table(interner, (value, number) => ({ value, number }));
-    this.#changes = new Table(interner, (value, number) => ({ value, number }));
+    this.signals = numbering(interner);
+    this.sights = numbering(interner);
+    this.#changes = numbering(interner);
+    this.#charges = numbering(interner);
+    this.#dealings = numbering(interner);
     this.locals = new Table(interner, (value, number) => this.#local(value, number));
     this.clocks = new Table(interner, (value, number) => this.#clock(value, number));
     this.links = new Table(interner, (value, number) => this.#link(value, number));
@@ -154,9 +174,7 @@ export class Automata {
   bytes(): number {
     const tables =
       this.locals.all.length * bytesPer.local + (this.links.all.length + this.clocks.all.length) * bytesPer.link;
-    const reactions =
-      this.reactions * bytesPer.reaction + Math.min(this.reactions, reactionsWithBeats) * bytesPer.beats;
-    return this.interner.bytes + tables + reactions + this.entries * bytesPer.entry;
+    return this.interner.bytes + tables + this.reactions * bytesPer.reaction + this.entries * bytesPer.entry;
   }
 
   position(id: ProcessId): number {
@@ -195,8 +213,7 @@ export class Automata {
     return cuts;
   }
 
-  beatsOf({ beats, from, signal, cut }: Reaction): readonly Beat[] {
-    if (beats !== null) return beats;
+  beatsOf({ from, signal, cut }: Reaction): readonly Beat[] {
     if (cut === -1) return toTheEnd(this.cast, from.value, signal.value);
     return cutShort(this.cast, from.value, signal.value)[cut] as readonly Beat[];
   }
@@ -284,14 +301,21 @@ export class Automata {
       cuts: null,
       choices: null,
       sifted: null,
-      sight: 0,
+      sight: this.#sightOf(value),
     };
+  }
+
+  #sightOf(body: Body): number {
+    return this.sights.of([refereeOf(this.cast.model).see(seen(body), body.memory)]).number;
   }
 
   #reaction(from: Local, signal: Signal, cut: number, beats: readonly Beat[]): Reaction {
     const { after } = beats[beats.length - 1] as Beat;
     const spans = beats.flatMap((each) => Object.entries(each.spans)).filter(([timer]) => this.keepsTime(timer));
     const sent = beats.flatMap((each) => each.sent);
+    const asked = signal.value.kind === 'request' ? { id: signal.value.id, request: signal.value.request } : null;
+    const replies = beats.flatMap(({ effects }) => effects.filter((effect) => effect.type === 'reply'));
+    this.reactions++;
     return {
       from,
       signal,
@@ -301,10 +325,10 @@ export class Automata {
       sent: sent.map(({ to, arrival }) => ({ to: this.position(to), signal: this.signals.of(arrival) })),
       dials: after.state === null ? [] : beats.flatMap(({ dials }) => dials),
       clocks: spans.length === 0 ? null : this.#changes.of(Object.fromEntries(spans)),
-      beats: this.reactions++ < reactionsWithBeats ? beats : null,
-      firstGhost: -1,
-      firstVerdict: null,
-      verdicts: null,
+      deeds: beats.flatMap(({ deed, after }) =>
+        deed === null ? [] : this.#charges.of({ deed, sight: this.#sightOf(after) }),
+      ),
+      dealings: asked === null && replies.length === 0 ? null : this.#dealings.of({ self: after.self, asked, replies }),
     };
   }
 

@@ -35,7 +35,7 @@ export type Finding = Progress & {
         readonly what: string;
         /** The moves of the path. It is a shortest one, unless a random run has found it. */
         readonly steps: number;
-        /** The kernel and the auditor of the page have confirmed this run. Null if they could not follow the path. */
+        /** The kernel and its auditor have confirmed this run. Null if they could not follow the path. */
         readonly run: Recipe<Any> | null;
       }
   );

@@ -4,10 +4,11 @@ import { type ConnectionId, connectionId, instant, type ProcessId, stepIndex } f
 import { inFlight } from '../kernel/intervene';
 import type { Bounds, Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Remembered } from '../kernel/referee';
 import type { Trace } from '../kernel/trace';
-import { toArray } from '../kernel/vector';
+import { toArray, vectorOf } from '../kernel/vector';
 import { isRunning, type Process, type World } from '../kernel/world';
-import { Audit, type Memory } from './audit';
+import { Audit, type Past } from './audit';
 import { Automata, type Clock, cutLink, emptyLink, type Link, type Local, type Reaction } from './automata';
 import { type Arrival, type Body, closing, type Dial, type Span, type Stimulus } from './local';
 import { Row } from './row';
@@ -29,7 +30,7 @@ const firstName = 1_000_000;
 const dialsPerLink = 20;
 
 /**
- * A cluster in a row: a cell for the state of each process, one for its timers, one for the memory of the run, one for the faults
+ * A cluster in a row: a cell for the state of each process, one for its timers, one for the past of the run, one for the faults
  * that are left, and one for each link that is in use.
  */
 export class Cluster {
@@ -37,7 +38,7 @@ export class Cluster {
   readonly size: number;
   readonly automata: Automata;
   readonly audit: Audit;
-  readonly memoryColumn: number;
+  readonly pastColumn: number;
   readonly budgetColumn: number;
   /** The counters that have kept the search from a situation. */
   readonly exceeded = new Set<string>();
@@ -56,12 +57,12 @@ export class Cluster {
     const { world } = start.head;
     const size = world.processes.length;
     [this.size, this.#start] = [size, start];
-    [this.memoryColumn, this.budgetColumn, this.#width] = [2 * size, 2 * size + 1, 2 * size + 2];
+    [this.pastColumn, this.budgetColumn, this.#width] = [2 * size, 2 * size + 1, 2 * size + 2];
     this.row = new Row(this.#width + size * size + 1);
     this.#columns = new Int32Array(size * size).fill(this.row.cells.length - 1);
     this.#sifts = model.isSpent !== undefined || Object.values(model.protocol.channels).includes('stream');
     this.automata = new Automata({ model, setup: start.setup }, bounds.timers, mostOf(model, world, bounds));
-    this.audit = new Audit(this.automata, world, (position) => this.local(position), keepsAnswers);
+    this.audit = new Audit(this.automata, (position) => this.local(position).sight, keepsAnswers);
   }
 
   local(position: number): Local {
@@ -72,8 +73,8 @@ export class Cluster {
     return this.automata.clocks.all[this.row.cells[this.size + position] as number] as Clock;
   }
 
-  memory(): Memory {
-    return this.audit.memories.all[this.row.get(this.memoryColumn)]?.value as Memory;
+  past(): Past {
+    return this.audit.pasts.all[this.row.get(this.pastColumn)]?.value as Past;
   }
 
   /** A link that was never used has the last column, which stays empty. */
@@ -97,11 +98,12 @@ export class Cluster {
 
   /** The situation as a world of the kernel, for a goal. It has no time and no messages. */
   world(): World<Any> {
-    const world = this.audit.world(this.memory());
+    const { world } = this.#start.head;
+    const processes = world.processes.map((process, position) => processWith(this.local(position).value, process));
     const links = world.links.map((row, from) =>
       row.map((link, to) => (this.link(from, to) === cutLink ? { ...link, cut: true } : link)),
     );
-    return { ...world, links };
+    return { ...world, processes, links, requests: vectorOf(this.past().requests) };
   }
 
   isQuiet(): boolean {
@@ -138,16 +140,16 @@ export class Cluster {
   begin(): void {
     const { automata, row, size } = this;
     const { world, ghost } = this.#start.head;
+    const { memories, broken } = ghost as Remembered;
     for (let column = 0; column < row.width; column++) row.set(column, 0);
     for (const [position, process] of world.processes.entries()) {
-      row.set(position, automata.localOf(bodyOf(process)).number);
+      row.set(position, automata.localOf(bodyOf(process, memories[position])).number);
       const spans = spansOf(process, world).filter(([timer]) => automata.keepsTime(timer));
       row.set(size + position, automata.clocks.of(Object.fromEntries(spans)).number);
       for (const [to, link] of (world.links[position] ?? []).entries())
         if (link.cut) this.setLink(position, to, cutLink);
     }
-    const broken = toArray(this.#start.violations).map(({ invariant }) => invariant);
-    row.set(this.memoryColumn, this.audit.memories.of({ ghost, broken, requests: requestsOf(world) }).number);
+    row.set(this.pastColumn, this.audit.pasts.of({ broken, requests: requestsOf(world) }).number);
     const packets = inFlight(world).filter(({ isDoomed }) => !isDoomed);
     for (const packet of packets) this.#adopt(packet);
     // An answer to a dial opens the socket for which the packets behind it wait. So nothing is sifted before this.
@@ -185,7 +187,7 @@ export class Cluster {
       return false;
     }
     this.listener?.(reaction);
-    row.set(this.memoryColumn, this.audit.after(row.get(this.memoryColumn), reaction, position));
+    row.set(this.pastColumn, this.audit.after(row.get(this.pastColumn), reaction, position));
     row.set(position, local.number);
     if (clocks !== null) row.set(this.size + position, automata.changed(row.get(this.size + position), clocks));
     for (let i = 0; i < sent.length; i++) {
@@ -268,21 +270,44 @@ function mostOf({ counters = {} }: Model, { processes }: World<Any>, { growth }:
 }
 
 /** A paused process counts as running, because it can resume at any moment. */
-export function bodyOf(process: Process<Any>): Body {
+export function bodyOf(process: Process<Any>, memory: unknown): Body {
   const { id: self, disk } = process;
   if (!isRunning(process)) {
-    const down = { self, state: null, disk: disk.stable, writes: [], timers: [], sockets: {}, listening: [] };
+    const down = { self, memory, state: null, disk: disk.stable, writes: [], timers: [], sockets: {}, listening: [] };
     return process.incarnation === 0 ? { ...down, isNew: true } : down;
   }
   const open = [...process.sockets].filter(([, socket]) => socket.open);
   return {
-    ...{ self, state: process.state, disk: disk.stable },
+    ...{ self, memory, state: process.state, disk: disk.stable },
     writes: [disk.writing, disk.next].flatMap((write) => (write === null ? [] : [write.stable])),
     timers: Object.keys(process.timers).sort(),
     sockets: Object.fromEntries(open.map(([connection, { peer, channel }]) => [connection, { peer, channel }])),
     listening: process.listening.toSorted(),
   };
 }
+
+/** No spreads here: a goal asks for a world in every situation. */
+function processWith({ state, disk: stable }: Body, { id, kind, random }: Process<Any>): Process<Any> {
+  const disk = { stable, writing: null, next: null, slowness: 1 };
+  if (state === null) return { status: 'down', id, kind, disk, random, incarnation: 1, earlier: null, skew: 1 };
+  return {
+    status: 'up',
+    id,
+    kind,
+    disk,
+    random,
+    incarnation: 1,
+    earlier: null,
+    skew: 1,
+    state,
+    timers: noTimers,
+    sockets: noSockets,
+    listening: none,
+    waiting: none,
+    pending: none,
+  };
+}
+const [noTimers, noSockets, none] = [{}, new Map(), []] as const;
 
 /** What is left of each timer, in whole milliseconds. Processes start a microsecond apart, and that must not set them apart. */
 function spansOf(process: Process<Any>, { now }: World<Any>): readonly (readonly [string, Span])[] {
@@ -292,7 +317,7 @@ function spansOf(process: Process<Any>, { now }: World<Any>): readonly (readonly
   });
 }
 
-function requestsOf({ requests }: World<Any>): Memory['requests'] {
+function requestsOf({ requests }: World<Any>): Past['requests'] {
   const all = toArray(requests);
   const step = stepIndex(0);
   return all.map(({ outcome, ...request }) => ({

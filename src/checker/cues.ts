@@ -4,9 +4,8 @@ import type { MessageId, ProcessId } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
 import type { ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import type { World } from '../kernel/world';
-import { occurrenceOf } from './audit';
 import type { Reaction } from './automata';
-import { type Arrival, closing } from './local';
+import { type Arrival, type Beat, closing } from './local';
 import type { Move } from './moves';
 import type { ClusterSpace } from './space';
 
@@ -64,6 +63,12 @@ export const datagramsIn = (world: World<Any>, from: MessageId | 0 = 0) =>
     .sort((a, b) => a.id - b.id);
 type Datagram = InFlight<Any> & { readonly parcel: { readonly message: Any['message'] } };
 
+function actOf({ stimulus, before: { self: process } }: Beat): Act<Any> | null {
+  if (stimulus.kind === 'request') return { type: 'request', process, request: stimulus.request };
+  if (stimulus.kind === 'boot') return { type: 'start', process };
+  return stimulus.kind === 'crash' ? { type: 'crash', process } : null;
+}
+
 /** Walks along a path, and notes every step of a process and every fault. */
 export function cuesOf(
   { cluster, moves, row }: ClusterSpace,
@@ -90,10 +95,11 @@ export function cuesOf(
   cluster.listener = (reaction: Reaction): void => {
     const process = reaction.from.value.self;
     for (const [i, beat] of automata.beatsOf(reaction).entries()) {
-      const occurrence = occurrenceOf(beat);
-      if (occurrence?.type === 'act') cues.push({ type: 'act', key: keys.take('act'), process, act: occurrence.act });
-      if (occurrence?.type === 'event') {
-        const { event } = occurrence;
+      const act = actOf(beat);
+      const { stimulus } = beat;
+      if (act !== null) cues.push({ type: 'act', key: keys.take('act'), process, act });
+      else if (stimulus.kind !== 'goOn' && stimulus.kind !== 'dialling') {
+        const event = stimulus as ProcessEvent<Any>;
         const key = keyOf(process, event, 'take');
         const isEarly = i === 0 && event.kind === 'timer' && !automata.keepsTime(event.timer);
         cues.push(isEarly ? { type: 'early', key, process, timer: event.timer } : { type: 'event', key, process });

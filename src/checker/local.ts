@@ -2,6 +2,7 @@ import { assert } from '../kernel/assert';
 import { type ConnectionId, instant, type ProcessId } from '../kernel/ids';
 import type { Model } from '../kernel/model';
 import type { Effect, ProcessEvent, ProtocolTypes } from '../kernel/protocol';
+import type { Referee, Seen } from '../kernel/referee';
 import type { Setup } from '../kernel/world';
 
 type Any = ProtocolTypes;
@@ -17,6 +18,8 @@ export interface Body {
   readonly timers: readonly string[];
   readonly sockets: Readonly<Record<number, { readonly peer: ProcessId; readonly channel: string }>>;
   readonly listening: readonly string[];
+  /** What the referee remembers of it. */
+  readonly memory: unknown;
   /** It has never run. Its first start is no restart, so it can come at any moment. */
   readonly isNew?: true;
 }
@@ -47,6 +50,8 @@ export interface Beat {
   readonly effects: readonly Effect<Any>[];
   readonly sent: readonly { readonly to: ProcessId; readonly arrival: Arrival }[];
   readonly dials: readonly Dial[];
+  /** What the referee has to judge, or null. */
+  readonly deed: unknown;
   /** The timers that it has started. Null: stopped. */
   readonly spans: Readonly<Record<string, Span | null>>;
 }
@@ -74,11 +79,19 @@ export function ringing(timer: string): ProcessEvent<Any> {
     : { kind: 'timer', timer };
 }
 
+export function refereeOf({ protocol: { auditor } }: Model): Referee<Any> {
+  assert(auditor.referee !== undefined, 'a protocol with a model has a referee');
+  return auditor.referee;
+}
+
+export const seen = ({ self: id, state, disk }: Body): Seen<Any> => ({ id, state, disk });
+
 export function beat({ model, setup }: Cast, before: Body, stimulus: Stimulus): Beat {
   const { isNew: _, ...started } = before;
   const turn: Turn = { after: started, sent: [], dials: [], spans: {} };
   const { after } = turn;
   let effects: readonly Effect<Any>[] = [];
+  let event: ProcessEvent<Any> | null = null;
   if (stimulus.kind === 'crash') stop(turn);
   else if (stimulus.kind === 'dialling') setTimer(turn, dialTimer(stimulus), [stimulus.timeout, stimulus.timeout]);
   else if (stimulus.kind === 'boot') {
@@ -92,14 +105,17 @@ export function beat({ model, setup }: Cast, before: Body, stimulus: Stimulus): 
       stable,
     });
   } else if (stimulus.kind !== 'goOn') {
-    const event = stimulus as ProcessEvent<Any>;
+    event = stimulus as ProcessEvent<Any>;
     receive(turn, event);
     [after.state, effects] = model.protocol.step(before.state, event, instant(0));
   }
   const exit = effects.findIndex(({ type }) => type === 'exit');
   if (exit !== -1) effects = effects.slice(0, exit + 1);
   for (const effect of effects) perform(turn, effect);
-  return { before, after, stimulus, effects, sent: turn.sent, dials: turn.dials, spans: turn.spans };
+  const move = { before: seen(before), after: seen(after), event: event?.kind === 'request' ? null : event, effects };
+  const [memory, deed] = refereeOf(model).remember(before.memory, move);
+  after.memory = memory;
+  return { before, after, stimulus, effects, deed, sent: turn.sent, dials: turn.dials, spans: turn.spans };
 }
 
 /** What the host does before it hands an event to the process. */

@@ -36,7 +36,7 @@ export class Names {
 
   constructor({ ids, keyed, fixed }: Symmetry<ProtocolTypes>, alike: readonly number[], interner: Interner) {
     [this.#alike, this.#interner] = [alike, interner];
-    const all = { ids: [...ownIds, ...ids], keyed, fixed };
+    const all = { ids: [...ownIds, ...ids], keyed, fixed: ['memory', ...fixed] };
     this.#roles = new Map(
       Object.entries(all).flatMap(([role, fields]) => fields.map((field) => [field, role as Role])),
     );

@@ -47,7 +47,7 @@ export function spaceOf(runs: Runs, reductions: Reductions): ClusterSpace {
     list: () => (isOver?.(cluster) ? 0 : moves.list()),
     take: (move) => moves.take(moves.all[move] as Move),
     found() {
-      const { broken } = cluster.memory();
+      const { broken } = cluster.past();
       if (goal === null) return broken[known] ?? null;
       return (goal.isAtRest !== true || cluster.isQuiet()) && goal.isReached(cluster.world(), broken) ? goal.id : null;
     },

@@ -35,7 +35,7 @@ class Folder {
   /** The positions of the alike, and for each position its place among them, or -1. */
   readonly #positions: readonly number[];
   readonly #places: readonly number[];
-  readonly #kinds: Readonly<Record<'local' | 'link' | 'memory', Pick<Kind<object>, 'views' | 'renamed'>>>;
+  readonly #kinds: Readonly<Record<'local' | 'link' | 'past', Pick<Kind<object>, 'views' | 'renamed'>>>;
   readonly #orders = new Map<number, Order>();
   readonly #shuffles: (readonly (readonly number[])[])[] = [];
   readonly #prints: Int32Array;
@@ -50,11 +50,11 @@ class Folder {
     this.#places = Array.from({ length: size }, (_, position) => this.#positions.indexOf(position));
     const names = new Names(symmetry, alike, automata.interner);
     const { locals, links } = automata;
-    const { memories } = cluster.audit;
+    const { pasts } = cluster.audit;
     this.#kinds = {
       local: new Kind(cluster, names, locals, (body) => locals.of(body).number),
       link: new Kind(cluster, names, links, (arrivals) => automata.linkOf(arrivals)),
-      memory: new Kind(cluster, names, memories, (memory) => memories.of(memory).number),
+      past: new Kind(cluster, names, pasts, (past) => pasts.of(past).number),
     };
     this.#prints = new Int32Array(alike.length);
     this.#sorted = alike.map((_, place) => place);
@@ -92,7 +92,7 @@ class Folder {
     const { row, size } = cluster;
     const [prints, places] = [this.#prints, this.#places];
     let knowEachOther = false;
-    prints.set(this.#kinds.memory.views(row.get(cluster.memoryColumn)).prints);
+    prints.set(this.#kinds.past.views(row.get(cluster.pastColumn)).prints);
     for (let from = 0; from < size; from++) {
       const own = places[from] as number;
       const views = this.#kinds.local.views(row.get(from));
@@ -149,11 +149,11 @@ class Folder {
 
   #rename(sorted: readonly number[]): void {
     const cluster = this.#cluster;
-    const { row, size, memoryColumn } = cluster;
+    const { row, size, pastColumn } = cluster;
     const old = this.#old;
     const order = this.#orderOf(sorted);
     const { moved, back } = order;
-    row.set(memoryColumn, this.#kinds.memory.renamed(old[memoryColumn] as number, order));
+    row.set(pastColumn, this.#kinds.past.renamed(old[pastColumn] as number, order));
     for (let from = 0; from < size; from++) {
       const to = moved[from] as number;
       row.set(to, this.#kinds.local.renamed(old[from] as number, order));
@@ -193,7 +193,7 @@ class Folder {
   }
 }
 
-/** One kind of cell: states, links or memories. */
+/** One kind of cell: states, links or pasts. */
 class Kind<T extends object> {
   readonly #views: Views[] = [];
   readonly #renamed: Map<number, number>[] = [];

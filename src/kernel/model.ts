@@ -2,9 +2,9 @@ import type { Act } from './act';
 import type { ProcessId } from './ids';
 import type { MessageEvent, Protocol, ProtocolTypes, RuleId } from './protocol';
 import type { Trace } from './trace';
-import type { Process, Setup, World } from './world';
+import type { Setup, World } from './world';
 
-/** What the checker must know about a protocol besides its machines and its auditor. */
+/** What the checker must know about a protocol besides its machines and its referee. */
 export interface Model<P extends ProtocolTypes = ProtocolTypes> {
   readonly protocol: Protocol<P>;
   /** Timers that are steps of the process itself, such as the pause between two sends. */
@@ -25,12 +25,10 @@ export interface Model<P extends ProtocolTypes = ProtocolTypes> {
 
   /** The state without what can have no effect any more. The machine must go on from it in the same way. */
   essence?(state: P['state']): P['state'];
-  /** The fields of states and ghosts whose lists have no meaningful order. */
+  /** The fields of states whose lists have no meaningful order. */
   readonly sets?: readonly string[];
   /** Whether this message can never have an effect on this process again, even after a restart. */
   isSpent?(state: P['state'], arrival: MessageEvent<P['message']>): boolean;
-  /** What the auditor reads of a process during the step of another. By default it reads everything. */
-  see?(process: Process<P>): unknown;
   readonly symmetry?: Symmetry<P>;
   /**
    * Whether this process can send to that one before it hears from it, if no timer runs out. By default it can. Of two processes that
@@ -63,7 +61,7 @@ export interface Asked<P extends ProtocolTypes> {
   readonly request: P['request'];
 }
 
-/** Processes that can swap places, and the fields of states, messages and ghosts that name them. */
+/** Processes that can swap places, and the fields of states and messages that name them. */
 export interface Symmetry<P extends ProtocolTypes> {
   alike(setup: Setup<P>, requests: readonly Asked<P>[]): readonly ProcessId[];
   /** Every number below such a field is a process. */

@@ -1,4 +1,5 @@
 import type { ConnectionId, Duration, Instant, ProcessId, RequestId } from './ids';
+import type { Referee } from './referee';
 import type { Step } from './trace';
 import type { World } from './world';
 
@@ -123,6 +124,8 @@ export interface Violation {
 /** Checks the invariants after every step. What they need to know about earlier steps is in a ghost value. */
 export interface Auditor<P extends ProtocolTypes> {
   readonly invariants: readonly Invariant[];
+  /** What it is made from. The checker needs that. */
+  readonly referee?: Referee<P>;
   begin(world: World<P>): unknown;
   /** Returns the new ghost and the broken invariants. It runs for every step, so look only at what changed. */
   observe(

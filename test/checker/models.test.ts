@@ -3,20 +3,21 @@ import type { Automata, Local, Reaction } from '../../src/checker/automata';
 import type { Question } from '../../src/checker/check';
 import { bodyOf } from '../../src/checker/cluster';
 import { Interner } from '../../src/checker/intern';
-import { type Beat, type Body, beat, type Stimulus, toTheEnd } from '../../src/checker/local';
+import { type Beat, type Body, beat, refereeOf, type Stimulus, seen, toTheEnd } from '../../src/checker/local';
 import { finished, search } from '../../src/checker/search';
 import { spaceOf } from '../../src/checker/space';
 import type { Act } from '../../src/kernel/act';
 import { inFlight } from '../../src/kernel/intervene';
 import type { Model } from '../../src/kernel/model';
 import type { ProtocolTypes } from '../../src/kernel/protocol';
+import type { Remembered } from '../../src/kernel/referee';
 import { actorOf, begin, extend, repeat } from '../../src/kernel/run';
 import type { Step, Trace } from '../../src/kernel/trace';
 import { last } from '../../src/kernel/vector';
-import { type Process, processOf, type World } from '../../src/kernel/world';
+import { type Process, positionOf, type World } from '../../src/kernel/world';
 import { tryAct } from '../../src/protocols/shared/test/chaos';
 import { diceOf } from '../../src/protocols/shared/test/dice';
-import { ask, explore, plain, type Subject, subjects } from './fixture';
+import { ask, plain, type Subject, subjects } from './fixture';
 import { noLimits } from './labs/counts';
 
 type Any = ProtocolTypes;
@@ -73,10 +74,12 @@ describe.each(subjects)('the model of $id', (subject) => {
   const interner = new Interner(model.sets);
   const gist = (body: Body): Body =>
     interner.of(body.state === null ? body : { ...body, state: model.essence?.(body.state) ?? body.state });
+  const sightOf = (body: Body): unknown => interner.of(refereeOf(model).see(seen(body), body.memory));
   const resultOf = (beats: readonly Beat[]) =>
     interner.of({
       after: gist((beats.at(-1) as Beat).after),
-      said: beats.map(({ sent, dials, spans }) => [sent, dials, Object.keys(spans)]),
+      said: beats.map(({ sent, dials, spans, deed }) => [sent, dials, Object.keys(spans), deed]),
+      seen: sightOf((beats.at(-1) as Beat).after),
     });
 
   it('takes every step of a random run as the kernel does', () => {
@@ -87,10 +90,10 @@ describe.each(subjects)('the model of $id', (subject) => {
         const step = last(trace.steps) as Step<Any>;
         const [id, stimulus] = [actorOf(step), stimulusOf(step, before)];
         if (id !== null && stimulus !== null) {
-          const [old, next] = [before, after].map((world) => bodyOf(processOf(world, id) as Process<Any>)) as [
-            Body,
-            Body,
-          ];
+          const position = positionOf(after, id);
+          const [old, next] = [traces[i] as Trace<Any>, trace].map(({ head: { world, ghost } }) =>
+            bodyOf(world.processes[position] as Process<Any>, (ghost as Remembered).memories[position]),
+          ) as [Body, Body];
           const own = beat({ model, setup: trace.setup }, old, stimulus);
           const fresh = inFlight(after)
             .filter((item) => item.cause === step.index && item.parcel.type === 'message')
@@ -111,6 +114,7 @@ describe.each(subjects)('the model of $id', (subject) => {
       for (const { signal, to } of reactionsOf(local)) {
         const whole = resultOf(toTheEnd(cast, local.value, signal.value));
         if (local.isBusy) continue;
+        expect(sightOf(gist(local.value))).toBe(sightOf(local.value));
         expect(resultOf(toTheEnd(cast, gist(local.value), signal.value))).toBe(whole);
         if (signal.value.kind !== 'message' || !model.isSpent?.(local.value.state, signal.value)) continue;
         expect([gist(to.value), toTheEnd(cast, local.value, signal.value).flatMap(({ sent }) => sent)]).toEqual([
@@ -124,11 +128,5 @@ describe.each(subjects)('the model of $id', (subject) => {
         for (const { value } of later)
           expect(value.state === null || model.isSpent(value.state, signal.value)).toBe(true);
       }
-  });
-
-  it('sees all that the auditor reads of other processes', () => {
-    const { see: _, ...seesAll } = model;
-    const [few, all] = [model, seesAll].map((each) => explore(each, question, { states: 3000 }, plain));
-    expect(few?.transitions).toBe(all?.transitions);
   });
 });

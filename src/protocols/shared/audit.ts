@@ -1,26 +1,57 @@
-import type { Facts, Violation } from '../../kernel/protocol';
+import type { Auditor, Facts, ProtocolTypes, Violation } from '../../kernel/protocol';
+import type { Referee, Remembered, Report, Seen } from '../../kernel/referee';
+import { actorOf } from '../../kernel/run';
+import { isRunning, type Process, positionOf } from '../../kernel/world';
 
-export type Report = (invariant: string, facts: Facts) => void;
+/** Runs a referee after every step of a run. */
+export const auditorOf = <P extends ProtocolTypes, M, S, D>(referee: Referee<P, M, S, D>): Auditor<P> => ({
+  referee,
+  invariants: referee.invariants,
+  begin: ({ processes }): Remembered => ({
+    memories: processes.map(({ disk }) => referee.first(disk.stable)),
+    broken: [],
+  }),
+  observe(known, before, after, step) {
+    const ghost = known as Remembered;
+    const id = actorOf(step);
+    const position = id === null ? -1 : positionOf(after, id);
+    const [then, now] = [before.processes[position], after.processes[position]];
+    if (then === undefined || now === undefined) return [ghost, none];
+    const { occurrence, effects } = step;
+    const event = occurrence.type === 'event' && occurrence.event.kind !== 'request' ? occurrence.event : null;
+    const was = ghost.memories[position] as M;
+    const [memory, deed] = referee.remember(was, { before: seen(then), after: seen(now), event, effects });
+    const next = memory === was ? ghost : { memories: ghost.memories.with(position, memory), broken: ghost.broken };
+    if (deed === null) return [next, none];
+    return audited(next, (report) => {
+      const sights = after.processes.map((process, i) => referee.see(seen(process), next.memories[i] as M));
+      referee.judge(deed, { own: sights[position] as S, sights, setup: after.setup, requests: after.requests }, report);
+      return next;
+    });
+  },
+});
 
-/** What every auditor remembers. */
-export interface Audited {
-  /** The invariants that are broken already. */
-  readonly broken: readonly string[];
-}
+const seen = <P extends ProtocolTypes>(process: Process<P>): Seen<P> => ({
+  id: process.id,
+  state: isRunning(process) ? process.state : null,
+  disk: process.disk.stable,
+});
 
-/**
- * Runs the checks of a step. `check` returns the new ghost. Each invariant is reported only once in a run, with the facts in
- * `own`.
- */
-export function audited<G extends Audited>(
+/** Adds these facts to every report. */
+export const withFacts =
+  (report: Report, own: Facts): Report =>
+  (invariant, facts) =>
+    report(invariant, { ...own, ...facts });
+
+/** Runs the checks of a step. `check` returns the new ghost. Each invariant is reported only once in a run. */
+export function audited<G extends Pick<Remembered, 'broken'>>(
   ghost: G,
-  own: Facts,
   check: (report: Report) => G,
 ): readonly [ghost: G, violations: readonly Violation[]] {
   const found: Violation[] = [];
   const next = check((invariant, facts) => {
     if (!ghost.broken.includes(invariant) && !found.some((each) => each.invariant === invariant))
-      found.push({ invariant, facts: { ...own, ...facts } });
+      found.push({ invariant, facts });
   });
   if (found.length === 0) return [next, none];
   return [{ ...next, broken: [...next.broken, ...found.map(({ invariant }) => invariant)] }, found];

@@ -1,9 +1,9 @@
 import { duration, type ProcessId, processId } from '../../../src/kernel/ids';
 import { type Model, modelOf } from '../../../src/kernel/model';
 import type { Effect, Protocol, Reaction } from '../../../src/kernel/protocol';
-import { actorOf } from '../../../src/kernel/run';
-import { isRunning, processOf, type Setup } from '../../../src/kernel/world';
-import { audited } from '../../../src/protocols/shared/audit';
+import type { Referee, Seen } from '../../../src/kernel/referee';
+import type { Setup } from '../../../src/kernel/world';
+import { auditorOf } from '../../../src/protocols/shared/audit';
 
 /** Lamport's `TwoPhase.tla` as a protocol. Its spontaneous actions are timers, and its messages are never used up. */
 interface TwoPhase {
@@ -50,6 +50,21 @@ function enter(state: TwoPhase['state'], sends: readonly Effect<TwoPhase>[] = []
   return [state, [...sends, ...timers]];
 }
 
+/** A manager never leaves its decision, so nothing has to be remembered. */
+const referee: Referee<TwoPhase, null, string | null, true> = {
+  invariants: [{ id: 'TCConsistent', source: 'TCommit.tla' }],
+  first: () => null,
+  remember: (_, { before, after }) => [null, decisionOf(after) === decisionOf(before) ? null : true],
+  see: decisionOf,
+  judge(_, { sights }, report) {
+    if (sights.includes('committed') && sights.includes('aborted')) report('TCConsistent', {});
+  },
+};
+
+function decisionOf({ id, state }: Seen<TwoPhase>): string | null {
+  return id !== tm && (state?.place === 'committed' || state?.place === 'aborted') ? state.place : null;
+}
+
 const protocol: Protocol<TwoPhase> = {
   ...{ id: 'TwoPhase', channels: {}, rules: [], milestones: [], emptyStable: () => null },
   boot: ({ self, kind, config }) => enter({ self, config, place: kind === 'tm' ? 'init' : 'working', prepared: [] }),
@@ -68,21 +83,7 @@ const protocol: Protocol<TwoPhase> = {
     if (state.place !== 'init') return [state, []];
     return enter({ ...state, prepared: [...new Set([...state.prepared, event.from])] });
   },
-  auditor: {
-    invariants: [{ id: 'TCConsistent', source: 'TCommit.tla' }],
-    begin: () => ({ broken: [], places: [] }),
-    // A manager never leaves its decision, so this memory sets no states apart.
-    observe(known, _, after, step) {
-      const ghost = known as { readonly broken: readonly string[]; readonly places: readonly string[] };
-      const process = processOf(after, actorOf(step) ?? tm);
-      const place = isRunning(process) && process.kind === 'rm' ? process.state.place : '';
-      if (!['committed', 'aborted'].includes(place) || ghost.places.includes(place)) return [ghost, []];
-      return audited(ghost, {}, (report) => {
-        if (ghost.places.length > 0) report('TCConsistent', {});
-        return { ...ghost, places: [...ghost.places, place] };
-      });
-    },
-  },
+  auditor: auditorOf(referee),
 };
 
 export const twoPhaseModel: Model = modelOf<TwoPhase>({

@@ -1,6 +1,6 @@
 import { type Model, modelOf, type Stake } from '../../../kernel/model';
 import { isRunning, nameIn, type World } from '../../../kernel/world';
-import { decisionAt, isBlocked, isInDoubt, isParticipant, placeOf, stableOf } from '../model/processes';
+import { decisionAt, isBlocked, isParticipant, placeOf } from '../model/processes';
 import { threePhaseCommit, twoPhaseCommit } from '../model/protocol';
 import type { AtomicCommit, CommitSnapshot } from '../model/state';
 import { isTwoPhase } from '../model/variants';
@@ -62,19 +62,13 @@ const family: Omit<Commit, 'protocol' | 'trials'> = {
     return isFree && (type === 'QUERY-TO-COMMIT' || type === 'CanCommit') ? [{ type: 'refuse' }] : [];
   },
   essence,
-  sets: ['acks', 'told', 'votedYes'],
+  sets: ['acks', 'told'],
   // A coordinator never asks twice, and never waits for acknowledgements again once it has forgotten the transaction.
   isSpent({ value, context }, { message: { type } }) {
     if (context.type !== 'coordinator' || !isTwoPhase(context.config)) return false;
     return type === 'VOTE'
       ? value !== 'waiting'
       : type === 'ACKNOWLEDGMENT' && (value === 'ended' || value === 'initial');
-  },
-  see(process) {
-    const isQuiet = isRunning(process)
-      ? ['idle', 'working'].includes(process.state.value) || hasEnded(process.state.value)
-      : !isInDoubt(process);
-    return isQuiet && stableOf(process).balance;
   },
   symmetry: {
     // Skeen's participants choose their backup by its number.
@@ -84,8 +78,8 @@ const family: Omit<Commit, 'protocol' | 'trials'> = {
         : config.participants.filter((id) =>
             requests.every(({ request }) => request.type !== 'transfer' || request.payer !== id),
           ),
-    ids: ['acks', 'told', 'votedYes', 'to'],
-    keyed: ['votes', 'changes', 'decisions'],
+    ids: ['acks', 'told', 'to'],
+    keyed: ['votes', 'changes'],
     fixed: ['config'],
   },
   // Without timers, a participant only answers. So does a coordinator that has announced its last decision.

@@ -1,15 +1,13 @@
 import type { ProcessId } from '../../../kernel/ids';
-import type { Auditor, Invariant, Violation } from '../../../kernel/protocol';
-import { actorOf } from '../../../kernel/run';
-import type { Step } from '../../../kernel/trace';
-import { isRunning, processOf, type World } from '../../../kernel/world';
-import { type Audited, audited, type Report } from '../../shared/audit';
+import type { Invariant } from '../../../kernel/protocol';
+import type { Move, Referee, Report, Scene, Seen } from '../../../kernel/referee';
+import { auditorOf } from '../../shared/audit';
 import type { Decision } from './messages';
-import { type CommitProcess, decisionAt, isInDoubt, isParticipant, placeOf, stableOf } from './processes';
+import { decisionAt, hasOpenPromise } from './processes';
 import type { AtomicCommit, CommitSnapshot } from './state';
 
 /** What always holds (BHG 7.3). A decision counts once a process acts on it, even if that process dies later. */
-export const invariants: readonly Invariant[] = [
+const invariants: readonly Invariant[] = [
   { id: 'uniform-agreement', source: 'BHG 7.3, AC1, uniform: the decisions of the dead count too' },
   { id: 'stable-decisions', source: 'BHG 7.3, AC2' },
   { id: 'commit-validity', source: 'BHG 7.3, AC3' },
@@ -18,85 +16,54 @@ export const invariants: readonly Invariant[] = [
   { id: 'locks-released', source: 'BHG 7.4; Gray 1978, section 5.7: no lock outlives the decision of its holder' },
 ];
 
-/** What the auditor remembers of a run (ghost variables). */
-interface Ghost extends Audited {
-  readonly sum: number;
-  /** The transactions that changed last, the newest change first. */
-  readonly watched: readonly Watched[];
-}
+/** The transactions in which a process has voted Yes or decided, the newest change first. */
+type Memory = readonly Watched[];
 interface Watched {
   readonly tx: number;
-  readonly votedYes: readonly ProcessId[];
-  readonly decisions: Readonly<Record<number, Decision>>;
+  readonly hasVotedYes: boolean;
+  readonly decision: Decision | null;
 }
 /** The list must not grow with the run. The logs of participants hold fewer transactions. */
 const watchedTransactions = 32;
 
-const watchedIn = ({ watched }: Ghost, tx: number): Watched =>
-  watched.find((each) => each.tx === tx) ?? { tx, votedYes: [], decisions: {} };
+const watchedIn = (memory: Memory, tx: number): Watched =>
+  memory.find((each) => each.tx === tx) ?? { tx, hasVotedYes: false, decision: null };
 
-function withWatched(ghost: Ghost, changed: Watched): Ghost {
-  // Almost always it is the one that changed last.
-  if (ghost.watched[0]?.tx === changed.tx) return { ...ghost, watched: ghost.watched.with(0, changed) };
-  const others = ghost.watched.filter(({ tx }) => tx !== changed.tx);
-  return { ...ghost, watched: [changed, ...others.slice(0, watchedTransactions - 1)] };
+const withWatched = (memory: Memory, changed: Watched): Memory => [
+  changed,
+  ...memory.filter(({ tx }) => tx !== changed.tx).slice(0, watchedTransactions - 1),
+];
+
+interface Sight {
+  readonly id: ProcessId;
+  readonly memory: Memory;
+  /** Null during a transaction: then some accounts have changed and others have not. */
+  readonly balance: number | null;
 }
 
-export const auditor: Auditor<AtomicCommit> = {
-  invariants,
-  begin: (world): Ghost => ({ sum: sumOf(world), watched: [], broken: [] }),
-  observe(ghost, before, after, step) {
-    return audit(ghost as Ghost, before, after, step);
-  },
-};
-
-/** The money of all participants. */
-export const sumOf = ({ processes }: World<AtomicCommit>): number =>
-  processes.filter(isParticipant).reduce((sum, process) => sum + stableOf(process).balance, 0);
-
-function audit(
-  ghost: Ghost,
-  before: World<AtomicCommit>,
-  after: World<AtomicCommit>,
-  step: Step<AtomicCommit>,
-): readonly [Ghost, readonly Violation[]] {
-  const id = actorOf(step);
-  const process = id === null ? undefined : processOf(after, id);
-  if (id === null || process === undefined) return [ghost, []];
-  const answer = answerIn(step);
-  if (answer === null && isSame(processOf(before, id), process)) return [ghost, []];
-  return audited(ghost, {}, (report) => {
-    const next = checkDecision(withVote(ghost, id, step), process, after, step, report);
-    if (answer !== null) {
-      const decision = watchedIn(next, answer.tx).decisions[id] ?? null;
-      if (decision !== answer.told) report('client-told-decision', { ...answer, process: id, decision });
-    }
-    checkLock(process, report);
-    checkSum(next, after, report);
-    return next;
-  });
+interface Deed {
+  /** A decision that is new for this process, and the one that it had before. */
+  readonly decided: { readonly tx: number; readonly decision: Decision; readonly before: Decision | null } | null;
+  /** The outcome that it sends to the client of a transfer. */
+  readonly answer: { readonly tx: number; readonly told: Decision } | null;
+  /** A lock that it holds although it waits for nothing, and so would never release. */
+  readonly lock: { readonly tx: number | null; readonly holder: number } | null;
 }
 
-/** Whether the step changed nothing that an invariant reads. */
-function isSame(before: CommitProcess | undefined, after: CommitProcess): boolean {
-  if (!isRunning(before) || !isRunning(after) || before.incarnation !== after.incarnation) return before === after;
-  const [was, is] = [before.state, after.state];
-  return (
-    was === is || (was.value === is.value && was.context.stable === is.context.stable && lockOf(was) === lockOf(is))
-  );
-}
-const lockOf = ({ context }: CommitSnapshot): number | null => (context.type === 'participant' ? context.lock : null);
+const atRest: readonly string[] = ['idle', 'working', 'committed', 'aborted'];
 
-/** Reads the votes from the reasons of a step, because the book variant writes nothing to disk for a Yes. */
-function withVote(ghost: Ghost, id: ProcessId, { effects }: Step<AtomicCommit>): Ghost {
-  const yes = effects.find((effect) => effect.type === 'because' && effect.rule === 'vote-yes');
-  if (yes?.type !== 'because') return ghost;
-  const known = watchedIn(ghost, Number(yes.facts.tx));
-  return withWatched(ghost, { ...known, votedYes: [...known.votedYes, id] });
+function balanceOf({ state, disk }: Seen<AtomicCommit>): number | null {
+  if (state === null) return hasOpenPromise(disk) ? null : disk.balance;
+  return atRest.includes(state.value) ? state.context.stable.balance : null;
 }
 
-/** The outcome that a step sends to the client of a transfer. */
-function answerIn({ effects }: Step<AtomicCommit>): { readonly tx: number; readonly told: Decision } | null {
+function lockOf(state: CommitSnapshot | null): Deed['lock'] {
+  if (state?.context.type !== 'participant' || !atRest.includes(state.value)) return null;
+  const { tx, lock: holder } = state.context;
+  return holder === null ? null : { tx, holder };
+}
+
+function answerIn({ effects }: Move<AtomicCommit>): Deed['answer'] {
   const reply = effects.find((effect) => effect.type === 'reply');
   const told = reply?.type === 'reply' ? reply.result.value : null;
   // A transaction has the number of its request plus one.
@@ -104,57 +71,63 @@ function answerIn({ effects }: Step<AtomicCommit>): { readonly tx: number; reado
 }
 
 /** A coordinator can decide and forget within one step. Then only the milestone shows its decision. */
-function decisionIn(
-  process: CommitProcess,
-  { effects }: Step<AtomicCommit>,
-): readonly [Decision | null, number | null] {
+function decidedIn(memory: Memory, { after: { state }, effects }: Move<AtomicCommit>): Deed['decided'] {
   const made = effects.find((effect) => effect.type === 'reach' && effect.milestone === 'decided');
-  if (made?.type === 'reach') return [made.facts.decision === 'commit' ? 'commit' : 'abort', Number(made.facts.tx)];
-  return [decisionAt(placeOf(process)), isRunning(process) ? process.state.context.tx : null];
+  const [decision, tx] =
+    made?.type === 'reach'
+      ? [made.facts.decision as Decision, Number(made.facts.tx)]
+      : [decisionAt(state?.value ?? null), state?.context.tx ?? 0];
+  const before = decision === null ? null : watchedIn(memory, tx).decision;
+  return decision === null || decision === before ? null : { tx, decision, before };
 }
 
-function checkDecision(
-  ghost: Ghost,
-  process: CommitProcess,
-  world: World<AtomicCommit>,
-  step: Step<AtomicCommit>,
-  report: Report,
-): Ghost {
-  const [decision, tx] = decisionIn(process, step);
-  if (decision === null || tx === null) return ghost;
-  const known = watchedIn(ghost, tx);
-  const own = known.decisions[process.id];
-  if (own === decision) return ghost;
-  if (own !== undefined) report('stable-decisions', { tx, process: process.id, before: own, after: decision });
-  // This list also has the decisions of dead processes. A client may already have acted on one of them.
-  const other = Object.entries(known.decisions).find(([, theirs]) => theirs !== decision);
-  if (other !== undefined)
-    report('uniform-agreement', { tx, process: process.id, decision, other: Number(other[0]), theirs: other[1] });
-  if (decision === 'commit') {
+function remember(known: Memory, move: Move<AtomicCommit>): readonly [Memory, Deed | null] {
+  let memory = known;
+  // The reasons of a step show the vote, because the book variant writes nothing to disk for a Yes.
+  const yes = move.effects.find((effect) => effect.type === 'because' && effect.rule === 'vote-yes');
+  if (yes?.type === 'because')
+    memory = withWatched(memory, { ...watchedIn(memory, Number(yes.facts.tx)), hasVotedYes: true });
+  const [decided, answer, lock] = [decidedIn(memory, move), answerIn(move), lockOf(move.after.state)];
+  if (decided !== null) memory = withWatched(memory, { ...watchedIn(memory, decided.tx), decision: decided.decision });
+  const balance = balanceOf(move.after);
+  const isNew = (decided ?? answer ?? lock) !== null || (balance !== null && balance !== balanceOf(move.before));
+  return [memory, isNew ? { decided, answer, lock } : null];
+}
+
+function judge({ decided, answer, lock }: Deed, scene: Scene<AtomicCommit, Sight>, report: Report): void {
+  const { own, sights, setup } = scene;
+  const process = own.id;
+  const participants = sights.filter(({ id }) => setup.config.participants.includes(id));
+  if (decided !== null) {
+    const { tx, decision, before } = decided;
+    if (before !== null) report('stable-decisions', { tx, process, before, after: decision });
+    // The decisions of dead processes count too. A client may already have acted on one of them.
+    const earlier = (sight: Sight): Decision | null => (sight === own ? before : watchedIn(sight.memory, tx).decision);
+    const other = sights.find((sight) => (earlier(sight) ?? decision) !== decision);
+    if (other !== undefined)
+      report('uniform-agreement', { tx, process, decision, other: other.id, theirs: earlier(other) });
     // All participants count, even those that were never asked.
-    const silent = world.processes.filter((each) => isParticipant(each) && !known.votedYes.includes(each.id));
-    if (silent.length > 0) report('commit-validity', { tx, process: process.id, without: silent.map(({ id }) => id) });
+    const without = participants.filter(({ memory }) => !watchedIn(memory, tx).hasVotedYes).map(({ id }) => id);
+    if (decision === 'commit' && without.length > 0) report('commit-validity', { tx, process, without });
   }
-  return withWatched(ghost, { ...known, decisions: { ...known.decisions, [process.id]: decision } });
-}
-
-function checkLock(process: CommitProcess, report: Report): void {
-  if (!isRunning(process) || process.state.context.type !== 'participant') return;
-  const { lock, tx } = process.state.context;
-  // In these states the participant waits for nothing, so it would never release the lock.
-  const isFree = atRest.includes(process.state.value);
-  if (isFree && lock !== null) report('locks-released', { tx, process: process.id, holder: lock });
-}
-
-const atRest: readonly string[] = ['idle', 'working', 'committed', 'aborted'];
-
-/** Checks the sum only between transactions. During one, some accounts have changed and others have not. */
-function checkSum({ sum }: Ghost, world: World<AtomicCommit>, report: Report): void {
-  const participants = world.processes.filter(isParticipant);
-  const isQuiet = participants.every((each) =>
-    isRunning(each) ? atRest.includes(each.state.value) : !isInDoubt(each),
+  if (answer !== null) {
+    const { decision } = watchedIn(own.memory, answer.tx);
+    if (decision !== answer.told) report('client-told-decision', { ...answer, process, decision });
+  }
+  if (lock !== null) report('locks-released', { tx: lock.tx, process, holder: lock.holder });
+  if (participants.some(({ balance }) => balance === null)) return;
+  const before = setup.processes.reduce(
+    (sum, { kind, stable }) => sum + (kind === 'participant' ? stable.balance : 0),
+    0,
   );
-  if (!isQuiet) return;
-  const now = sumOf(world);
-  if (now !== sum) report('sum-of-accounts', { before: sum, now });
+  const now = participants.reduce((sum, { balance }) => sum + (balance ?? 0), 0);
+  if (now !== before) report('sum-of-accounts', { before, now });
 }
+
+const referee: Referee<AtomicCommit, Memory, Sight, Deed> = {
+  ...{ invariants, remember, judge },
+  first: () => [],
+  see: (process, memory) => ({ id: process.id, memory, balance: balanceOf(process) }),
+};
+
+export const auditor = auditorOf(referee);

@@ -51,13 +51,13 @@ export function isInDoubt(process: CommitProcess): boolean {
   const participant = participantOf(process);
   if (participant !== null) return doubtful.includes(placeOf(process) ?? '') && participant.hasVoted;
   if (isRunning(process)) return placeOf(process) === 'recovering';
-  const { log } = process.disk.stable;
+  return isParticipant(process) && hasOpenPromise(process.disk.stable);
+}
+
+/** Whether the log of a participant has a Yes without a decision. */
+export function hasOpenPromise({ log }: Stable): boolean {
   const tx = openTransaction(log);
-  return (
-    isParticipant(process) &&
-    log.some((record) => record.tx === tx && record.type === 'redo') &&
-    decisionIn(log, tx) === null
-  );
+  return log.some((record) => record.tx === tx && record.type === 'redo') && decisionIn(log, tx) === null;
 }
 const doubtful: readonly string[] = ['prepared', 'uncertain', 'precommitted', 'leading', 'spreading'];
 
@@ -112,3 +112,7 @@ export function missingLast(world: CommitWorld, process: CommitProcess): readonl
   const returned = [process, ...inReach].map((each) => [each.id, lastSeenBy(stableOf(each), context.tx)]);
   return awaitedBy(context.config, Object.fromEntries(returned));
 }
+
+/** The money of all participants. */
+export const sumOf = ({ processes }: CommitWorld): number =>
+  processes.filter(isParticipant).reduce((sum, process) => sum + stableOf(process).balance, 0);

@@ -97,9 +97,7 @@ export const commitModel: Model<PaxosCommit> = {
   choices: ({ context }, { type }) =>
     type === 'Prepare' && context.stable.vote === null && !context.refuses ? [{ type: 'refuse' }] : [],
   essence,
-  sets: ['voters', 'outcomes'],
   isSpent,
-  see: ({ disk }) => disk.stable.vote,
   goals: [
     { id: 'two-outcomes', bounds: { detours: 3 }, isReached: (_, broken) => broken.includes('same-outcome') },
     {

@@ -82,14 +82,13 @@ export const multiModel: Model<MultiPaxos> = {
   requests: proposing('x'),
   takes: ({ value, context }) => value === 'leading' || triesToLead(context),
   essence,
-  sets: ['accepted', 'voters'],
+  sets: ['accepted'],
   isSpent,
-  see: () => null,
   symmetry: {
     // Each proposer has its own ballots, and a grid gives each acceptor its place.
     alike: ({ processes, config }) =>
       config.quorums.type === 'grid' ? [] : processes.filter(({ kind }) => kind === 'acceptor').map(({ id }) => id),
-    ids: ['accepted', 'voters', 'to'],
+    ids: ['accepted', 'to'],
     keyed: [],
     fixed: ['config'],
   },

@@ -34,15 +34,14 @@ export const oneValue = <P extends Paxos>() =>
       config.proposers.flatMap((to, i) => values.slice(i, i + 1).map((value) => proposal<P>(to, value))),
     takes: ({ places }, { type }) => (type === 'read' ? places.learner : places.proposer) !== undefined,
     // Without some rules, the order of the promises decides which value a proposer takes. So they are no set.
-    sets: ['acceptedBy', 'by', 'votes', 'wanted', 'choices'],
-    see: () => null,
+    sets: ['acceptedBy', 'by'],
     symmetry: {
       // A grid gives each acceptor its place. Without `one-value-a-ballot`, their order says which value they get.
       alike: ({ processes, config, rulesOff }) =>
         config.quorums.type === 'grid' || rulesOff.includes('one-value-a-ballot')
           ? []
           : processes.filter(({ kind }) => kind === 'acceptor').map(({ id }) => id),
-      ids: ['acceptedBy', 'by', 'votes', 'to'],
+      ids: ['acceptedBy', 'by', 'to'],
       keyed: [],
       fixed: ['config'],
     },

@@ -1,85 +1,65 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { emptyMap } from '../../../kernel/persistent-map';
-import type { Auditor, Invariant } from '../../../kernel/protocol';
-import { actorOf, milestoneOf } from '../../../kernel/run';
-import { type Audited, audited, type Report } from '../../shared/audit';
-import { isQuorum, quorumsIn, type Voters, votersFor, withVoter } from './quorums';
+import type { Invariant } from '../../../kernel/protocol';
+import type { Referee } from '../../../kernel/referee';
+import { milestoneOf } from '../../../kernel/run';
+import { slice } from '../../../kernel/vector';
+import type { World } from '../../../kernel/world';
+import { auditorOf, withFacts } from '../../shared/audit';
+import { isQuorum, quorumsIn } from './quorums';
 import type { Paxos, Proposal } from './state';
+import { findChosen, isChosen, noVotes, type PastVotes, rivalOf, type Suffices, type Voter, withVote } from './votes';
 
-export const invariants: readonly Invariant[] = [
+const invariants: readonly Invariant[] = [
   { id: 'one-value-chosen', source: 'Lamport 2001, section 2.1: only a single value is chosen' },
   { id: 'chosen-was-proposed', source: 'Lamport 2001, section 2.1: only a proposed value may be chosen' },
   { id: 'later-ballots-agree', source: 'Lamport 2001, P2b' },
   { id: 'learned-is-chosen', source: 'Lamport 2001, section 2.1: nobody learns a value that is not chosen' },
 ];
 
-/** What the auditor remembers of a run. A value can be chosen before any process knows it. */
-interface Ghost extends Audited {
-  /** What clients have asked for. */
-  readonly wanted: readonly string[];
-  /** For each proposal, the acceptors that have had it on disk. */
-  readonly votes: Voters;
-  /** The first proposal that a quorum has accepted. */
-  readonly chosen: Proposal | null;
-  /** All chosen values. Correct Paxos has at most one. */
-  readonly choices: readonly string[];
-}
+/** A process has accepted, proposed or learned a value. */
+type Deed = readonly (Proposal & { readonly milestone: string })[];
+const milestones: readonly string[] = ['accepted', 'proposed', 'learned'];
 
-const keyOf = ({ ballot, value }: Proposal): string => `${ballot} ${value}`;
-
-export const auditor: Auditor<Paxos> = {
+const referee: Referee<Paxos, PastVotes, Voter, Deed> = {
   invariants,
-  /** Somebody has proposed what is on the disks already. */
-  begin({ processes, setup: { config } }): Ghost {
-    const wanted = processes.flatMap(({ disk }) => disk.stable.accepted?.value ?? []);
-    let ghost: Ghost = { wanted, votes: emptyMap(), chosen: null, choices: [], broken: [] };
-    for (const { id, disk } of processes)
-      if (disk.stable.accepted !== null && config.acceptors.includes(id))
-        ghost = withVote(ghost, id, disk.stable.accepted, config, () => {});
-    return ghost;
+  first: ({ accepted }) => (accepted === null ? noVotes : withVote(noVotes, accepted)),
+  remember(votes, { effects }) {
+    const deed: Deed[number][] = [];
+    for (const effect of effects) {
+      const reached = milestoneOf(effect);
+      if (reached === null || !milestones.includes(reached.milestone)) continue;
+      const { milestone, facts } = reached;
+      deed.push({ milestone, value: String(facts.value), ballot: Number(facts.ballot ?? 0) });
+    }
+    if (deed.length === 0) return [votes, null];
+    return [deed.filter(({ milestone }) => milestone === 'accepted').reduce(withVote, votes), deed];
   },
-  observe(known, _before, after, step) {
-    const id = actorOf(step);
-    if (id === null) return [known, []];
-    const { occurrence } = step;
-    return audited(known as Ghost, { process: id }, (report) => {
-      let ghost = known as Ghost;
-      if (occurrence.type === 'act' && occurrence.act.type === 'request' && occurrence.act.request.type === 'propose') {
-        const { value } = occurrence.act.request;
-        if (!ghost.wanted.includes(value)) ghost = { ...ghost, wanted: [...ghost.wanted, value] };
-      }
-      for (const effect of step.effects) {
-        const reached = milestoneOf(effect);
-        if (reached === null) continue;
-        const [value, ballot] = [String(reached.facts.value), Number(reached.facts.ballot)];
-        const { chosen } = ghost;
-        if (reached.milestone === 'accepted')
-          ghost = withVote(ghost, id, { ballot, value }, after.setup.config, report);
+  see: ({ id }, votes) => ({ id, votes }),
+  judge(deed, { own, sights, setup, requests }, reportAny) {
+    const report = withFacts(reportAny, { process: own.id });
+    const { quorums, acceptors } = setup.config;
+    const voters = sights.filter(({ id }) => acceptors.includes(id));
+    const suffices: Suffices = (ids, ballot) => isQuorum(quorumsIn(quorums, ballot), acceptors, 'accept', ids);
+    // Somebody has proposed what is on the disks already.
+    const isWanted = (value: string): boolean =>
+      setup.processes.some(({ stable }) => stable.accepted?.value === value) || hasProposal(requests, value);
+    for (const { milestone, ballot, value } of deed) {
+      if (milestone === 'accepted') {
+        const chosen = rivalOf(voters, suffices, { ballot, value });
+        if (chosen !== null) report('one-value-chosen', { value, ballot, chosen });
+        if (!isWanted(value) && isChosen(voters, suffices, { ballot, value })) report('chosen-was-proposed', { value });
+      } else if (milestone === 'proposed') {
         // P2b fails as soon as a proposer sends another value, before a quorum can accept it.
-        if (reached.milestone === 'proposed' && chosen !== null && ballot > chosen.ballot && value !== chosen.value)
-          report('later-ballots-agree', { ballot, value, chosen: chosen.value });
-        if (reached.milestone === 'learned' && !ghost.choices.includes(value))
-          report('learned-is-chosen', { value, chosen: chosen?.value ?? null });
-      }
-      return ghost;
-    });
+        const chosen = findChosen(voters, suffices, (other) => other !== value, ballot);
+        if (chosen !== null) report('later-ballots-agree', { ballot, value, chosen: chosen.value });
+      } else if (findChosen(voters, suffices, (other) => other === value) === null)
+        report('learned-is-chosen', { value, chosen: findChosen(voters, suffices, () => true)?.value ?? null });
+    }
   },
 };
 
-/** Adds a vote. A value is chosen with the vote that completes a quorum, even if no process has counted it yet. */
-function withVote(
-  ghost: Ghost,
-  id: ProcessId,
-  vote: Proposal,
-  { quorums, acceptors }: Paxos['config'],
-  report: Report,
-): Ghost {
-  const { value } = vote;
-  const votes = withVoter(ghost.votes, keyOf(vote), id);
-  const chosen = ghost.chosen ?? vote;
-  if (!isQuorum(quorumsIn(quorums, vote.ballot), acceptors, 'accept', votersFor(votes, keyOf(vote))))
-    return { ...ghost, votes };
-  if (chosen.value !== value) report('one-value-chosen', { value, ballot: vote.ballot, chosen: chosen.value });
-  if (!ghost.wanted.includes(value)) report('chosen-was-proposed', { value });
-  return { ...ghost, votes, chosen, choices: [...new Set([...ghost.choices, value])] };
+function hasProposal(requests: World<Paxos>['requests'], value: string): boolean {
+  for (const { request } of slice(requests)) if (request.type === 'propose' && request.value === value) return true;
+  return false;
 }
+
+export const auditor = auditorOf(referee);

@@ -1,5 +1,4 @@
 import type { ProcessId } from '../../../kernel/ids';
-import { mapGet, mapSet, type PersistentMap } from '../../../kernel/persistent-map';
 import { majority } from '../../shared/quorum';
 
 type Ids = readonly ProcessId[];
@@ -69,13 +68,3 @@ export const doMeet = (quorums: Quorums, acceptors: Ids): boolean =>
   quorums.type === 'grid'
     ? acceptors.length % quorums.columns === 0 || acceptors.length < quorums.columns
     : needed(quorums, acceptors, 'promise') + needed(quorums, acceptors, 'accept') > acceptors.length;
-
-/** The acceptors that accepted something, by the name of what they accepted. There are as many names as ballots. */
-export type Voters = PersistentMap<Ids>;
-export const votersFor = (votes: Voters, key: string): Ids => mapGet(votes, key) ?? [];
-
-/** Counts another acceptor. A repeated message does not count twice. */
-export function withVoter(votes: Voters, key: string, id: ProcessId): Voters {
-  const by = votersFor(votes, key);
-  return by.includes(id) ? votes : mapSet(votes, key, [...by, id]);
-}

@@ -19,7 +19,6 @@ const model: Model<Raft> = {
     (type === 'get' && (config.reads === 'follower' || (config.reads === 'read-index' && leader !== null))),
   essence,
   isSpent,
-  see: () => null,
   symmetry,
   usual,
   goals,

@@ -37,7 +37,7 @@ export const symmetry: Symmetry<Raft> = {
     requests.some(({ request }) => request.type === 'change' || request.type === 'transfer')
       ? []
       : config.members.voters,
-  ids: ['votedFor', 'leader', 'leaders', 'candidate', 'process', 'to'],
+  ids: ['votedFor', 'leader', 'candidate', 'to'],
   keyed: ['peers', 'votes'],
   fixed: ['config', 'members'],
 };

@@ -1,11 +1,12 @@
 import type { ProcessId } from '../../../kernel/ids';
 import { mapEntries, mapGet, mapSet, type PersistentMap } from '../../../kernel/persistent-map';
 import type { Auditor, Invariant } from '../../../kernel/protocol';
+import type { Report } from '../../../kernel/referee';
 import { actorOf } from '../../../kernel/run';
 import type { Step } from '../../../kernel/trace';
 import { at, last, push, type Vector, vectorOf } from '../../../kernel/vector';
 import { processOf, type World } from '../../../kernel/world';
-import { type Audited, audited, type Report } from '../../shared/audit';
+import { audited, withFacts } from '../../shared/audit';
 import { applyTxn, type DataNode, type DataTree, findNode, type TxnBody } from '../../zookeeper/model/data/data-tree';
 import { childPath } from '../../zookeeper/model/data/znode-path';
 import { auditor as agreement } from '../../zookeeper/model/invariants';
@@ -32,7 +33,8 @@ const invariants: readonly Invariant[] = [
   { id: 'lock-has-one-holder', source: 'ZooKeeper Recipes, Locks' },
 ];
 
-interface Ghost extends Audited {
+interface Ghost {
+  readonly broken: readonly string[];
   readonly agreement: unknown;
   /** The tree before the first committed transaction, and after each one. */
   readonly trees: Vector<DataTree>;
@@ -55,7 +57,8 @@ export const auditor: Auditor<Service> = {
     const [then, now] = [processOf(before, actor), processOf(after, actor)];
     const [client, server] = [clientOf(then), serverOf(now)];
     if (client !== null)
-      return audited(ghost, { client: actor }, (report) => {
+      return audited(ghost, (reportAny) => {
+        const report = withFacts(reportAny, { client: actor });
         checkReply(client, step, report);
         checkHolders(ghost, after, step, report);
         return ghost;
@@ -68,7 +71,9 @@ export const auditor: Auditor<Service> = {
       step as unknown as Step<ZooKeeper>,
     );
     const own = inner === ghost.agreement ? ghost : { ...ghost, agreement: inner };
-    const [next, found] = audited(own, { sid: actor }, (report) => checkServer(own, serverOf(then), server, report));
+    const [next, found] = audited(own, (report) =>
+      checkServer(own, serverOf(then), server, withFacts(report, { sid: actor })),
+    );
     return [next, found.length === 0 ? broken : [...broken, ...found]];
   },
 };

@@ -62,11 +62,6 @@ const model: Model<ZooKeeper> = {
   takes: ({ value }, request) => serves(value) && (isRead(request) || 'leading' in value),
   essence,
   sets: ['acks', 'registered', 'epochAcks', 'newLeaderAcks'],
-  see(process) {
-    if (!isRunning(process)) return null;
-    const { role, stable, committed } = process.state.context;
-    return [role?.type === 'leader' ? [process.state.value, role.epoch] : null, stable.history, committed];
-  },
   // What a server sent before its crash still arrives. Only a cut keeps it from the others.
   goals: [
     { ...goals.twoInAnEpoch, requests: anywhere(), bounds: { cuts: 1 } },

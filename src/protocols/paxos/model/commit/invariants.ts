@@ -1,64 +1,70 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import type { Auditor, Invariant } from '../../../../kernel/protocol';
-import { actorOf } from '../../../../kernel/run';
-import { processOf } from '../../../../kernel/world';
-import { type Audited, audited } from '../../../shared/audit';
+import type { Invariant } from '../../../../kernel/protocol';
+import type { Referee } from '../../../../kernel/referee';
+import { auditorOf, withFacts } from '../../../shared/audit';
 import { isEnough } from '../is-enough';
+import { hasVote, noVotes, type PastVotes, rivalOf, withVote } from '../votes';
 import type { Decision, PaxosCommit, Vote } from './state';
 
-export const invariants: readonly Invariant[] = [
+const invariants: readonly Invariant[] = [
   { id: 'same-outcome', source: 'Gray and Lamport 2006, section 2, Consistency (TCConsistent)' },
   { id: 'all-were-prepared', source: 'Gray and Lamport 2006, section 2, Stability: commit only if all are prepared' },
   { id: 'one-value-an-instance', source: 'Gray and Lamport 2006, section 4: each instance chooses one value' },
 ];
 
-/** What the auditor remembers of a run. The outcomes and votes of dead processes count too. */
-interface Ghost extends Audited {
+interface Memory {
   readonly outcomes: readonly Decision[];
-  /** By participant, ballot and value: the acceptors that have had this vote on disk. */
-  readonly voters: Readonly<Record<string, readonly ProcessId[]>>;
-  /** By participant: the first chosen value. */
-  readonly chosen: Readonly<Record<number, Vote['value']>>;
+  /** By the place of the participant whose instance it is. */
+  readonly votes: readonly PastVotes[];
 }
 
-export const auditor: Auditor<PaxosCommit> = {
+interface Sight {
+  readonly id: ProcessId;
+  readonly memory: Memory;
+  /** Only a vote on disk counts. A crash could erase any other, and then the participant could abort. */
+  readonly isPrepared: boolean;
+}
+
+interface Deed {
+  readonly decided: readonly Decision[];
+  readonly voted: readonly (readonly [instance: number, Vote])[];
+}
+
+const referee: Referee<PaxosCommit, Memory, Sight, Deed> = {
   invariants,
-  begin: (): Ghost => ({ outcomes: [], voters: {}, chosen: {}, broken: [] }),
-  observe(known, before, after, step) {
-    const id = actorOf(step);
-    const [old, now] = id === null ? [] : [before, after].map((world) => processOf(world, id));
-    if (id === null || now === undefined) return [known, []];
-    const decided = step.effects.flatMap((effect) =>
-      effect.type === 'reach' && (effect.milestone === 'finished' || effect.milestone === 'decided')
-        ? [effect.facts.decision as Decision]
-        : [],
-    );
-    const { votes } = now.disk.stable;
-    if (decided.length === 0 && votes === old?.disk.stable.votes) return [known, []];
-    return audited(known as Ghost, { process: id }, (report) => {
-      let ghost = known as Ghost;
-      const { config } = after.setup;
-      const { participants } = config;
-      for (const decision of decided) {
-        if (ghost.outcomes.some((other) => other !== decision)) report('same-outcome', { decision });
-        ghost = { ...ghost, outcomes: [...new Set([...ghost.outcomes, decision])] };
-        // Only a vote on disk counts. A crash could erase any other, and then the participant could abort.
-        const missing = participants.find((each) => processOf(after, each)?.disk.stable.vote !== 'prepared');
-        if (decision === 'commit' && missing !== undefined) report('all-were-prepared', { missing });
-      }
-      for (const [i, vote] of votes.entries()) {
-        if (vote === null) continue;
-        const key = `${i} ${vote.ballot} ${vote.value}`;
-        const by = ghost.voters[key] ?? [];
-        if (by.includes(id)) continue;
-        ghost = { ...ghost, voters: { ...ghost.voters, [key]: [...by, id] } };
-        if (!isEnough(config, 'accept', [...by, id])) continue;
-        const first = ghost.chosen[i] ?? vote.value;
-        if (first !== vote.value)
-          report('one-value-an-instance', { participant: participants[i] ?? 0, value: vote.value });
-        ghost = { ...ghost, chosen: { ...ghost.chosen, [i]: first } };
-      }
-      return ghost;
-    });
+  first: () => ({ outcomes: [], votes: [] }),
+  remember(memory, { before, after: { disk }, effects }) {
+    const decided: Decision[] = [];
+    for (const effect of effects)
+      if (effect.type === 'reach' && (effect.milestone === 'finished' || effect.milestone === 'decided'))
+        decided.push(effect.facts.decision as Decision);
+    if (decided.length === 0 && disk.votes === before.disk.votes) return [memory, null];
+    const votes = [...memory.votes];
+    const voted: Deed['voted'][number][] = [];
+    for (const [i, vote] of disk.votes.entries()) {
+      const known = votes[i] ?? noVotes;
+      if (vote !== null && !hasVote(known, vote)) voted.push([i, vote]);
+      votes[i] = vote === null ? known : withVote(known, vote);
+    }
+    const outcomes = [...new Set([...memory.outcomes, ...decided])];
+    return [{ outcomes, votes }, decided.length + voted.length === 0 ? null : { decided, voted }];
+  },
+  see: ({ id, disk }, memory) => ({ id, memory, isPrepared: disk.vote === 'prepared' }),
+  judge({ decided, voted }, { own, sights, setup: { config } }, reportAny) {
+    const report = withFacts(reportAny, { process: own.id });
+    const { participants } = config;
+    for (const decision of decided) {
+      if (sights.some(({ memory }) => memory.outcomes.some((other) => other !== decision)))
+        report('same-outcome', { decision });
+      const missing = sights.find(({ id, isPrepared }) => !isPrepared && participants.includes(id));
+      if (decision === 'commit' && missing !== undefined) report('all-were-prepared', { missing: missing.id });
+    }
+    for (const [i, vote] of voted) {
+      const voters = sights.map(({ id, memory }) => ({ id, votes: memory.votes[i] ?? noVotes }));
+      if (rivalOf(voters, (ids) => isEnough(config, 'accept', ids), vote) !== null)
+        report('one-value-an-instance', { participant: participants[i] ?? 0, value: vote.value });
+    }
   },
 };
+
+export const auditor = auditorOf(referee);

@@ -1,80 +1,88 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../../../kernel/persistent-map';
-import type { Auditor } from '../../../../kernel/protocol';
-import { actorOf, milestoneOf } from '../../../../kernel/run';
-import { isRunning, processOf, type World } from '../../../../kernel/world';
-import { type Audited, audited, type Report } from '../../../shared/audit';
+import type { Referee } from '../../../../kernel/referee';
+import { milestoneOf } from '../../../../kernel/run';
+import { at, emptyVector, push, set, type Vector } from '../../../../kernel/vector';
+import { auditorOf, withFacts } from '../../../shared/audit';
 import { isEnough } from '../is-enough';
-import { type Voters, votersFor, withVoter } from '../quorums';
 import type { Proposal } from '../state';
-import { type Slots, slotsFrom } from './slots';
+import { findChosen, noVotes, type PastVotes, rivalOf, type Suffices, withVote } from '../votes';
+import { slotsFrom } from './slots';
 import type { MultiPaxos } from './state';
 
-/** What the auditor remembers: the votes, and the chosen values of each slot. Correct Paxos has at most one. */
-interface Ghost extends Audited {
-  readonly voters: Voters;
-  readonly chosen: PersistentMap<readonly string[]>;
-  /** The first value that a server took for the chosen one of a slot. After disks were lost, two values can be chosen. */
-  readonly believed: PersistentMap<string>;
+/** What a server has done in each slot, from slot 1. */
+type Memory = Vector<Past>;
+interface Past {
+  readonly votes: PastVotes;
+  /** The first value that it took for the chosen one. After disks were lost, two values can be chosen. */
+  readonly believed: string | null;
+}
+const noPast: Past = { votes: noVotes, believed: null };
+const pastOf = (memory: Memory, slot: number): Past => at(memory, slot - 1) ?? noPast;
+
+interface Sight {
+  readonly id: ProcessId;
+  readonly memory: Memory;
 }
 
-const chosenFor = ({ chosen }: Ghost, slot: number): readonly string[] => mapGet(chosen, String(slot)) ?? [];
+/** A vote, or without a ballot: it takes this value for the chosen one. */
+type Deed = readonly { readonly slot: number; readonly value: string; readonly ballot: number | null }[];
 
-function slotsOf(world: World<MultiPaxos>, id: ProcessId): Slots | undefined {
-  const process = processOf(world, id);
-  return isRunning(process) ? process.state.context.stable.slots : undefined;
+function withPast(memory: Memory, slot: number, past: Past): Memory {
+  let long = memory;
+  while (long.length < slot - 1) long = push(long, noPast);
+  return long.length < slot ? push(long, past) : set(long, slot - 1, past);
 }
 
-export const auditor: Auditor<MultiPaxos> = {
+function voted(memory: Memory, slot: number, vote: Proposal): Memory {
+  const { votes, believed } = pastOf(memory, slot);
+  return withPast(memory, slot, { votes: withVote(votes, vote), believed });
+}
+
+const referee: Referee<MultiPaxos, Memory, Sight, Deed> = {
   invariants: [
     { id: 'one-value-a-slot', source: 'Lamport 2001, section 3' },
     { id: 'same-log', source: 'Lamport 2001, section 3: all servers execute the same sequence' },
   ],
-  /** The disks can have votes at the start. */
-  begin(world): Ghost {
-    let ghost: Ghost = { voters: emptyMap(), chosen: emptyMap(), believed: emptyMap(), broken: [] };
-    for (const { id, disk } of world.processes)
-      for (const [slot, vote] of slotsFrom(disk.stable.slots, 1))
-        if (vote !== null) ghost = counted(ghost, { ...vote, id, slot }, world, () => {});
-    return ghost;
+  first({ slots }) {
+    let memory: Memory = emptyVector();
+    for (const [slot, vote] of slotsFrom(slots, 1)) if (vote !== null) memory = voted(memory, slot, vote);
+    return memory;
   },
-  observe(known, before, after, step) {
-    const id = actorOf(step);
-    if (id === null) return [known, []];
-    return audited(known as Ghost, { process: id }, (report) => {
-      let ghost = known as Ghost;
-      for (const effect of step.effects) {
-        const reached = milestoneOf(effect);
-        if (reached?.milestone !== 'accepted') continue;
-        const { slot, ballot, value } = reached.facts;
-        ghost = counted(ghost, { id, slot: Number(slot), ballot: Number(ballot), value: String(value) }, after, report);
-      }
-      const [old, slots] = [before, after].map((world) => slotsOf(world, id));
-      if (old === slots) return ghost;
-      for (const [slot, vote] of slots === undefined ? [] : slotsFrom(slots, old?.open ?? 1)) {
-        if (vote?.chosen !== true) continue;
-        const { value } = vote;
-        const believed = mapGet(ghost.believed, String(slot));
-        if (believed === undefined) ghost = { ...ghost, believed: mapSet(ghost.believed, String(slot), value) };
-        if (!chosenFor(ghost, slot).includes(value) || (believed ?? value) !== value)
-          report('same-log', { slot, value });
-      }
-      return ghost;
-    });
+  remember(known, { before, after, effects }) {
+    let memory = known;
+    const deed: Deed[number][] = [];
+    for (const effect of effects) {
+      const reached = milestoneOf(effect);
+      if (reached?.milestone !== 'accepted') continue;
+      const { facts } = reached;
+      const vote = { slot: Number(facts.slot), value: String(facts.value), ballot: Number(facts.ballot) };
+      memory = voted(memory, vote.slot, vote);
+      deed.push(vote);
+    }
+    const [old, slots] = [before.state?.context.stable.slots, after.state?.context.stable.slots];
+    for (const [slot, vote] of slots === undefined || slots === old ? [] : slotsFrom(slots, old?.open ?? 1)) {
+      const { votes, believed } = pastOf(memory, slot);
+      if (vote?.chosen !== true || vote.value === believed) continue;
+      if (believed === null) memory = withPast(memory, slot, { votes, believed: vote.value });
+      deed.push({ slot, value: vote.value, ballot: null });
+    }
+    return [memory, deed.length === 0 ? null : deed];
+  },
+  see: ({ id }, memory) => ({ id, memory }),
+  judge(deed, { own, sights, setup }, reportAny) {
+    const report = withFacts(reportAny, { process: own.id });
+    const suffices: Suffices = (ids) => isEnough(setup.config, 'accept', ids);
+    for (const { slot, value, ballot } of deed) {
+      const voters = sights.map(({ id, memory }) => ({ id, votes: pastOf(memory, slot).votes }));
+      // Two quorums can choose different values although no server has noticed it.
+      const other = ballot === null ? null : rivalOf(voters, suffices, { ballot, value });
+      if (other !== null) report('one-value-a-slot', { slot, value, other });
+      if (ballot !== null) continue;
+      const isDisputed = sights.some(({ memory }) => (pastOf(memory, slot).believed ?? value) !== value);
+      if (isDisputed || findChosen(voters, suffices, (each) => each === value) === null)
+        report('same-log', { slot, value });
+    }
   },
 };
 
-/** Adds a vote. Two quorums can choose different values although no server has noticed it. */
-function counted(
-  ghost: Ghost,
-  { id, slot, ballot, value }: Proposal & { readonly id: ProcessId; readonly slot: number },
-  { setup }: World<MultiPaxos>,
-  report: Report,
-): Ghost {
-  const key = `${slot} ${ballot} ${value}`;
-  const voters = withVoter(ghost.voters, key, id);
-  const values = chosenFor(ghost, slot);
-  if (values.includes(value) || !isEnough(setup.config, 'accept', votersFor(voters, key))) return { ...ghost, voters };
-  if (values[0] !== undefined) report('one-value-a-slot', { slot, value, other: values[0] });
-  return { ...ghost, voters, chosen: mapSet(ghost.chosen, String(slot), [...values, value]) };
-}
+export const auditor = auditorOf(referee);

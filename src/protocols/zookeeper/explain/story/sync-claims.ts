@@ -6,7 +6,7 @@ import type { Step } from '../../../../kernel/trace';
 import { at, last, lowerBound, toArray, type Vector } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
-import { isSame } from '../../model/invariants';
+import { isSame } from '../../model/memory';
 import type { Transaction } from '../../model/messages';
 import type { LearnerHandler, ZooKeeper } from '../../model/state';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';

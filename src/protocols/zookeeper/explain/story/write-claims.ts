@@ -5,7 +5,7 @@ import type { Claim, WhatIf } from '../../../../kernel/story';
 import { last } from '../../../../kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
-import { isSame } from '../../model/invariants';
+import { isSame } from '../../model/memory';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { counterOf, parseZxid, shortZxid, type Zxid } from '../../model/zxid';

@@ -4,7 +4,7 @@ import { advanceTo, intervene } from '../../../../kernel/run';
 import { at, slice, type Vector } from '../../../../kernel/vector';
 import type { World } from '../../../../kernel/world';
 import { contextOf, leaderOf, logOf, placeOf, type Server } from '../../explain/ensemble';
-import { isSame } from '../../model/invariants';
+import { isSame } from '../../model/memory';
 import type { Transaction } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
