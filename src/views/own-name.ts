@@ -5,13 +5,13 @@ export interface Speaker {
   readonly catalogue: string;
 }
 
-/** The name of something of a protocol's own, such as `timer.tick`: from its catalogue, else as the protocol writes it. */
-export function ownName(t: Translate, { catalogue }: Speaker, key: string): string {
+/** The name of something of a protocol's own, such as `timer.tick`: from its catalogue, else `usual` or as the protocol writes it. */
+export function ownName(t: Translate, { catalogue }: Speaker, key: string, usual?: string): string {
   // A timer can exist once for each peer, as in `timer.learnerTimeout.3`.
   const [kind, name = '', peer = ''] = key.split('.');
   const id = `${catalogue}.${kind}.${name}`;
   const text = t(id, { peer });
-  return text === id ? name : text;
+  return text === id ? (usual ?? name) : text;
 }
 
 export const milestoneName = (t: Translate, { catalogue }: Speaker, milestone: string): string =>

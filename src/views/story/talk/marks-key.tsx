@@ -5,6 +5,7 @@ import { lowerBound, toArray } from '../../../kernel/vector';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
 import type { Lane } from '../../../story/telling';
+import { ownName } from '../../own-name';
 import { textWidth } from '../text-width';
 import { writesOf } from '../time/writes';
 import { useStoryMeasures, useToldRun } from '../use-story';
@@ -20,7 +21,7 @@ import './marks-key.css';
 export function MarksKey({ room }: { readonly room: number }): JSX.Element | null {
   const t = useWords();
   const { kind } = useStoryMeasures();
-  const story = usePlayer((state) => state.entry.story);
+  const { story, portrait } = usePlayer((state) => state.entry);
   const world = usePlayer(worldAtPlayhead);
   const cells = useMemo(() => world.processes.flatMap((each) => story.place(each, world).cells), [story, world]);
   const { lanes } = useToldRun().telling;
@@ -30,7 +31,7 @@ export function MarksKey({ room }: { readonly room: number }): JSX.Element | nul
   const isNew = useIsInChapterOf(differ) || kind === 'projector';
   const isWriteNew = useIsInChapterOf(write);
   const open = cells.findLast(({ committed }) => !committed);
-  const named = ({ id, mark }: KeyMark) => ({ name: t(id), mark });
+  const named = ({ id, mark }: KeyMark) => ({ name: ownName(t, portrait, id.replace('story.', ''), t(id)), mark });
   const main = isNew && open !== undefined && isMixed(cells) ? keyMarks(open.era).map(named) : [];
   const writes = isWriteNew && write !== null && write <= world.now ? [named(writeMark)] : [];
   const size = smallSizes[kind];

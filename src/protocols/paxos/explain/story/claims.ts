@@ -234,7 +234,7 @@ function endOfDuel(past: PaxosPast, latest: Claim): Claim {
   if (duelIn(past, worldAt(past, step - 1)).length === 0) return latest;
   const kind = processOf(world, out)?.status ?? null;
   const values = { name: nameIn(past, out), rival: nameIn(past, rival), kind };
-  const because = say(kind === 'paused' ? 'because.waits' : 'because.duelEnds', values);
+  const because = say('because.duelEnds', values);
   return claimOf('duelEnds', out, values, { because, step, chapter: say('chapter.duelEnds') });
 }
 

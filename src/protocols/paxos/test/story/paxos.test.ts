@@ -81,9 +81,9 @@ describe('a duel', () => {
   const isDuel = (text: string): boolean => text.includes('stop each other');
 
   it.each([
-    ['crash P2', 'P2 dies, so the duel is over.'],
-    ['pause P2', 'P2 waits, so the duel is over.'],
-    ['isolate P2', 'P2 is cut off, so the duel is over.'],
+    ['crash P2', 'P2 dies, so P1 can finish.'],
+    ['pause P2', 'P2 waits, so P1 can finish.'],
+    ['isolate P2', 'P2 is cut off, so P1 can finish.'],
   ])('ends after %s', (command, end) => {
     const { said } = told(setup, ...duel, command, 'run until P1 done');
     expect(said).toContain(end);
