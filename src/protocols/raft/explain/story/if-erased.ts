@@ -26,11 +26,12 @@ export function ifErased(world: World<Raft>, leader: ProcessId, { index, term }:
   const starts = isRunning(winner) ? [] : [`start ${other}`];
   return {
     asks: say('ask.erases', { name, other }),
+    // The story goes on from the last act, so that is the crash.
     commands: [
-      `die ${name}`,
-      ...(hasCutLink(world) ? ['heal'] : []),
       ...starts,
       `timer ${other} electionTimeout in 1ms`,
+      ...(hasCutLink(world) ? ['heal'] : []),
+      `die ${name}`,
     ],
   };
 }

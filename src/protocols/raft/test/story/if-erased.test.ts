@@ -27,7 +27,7 @@ it.each(['', 'run 2ms', 'run 3ms'])('an entry of an older term offers a run in w
   const [drops] = toArray(tell(end, story).scenes).filter(({ claim }) =>
     /claim\.(drops|replaces|erases)$/.test(claim.says.id),
   );
-  expect(commands[0]).toBe('die S1');
+  expect(commands.at(-1)).toBe('die S1');
   expect(drops?.claim).toMatchObject({
     says: { id: 'raft.story.claim.erases', values: { term: 2 } },
     because: { id: 'raft.story.because.erased' },
