@@ -1,14 +1,12 @@
 import type { JSX } from 'react';
-import { useStore } from 'zustand';
 import { useWords } from '../i18n/use-words';
-import { checkDialogs } from '../player/checking';
 import { usePair } from '../player/pair';
-import { origin } from '../player/show-alone';
 import { openStudy } from '../player/study-wish';
 import { usePlayer, usePlayerStore } from '../player/use-player';
 import { RunLine } from '../views/checker/run-line';
 import { useMeasures } from '../views/story/measures';
 import { isNoticed } from '../views/story/talk/notice-line';
+import { useWayBack } from '../views/use-way-back';
 import { startJob } from './checker/client';
 import { UpdateBar } from './offline/update-bar';
 
@@ -25,20 +23,14 @@ export const PageBars = (): JSX.Element => (
 /** Returns to the overview that opened the run. It takes the place of the title, unless a notice or the Workbench needs that. */
 function BackToOverview(): JSX.Element | null {
   const t = useWords();
-  const player = usePlayerStore();
   const { kind } = useMeasures(false);
-  const { scenario, dialog = null } = useStore(origin);
-  const isAlone = usePair((pair) => pair === null);
-  const isShown = usePlayer(
-    (state) => state.scenario === scenario && state.dialog !== 'study' && !state.isWorkbench && !isNoticed(state),
-  );
-  const isChecker = dialog?.startsWith(checkDialogs.cluster) === true;
-  // Two runs of the checker have their own titles.
-  if (!isShown || !(isAlone || (isChecker && kind !== 'phone'))) return null;
+  const back = useWayBack();
+  const hasRoom = usePlayer((state) => !state.isWorkbench && !isNoticed(state));
+  if (back === null || !hasRoom) return null;
   return (
     <nav className="story way-back" data-kind={kind}>
-      <button type="button" onClick={() => player.getState().openDialog(dialog)}>
-        {t(dialog === 'study' ? 'study.back' : isChecker ? 'check.back' : 'costs.back')}
+      <button type="button" onClick={back.go}>
+        {t(back.labelId)}
       </button>
     </nav>
   );

@@ -2,15 +2,17 @@ import { createStore } from 'zustand/vanilla';
 import type { StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
-import type { AnyTrace, PlayerState, Registry } from './contract';
+import type { AnyTrace, MadeRun, Note, PlayerState, Registry } from './contract';
 import { madeRunOf } from './made-run';
 import { lockStep } from './pair';
 import type { PlayerStore } from './player';
-import { instantOf } from './timeline';
+import { commandLines } from './scenario-text';
+import { instantOf, lastStep } from './timeline';
 
 interface Shown<P extends ProtocolTypes> {
   readonly trace: Trace<P>;
   readonly step: StepIndex;
+  readonly notes?: readonly Note[];
 }
 
 /** The last run that was shown alone, and the dialog that opened it. */
@@ -20,7 +22,7 @@ export const origin = createStore<Partial<Pick<PlayerState, 'scenario' | 'dialog
 export function showAlone<P extends ProtocolTypes>(
   player: PlayerStore,
   { entries }: Pick<Registry, 'entries'>,
-  { trace, step }: Shown<P>,
+  { trace, step, notes = [] }: Shown<P>,
   title: string,
 ): void {
   const entry = entries.find(({ protocol }) => protocol.id === trace.protocol.id);
@@ -29,9 +31,17 @@ export function showAlone<P extends ProtocolTypes>(
   const { show, openDialog } = player.getState();
   // The player knows no protocol.
   const run = trace as unknown as AnyTrace;
-  show({ ...madeRunOf(run, entry, title), step, playhead: instantOf(run, step) }, {});
+  const made = madeRunOf(run, entry, title);
+  show({ ...(notes.length === 0 ? made : annotated(made, run, notes)), step, playhead: instantOf(run, step) }, {});
   const { scenario, dialog } = player.getState();
   origin.setState({ scenario, dialog });
   // Only now, or the history of the browser would forget the dialog that opened the run.
   openDialog(null);
+}
+
+/** Notes belong to a script, so the acts of the run become its commands. */
+function annotated(made: MadeRun, trace: AnyTrace, notes: readonly Note[]): MadeRun {
+  const { id, parts } = made.scenario;
+  const scenario = { id, parts: { ...parts, lines: commandLines(trace, made.entry) } };
+  return { ...made, scenario, notes, scriptEnd: lastStep(trace) };
 }

@@ -1,9 +1,12 @@
 import { type JSX, useEffect, useState } from 'react';
+import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
+import { stepIndex } from '../../kernel/ids';
 import type { Measured } from '../../player/counted-write';
 import { covering } from '../../player/noted';
 import { showAlone } from '../../player/show-alone';
 import { usePlayerStore } from '../../player/use-player';
+import { titlesOf } from '../../views/builder/titles-of';
 import { Cover } from '../../views/modal/cover';
 import { isStartByHand } from '../../views/open-and-play';
 import { useMeasures } from '../../views/story/measures';
@@ -18,6 +21,7 @@ const figures = ['messages', 'delays', 'disks'] as const;
 export function Costs({ measured }: { readonly measured: readonly Measured[] }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
+  const spoken = useSpokenLanguages();
   const isPhone = useMeasures(false).kind === 'phone';
   const [size, choose] = useState<Size>(sizes[0]);
   useCounts(measured);
@@ -34,7 +38,14 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
   const watch = (each: Measured): void => {
     const run = countIn(each, size);
     if (run === undefined) return;
-    showAlone(player, { entries: [each.entry] }, run, runName(each));
+    const { messages, delays, trace } = run;
+    const text = titlesOf(
+      { id: 'costs.counted', values: { messages, delays, writes: each.measure.writes } },
+      t,
+      spoken,
+    );
+    const notes = [{ at: trace.head.world.now, step: stepIndex(trace.steps.length - 1), text }];
+    showAlone(player, { entries: [each.entry] }, { ...run, notes }, runName(each));
     if (!isStartByHand()) player.getState().play();
   };
   const blocks = (['value', 'transaction'] as const)

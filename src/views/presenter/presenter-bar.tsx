@@ -6,6 +6,7 @@ import { usePlayer, usePlayerStore } from '../../player/use-player';
 import type { Walk } from '../../player/walk';
 import { Button } from '../controls';
 import { useIsOver } from '../story/use-story';
+import { useWayBack } from '../use-way-back';
 import { perform } from './use-presenter-keys';
 
 interface PresenterBarProps {
@@ -20,6 +21,7 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   const isOver = useIsOver();
   const hasChanged = usePlayer(canUndo);
   const isPointing = usePresenting((now) => now.isPointing);
+  const back = useWayBack();
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
   const open = (dialog: 'beside' | 'share'): void => {
     // Otherwise the dialog would return the focus to the bar, and the bar would stay open.
@@ -41,6 +43,11 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   return (
     // A click leaves the focus on the button, and the bar would stay open.
     <footer className="presenter-bar" onPointerUp={() => requestAnimationFrame(blur)}>
+      {back && (
+        <Button className="quiet" onClick={back.go}>
+          {t(back.labelId)}
+        </Button>
+      )}
       {button('previous', walk.back)}
       {button('next', walk.on, isOver)}
       {hasChanged ? button('undo', () => perform('undo', walk, player)) : null}
