@@ -68,7 +68,8 @@ export function readZooCfg(text: string, base: Setup<Service>): ReadZooCfg {
   const lacks = needed.filter((key) => !keys.includes(key));
   if (lacks.length > 0) return { ok: false, mistakes: [], lacks };
   // The dialog always says that folders and ports have no effect.
-  return { ok: true, setup: read.value, ignored: keys.filter((key) => isIgnored(key) && !/Dir$|Port/.test(key)) };
+  const ignored = settings.flatMap(({ type, key }) => (type === 'ignored' && !/Dir$|Port/.test(key) ? key : []));
+  return { ok: true, setup: read.value, ignored };
 }
 
 /** A host, the ports for the quorum and for the election, the role, and the address for clients (QuorumServer). */
@@ -91,7 +92,11 @@ function meaningOf(key: string, text: string): Meaning | Fault {
   if (key === 'electionAlg' && !/^0*3$/.test(text)) return wrong(own('electionAlg'));
   if (isIgnored(key)) return { type: 'ignored' };
   const name = settingNames.find((each) => keyOf(each) === key);
-  if (name === undefined) return { found: key, expected: `${own('name')} ${keysLike(key).join(', ')}` };
+  if (name === undefined) {
+    // ZooKeeper takes any name, so it never tells you about a typo.
+    const meant = keysLike(key).join(', ');
+    return meant === '' ? { type: 'ignored' } : { found: key, expected: `${own('name')} ${meant}` };
+  }
   if (name in defaultFeatures) {
     const words = wordsOf(name as Feature);
     // ZooKeeper compares `yes` and `no` letter by letter.
@@ -101,15 +106,16 @@ function meaningOf(key: string, text: string): Meaning | Fault {
     return wrong(isExact ? own('yes') : `scenario.oneOf ${words.join(', ')}`);
   }
   const list = text.split(',').flatMap((word) => word.trim() || []);
+  // A scenario answers all four-letter words by default, and a real server only `srvr`.
   const isUsual = name === 'whitelist' ? list.includes('*') : name.endsWith('SessionTimeout') && text === '-1';
-  return isUsual ? { type: 'ignored' } : { type: 'config', name, value: name === 'whitelist' ? list : text };
+  return { type: 'config', name, value: isUsual ? undefined : name === 'whitelist' ? list : text };
 }
 
-/** The keys that begin like this one, or else all. */
+/** The keys that begin like this one, and are about as long. */
 function keysLike(key: string): readonly string[] {
+  const start = (text: string): string => text.slice(0, 3).toLowerCase();
   const all = ['server.N', 'group.N', 'weight.N', ...settingNames.map(keyOf)];
-  const near = all.filter((each) => each.slice(0, 3).toLowerCase() === key.slice(0, 3).toLowerCase());
-  return near.length > 0 ? near : all;
+  return all.filter((each) => start(each) === start(key) && Math.abs(each.length - key.length) < 2);
 }
 
 function fieldsOf(settings: readonly Setting[], base: Setup<Service>): Readonly<Record<string, unknown>> {
@@ -127,7 +133,7 @@ function fieldsOf(settings: readonly Setting[], base: Setup<Service>): Readonly<
   const { disks: _, clients, ...fields } = writeSetup(base);
   const { commitLogFloor, syncRule, initialCounter } = base.config;
   const kept = { commitLogFloor, syncRule, initialCounter };
-  const config = { ...kept, tickTime: defaultTickTime, ...named('config'), weights: named('weight') };
+  const config = { ...kept, tickTime: defaultTickTime, whitelist: [], ...named('config'), weights: named('weight') };
   return {
     ...{ ...fields, servers: ids(false), observers: ids(true), spares, start: 'all' },
     clients: isRecord(clients) ? withServers(clients, names) : clients,

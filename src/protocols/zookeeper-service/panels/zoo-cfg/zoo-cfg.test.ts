@@ -83,7 +83,14 @@ describe('zoo.cfg', () => {
   });
 
   it('names the settings that have no effect', () => {
-    expect(readZooCfg('dataDir=/tmp\nclientPort=1\nforceSync=no', base)).toMatchObject({ ignored: ['forceSync'] });
+    expect(readZooCfg('dataDir=/tmp\nclientPort=1\nforceSync=no\njaasLoginRenew=1', base)).toMatchObject({
+      ignored: ['forceSync', 'jaasLoginRenew'],
+    });
+  });
+
+  it('allows no other four-letter word than srvr, unless the file says so', () => {
+    const lists = ['', '4lw.commands.whitelist=*'].map((line) => configIn(`dataDir=/tmp\n${line}`).whitelist);
+    expect(lists).toEqual([[], null]);
   });
 
   it('lets groups and weights decide the quorum', () => {
