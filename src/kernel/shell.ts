@@ -13,6 +13,8 @@ export interface Shell<P extends ProtocolTypes> {
   users(setup: Setup<P>): readonly ProcessId[];
   /** The command of the scenario language that a typed line means. */
   commandFor(line: string, world: World<P>, user: ProcessId): string;
+  /** What it prints for a line that reaches no process. Null for any other line. */
+  refusal(line: string, world: World<P>): string | null;
   /** The words that can replace the last word of a line. After a space, that word is empty. A finished word ends in a space. */
   completions(line: string, world: World<P>, user: ProcessId): readonly string[];
   screen(trace: Trace<P>, user: ProcessId): Screen;

@@ -71,6 +71,8 @@ function meaningOf(line: string, { shell, entry, trace, user, memory }: Seat): S
   if (line === 'history') return says(...memory.history.map((each, i) => `${i} - ${each}`).slice(-listed));
   const named = shell.users(trace.setup).find((id) => nameIn(trace, id) === line.toUpperCase());
   if (named !== undefined) return { type: 'user', user: named };
+  const refusal = shell.refusal(line, trace.head.world);
+  if (refusal !== null) return says(refusal);
   const own = shell.commandFor(line, trace.head.world, user);
   const isCommand = (text: string): boolean => readCommand(text, entry, trace).ok;
   const isOfScenario = !isCommand(own) && (isCommand(line) || isMistaken(line, entry, trace));

@@ -22,22 +22,32 @@ export const shell: Shell<Service> = {
   fields: { servers: 3, clients: 2 },
   version: `ZooKeeper CLI version: ${release}`,
   users: ({ config }) => config.clients.map(({ id }) => id),
-  ...{ commandFor, completions, screen },
+  ...{ commandFor, refusal, completions, screen },
 };
 
 /** zkCli knows both kinds of quotes, and no escapes (MyCommandOptions.parseCommand). */
 const wordsOf = (line: string): readonly string[] =>
   (line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
 
+const piped = /^echo\s+(\w+)\s*\|\s*nc\s+\S+\s+(\d+)$/;
+/** Each simulated server has its own port. This one means the server of the client. */
+const usualPort = 2181;
+
 /** A four-letter word goes to the server of the client, or to the port in `echo ruok | nc localhost 21811`. */
 function commandFor(line: string, world: World<Service>, user: ProcessId): string {
-  const [, piped, port] = /^echo\s+(\w+)\s*\|\s*nc\s+\S+\s+(\d+)$/.exec(line) ?? [];
-  const word = piped ?? line;
-  if (!isWord(word)) return `${nameIn(world, user)} ${writeRequest({ words: wordsOf(line) })}`;
-  const client = lastKnown(processOf(world, user));
+  const [, word = line, port] = piped.exec(line) ?? [];
+  if (port === undefined && !isWord(word)) return `${nameIn(world, user)} ${writeRequest({ words: wordsOf(line) })}`;
   const named = world.processes.find(({ id }) => portsOf(id).client === Number(port));
-  if (port !== undefined && named === undefined) return line;
-  return `${nameIn(world, named?.id ?? client?.server ?? world.setup.config.voters[0] ?? user)} ${word}`;
+  const own = lastKnown(processOf(world, user))?.server ?? world.setup.config.voters[0] ?? user;
+  return `${nameIn(world, named?.id ?? own)} ${word}`;
+}
+
+function refusal(line: string, { processes }: World<Service>): string | null {
+  const port = Number(piped.exec(line)?.[2] ?? usualPort);
+  const ports = processes.flatMap(({ id, kind }) => (kind === 'client' ? [] : portsOf(id).client));
+  return [usualPort, ...ports].includes(port)
+    ? null
+    : `nc: port ${port}: Connection refused (open: ${ports.join(' ')})`;
 }
 
 function completions(line: string, world: World<Service>, user: ProcessId): readonly string[] {

@@ -66,6 +66,12 @@ imok
     expect(output).toMatch(/ls \/\n\[zookeeper\]\n$/);
   });
 
+  it('takes the usual port for its own server, and names a port that no server has', async () => {
+    const { output } = await typeInto(script('echo ruok | nc localhost 2181', 'echo ruok | nc localhost 99'));
+    expect(output).toContain('imok');
+    expect(output).toContain('port 99: Connection refused (open: 21811 21812 21813)');
+  });
+
   it('takes faults, and reports a lost connection', async () => {
     const { output } = await typeInto(script('crash S1', 'crash S2', 'ls /', 'echo srvr | nc localhost 21813'));
     expect(output).toContain('(CONNECTING) 0] ls /\nKeeperErrorCode = ConnectionLoss for /\n');
