@@ -1,4 +1,5 @@
-import { memo, useState } from 'react';
+import { memo } from 'react';
+import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
 import type { ProcessFigure } from '../../kernel/describe';
 import type { ProcessId } from '../../kernel/ids';
@@ -12,7 +13,7 @@ import { eraClass } from '../story/stage/mark';
 import { fieldRows } from './figure-changes';
 import { inspectedProcess } from './inspected';
 import { type LogSource, LogTable } from './log-table';
-import type { Overview, ProtocolPanel } from './panel';
+import { chosenTab, type Overview, type ProtocolPanel } from './panel';
 import { StateChart } from './state-chart';
 import { StateTable } from './state-table';
 import { TabList } from './tab-list';
@@ -36,7 +37,7 @@ export const Inspector = memo(function Inspector({ panels, tools, hasTallPanels 
   const entry = usePlayer((state) => state.entry);
   const openDialog = usePlayer((state) => state.openDialog);
   const { portrait, story } = entry;
-  const [chosen, choose] = useState('');
+  const chosen = useStore(chosenTab, ({ id }) => id);
   const process = inspectedProcess(world, selection, entry, scene?.claim);
   const figure = useFigure(process?.id, world);
   const figureBefore = useFigure(process?.id, before);
@@ -73,7 +74,7 @@ export const Inspector = memo(function Inspector({ panels, tools, hasTallPanels 
         {nameIn(world, process.id)} <small>{t('story.plain', { text: [state, ...phase] })}</small>
       </h2>
       {hasTallPanels ? null : chart}
-      <TabList tabs={tabs} chosen={tab} onChoose={choose}>
+      <TabList tabs={tabs} chosen={tab} onChoose={(id) => chosenTab.setState({ id })}>
         {Panel !== undefined ? (
           <Panel key={tab} process={process} world={world} before={before} trace={trace} />
         ) : tab === 'log' ? (

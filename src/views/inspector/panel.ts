@@ -1,8 +1,12 @@
 import type { JSX } from 'react';
+import { createStore } from 'zustand/vanilla';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import type { Trace } from '../../kernel/trace';
 import type { Process, World } from '../../kernel/world';
 import type { OverviewId, Registry } from '../../player/contract';
+
+/** The tab of the inspector. It stays when the user selects another process that has it. */
+export const chosenTab = createStore<{ readonly id: string }>()(() => ({ id: '' }));
 
 /** What a panel of the inspector is shown: the process at the playhead, and the world before the last step. */
 export interface PanelProps<P extends ProtocolTypes = ProtocolTypes> {

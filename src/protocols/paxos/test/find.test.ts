@@ -6,6 +6,7 @@ import { explanations } from '../explain';
 describeSearch([
   ['Paxos Commit 比两阶段提交好在哪里？', 'paxos-commit-same-crash'],
   ['Paxos', 'paxos-one-value'],
+  ['chosen vs learned', 'paxos-one-value'],
   ['Multi-Paxos 省了什么', 'paxos-or-multi-paxos'],
   ['Multi-Paxos 省掉 Prepare', 'paxos-or-multi-paxos'],
   ['random backoff paxos', 'paxos-back-off'],

@@ -33,6 +33,8 @@ describeSearch([
   ['Raft election', 'raft-election'],
   ['How does Raft elect its leader?', 'raft-election'],
   ['When does Raft commit?', 'raft-commit'],
+  ['commit rule', 'raft-commit'],
+  ['Raft commit rule', 'raft-commit'],
   ['When is a log entry committed in Raft?', 'raft-commit'],
   ['How does Raft work?', 'raft-election'],
   ['Raft 的原理是什么', 'raft-election'],

@@ -3,7 +3,7 @@ import { panels as ofAgreement } from '../../zookeeper/panels';
 import { ConsistencyDialog } from './consistency/consistency-dialog';
 import { ConsoleDialog } from './console/console-dialog';
 import { RecipePanel, ThreadsPanel, WatchesPanel } from './inspector/client-panels';
-import { ProcessorsPanel } from './inspector/processors-panel';
+import { OpenProcessors, ProcessorsPanel } from './inspector/processors-panel';
 import { clientPanel, serverPanel, servicePanel, withoutClients } from './inspector/service-panel';
 import { SessionsPanel } from './inspector/sessions-panel';
 import { StartUpPanel } from './inspector/start-up-panel';
@@ -17,7 +17,10 @@ const tool = (name: string, component: Overview['component']): Overview => ({
   ...{ labelId: `zookeeper.service.panel.${name}`, aboutId: `zookeeper.service.panel.${name}.about` },
 });
 
-export const overview = null;
+export const overview = tool(
+  'processors',
+  needingClients('processors', OpenProcessors, ['C1 create /a v', 'run until leader sends PROPOSAL']),
+);
 export const hasTallPanels = true;
 export const panels: readonly ProtocolPanel[] = [
   serverPanel('znodes', ZnodesPanel),

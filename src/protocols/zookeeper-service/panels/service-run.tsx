@@ -44,8 +44,11 @@ export function useStart(): (setup: Setup<Service>, lines?: readonly string[]) =
   };
 }
 
-/** The search finds a dialog during any run. If that run has no clients, the dialog offers one that has. */
-export const needingClients = (name: string, Dialog: ComponentType) =>
+/**
+ * The search finds a dialog during any run. If that run has no clients, the dialog offers one that has. Without `lines`,
+ * there is nothing to see yet, so the console opens.
+ */
+export const needingClients = (name: string, Dialog: ComponentType, lines: readonly string[] = []) =>
   function WithClients(): JSX.Element {
     const t = useWords();
     const player = usePlayerStore();
@@ -53,9 +56,9 @@ export const needingClients = (name: string, Dialog: ComponentType) =>
     const hasClients = usePlayer((state) => Boolean(serviceTrace(currentTrace(state))?.setup.config.clients.length));
     if (hasClients) return <Dialog />;
     const begin = (): void => {
-      start(usualSetup(), ['run settled']);
-      player.getState().toEnd();
-      player.getState().openDialog('overview-console');
+      start(usualSetup(), ['run settled', ...lines]);
+      player.getState().seekStep(player.getState().scriptEnd);
+      player.getState().openDialog(lines.length > 0 ? `overview-${name}` : 'overview-console');
     };
     const footer = (
       <Button type="submit" className="primary" onClick={begin}>

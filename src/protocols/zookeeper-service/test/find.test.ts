@@ -2,11 +2,12 @@ import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { searchWith } from '../../../views/story/find/search-fixture';
 import { describeSearch, searchRuns } from '../../shared/test/find';
-import { tools } from '../panels';
+import { overview, tools } from '../panels';
 
 describeSearch([
   ['What happens to a lock when its holder dies?', 'lock-holder-silent'],
   ['lock holder crashes', 'lock-holder-silent'],
+  ['lock session expires', 'lock-holder-silent'],
   ['持有锁的客户端宕机了怎么办', 'lock-holder-silent'],
   ['how does a distributed lock work', 'lock-in-line'],
   ['ZooKeeper 怎么实现分布式锁', 'lock-in-line'],
@@ -64,6 +65,8 @@ describeSearch(
   [
     ['stale read', 'session-stale-read'],
     ['zoo.cfg', 'overview-zoo-cfg'],
+    ['request processors', 'overview-processors'],
+    ['CommitProcessor', 'overview-processors'],
   ],
-  searchWith(tools),
+  searchWith([overview, ...tools]),
 );

@@ -1,6 +1,10 @@
-import type { JSX } from 'react';
-import { nameIn } from '../../../../kernel/world';
-import { withoutZeros } from '../../explain/overview';
+import { type JSX, useEffect } from 'react';
+import { nameIn, type World } from '../../../../kernel/world';
+import { worldAtPlayhead } from '../../../../player/selectors';
+import { usePlayerStore } from '../../../../player/use-player';
+import { chosenTab } from '../../../../views/inspector/panel';
+import { tellerIn, withoutZeros } from '../../explain/overview';
+import type { Service } from '../../model/state';
 import { usePanelWords } from '../use-panel-words';
 import { processorsOf, type Stay } from './processors';
 import { Items, Note, type ServerProps } from './service-panel';
@@ -40,4 +44,19 @@ export function ProcessorsPanel({ server, earlier, world }: ServerProps): JSX.El
       ))}
     </>
   );
+}
+
+/** Opens the Workbench with the processors of the leader. */
+export function OpenProcessors(): null {
+  const player = usePlayerStore();
+  useEffect(() => {
+    const { setWorkbench, select, openDialog, pause } = player.getState();
+    const server = tellerIn(worldAtPlayhead(player.getState()) as unknown as World<Service>);
+    pause();
+    chosenTab.setState({ id: 'processors' });
+    setWorkbench(true);
+    if (server !== null) select({ type: 'process', id: server.self });
+    openDialog(null);
+  }, [player]);
+  return null;
 }
