@@ -87,8 +87,8 @@ function plain(answer: string): string {
     .trim()
     .replace(/\s+/g, ' ')
     .toLowerCase();
-  // The question has named the unit.
-  if (/^\d+ ?(?:m?s|秒)$/.test(text)) return String(Number.parseInt(text, 10));
+  // The question has named the unit, or what to count.
+  if (/^\d+(?:m?s| ?\p{Script=Han}\D*| [a-z]+)$/u.test(text)) return String(Number.parseInt(text, 10));
   // ZooKeeper prints the zxid 2.1 as 0x200000001.
   const [, high, low] = /^0x([\da-f]+)([\da-f]{8})$/.exec(text) ?? [];
   return high && low ? `${Number.parseInt(high, 16)}.${Number.parseInt(low, 16)}` : text;

@@ -1,8 +1,15 @@
 import type { Passage } from './study-file';
 
+const shortNames = [
+  [/[两二]阶段提交|two.phase commit/gi, '2pc'],
+  [/三阶段提交|three.phase commit/gi, '3pc'],
+] as const;
+const withShortNames = (text: string): string =>
+  shortNames.reduce((each, [long, short]) => each.replace(long, `$& ${short} `), text);
+
 /** Words, and pairs of Chinese characters. */
 function termsIn(typed: string): ReadonlySet<string> {
-  const text = typed.replace(/如何(?:处理)?|怎么[办样]?|什么|说说/g, ' ');
+  const text = withShortNames(typed).replace(/如何(?:处理)?|怎么[办样]?|什么|说说/g, ' ');
   const words = text.toLowerCase().match(/[a-z\d]+/g) ?? [];
   const pairs = [...text.matchAll(/(?=(\p{Script=Han}{2}))/gu)].map(([, pair = '']) => pair);
   return new Set([...words.map((word) => word.replace(/(?<=...)s$/, '')), ...pairs]);
@@ -20,7 +27,7 @@ export function findIn<T extends { readonly passages: readonly Passage[] }>(
   const fits = files.map(({ passages }) => {
     const parts = passages.map(({ key, texts }) => ({
       weight: weights[key] ?? 0,
-      text: Object.values(texts).join(' ').toLowerCase(),
+      text: withShortNames(Object.values(texts).join(' ')).toLowerCase(),
     }));
     return wanted.map((term) => Math.max(0, ...parts.map(({ weight, text }) => (text.includes(term) ? weight : 0))));
   });
@@ -31,5 +38,5 @@ export function findIn<T extends { readonly passages: readonly Passage[] }>(
   }));
   const best = Math.max(...scored.map(({ score }) => score));
   const hits = scored.filter(({ score }) => score > best / 2).toSorted((a, b) => b.score - a.score);
-  return hits.slice(0, mostHits).map(({ file }) => file);
+  return hits.filter(({ score }, i) => i < mostHits || score === best).map(({ file }) => file);
 }

@@ -171,6 +171,7 @@ describe('the shipped questions', () => {
     ['会话管理', 'client-cut-off-for-a-while'],
     ['四种类型的数据节点', 'kinds-of-znodes'],
     ['zk节点宕机如何处理', 'servers-go-down'],
+    ['2PC', 'two-phases-in-order'],
     ['distributed locks', 'next-holder-of-the-lock'],
   ])('can be found by %s', (words, id) =>
     expect(findIn(library.questions, words).map((each) => each.id)).toContain(id),

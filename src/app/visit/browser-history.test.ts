@@ -6,6 +6,7 @@ import { playerOf, stillClock } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
 import { showAlone } from '../../player/show-alone';
 import { sourceOf } from '../../player/source-fixture';
+import { studyWish } from '../../player/study-wish';
 import { followHistory } from './browser-history';
 
 /** The history of a browser: its entries, and the one that is shown. */
@@ -45,6 +46,16 @@ describe('the Back button', () => {
     expect(state().dialog).toBeNull();
     tab.go(1);
     expect(state().dialog).toBe('picker');
+  });
+
+  it('leaves a question for the list of the study mode, and only then the study mode', () => {
+    state().openDialog('study');
+    studyWish.setState({ isInside: true });
+    tab.go(-1);
+    expect([state().dialog, studyWish.getState().wish]).toEqual(['study', { type: 'list' }]);
+    studyWish.setState({ wish: null });
+    tab.go(-1);
+    expect(state().dialog).toBeNull();
   });
 
   it('does not return to a dialog that the user has closed', () => {

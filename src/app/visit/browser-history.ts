@@ -2,6 +2,7 @@ import type { Dialog, PlayerState } from '../../player/contract';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
 import { lockStep } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
+import { studyWish } from '../../player/study-wish';
 import { browserClock } from '../browser-clock';
 
 /** What the Back button of the browser can return to. */
@@ -10,6 +11,8 @@ interface Spot {
   readonly at: number;
   readonly run: number;
   readonly dialog: Dialog | null;
+  /** It is a question or a page of the study mode. */
+  readonly isInside: boolean;
 }
 
 /** Back and Forward go through dialogs and opened runs. Only before the first run does Back leave the page. */
@@ -27,27 +30,35 @@ export function followHistory(player: PlayerStore, window: Window): void {
   const partners = partnersOf(shownRun);
   // A reload keeps the state of the history.
   if (isSpot(history.state) && history.state.dialog === 'study') player.getState().openDialog('study');
-  let spot: Spot = { at: 0, run: shownRun(), dialog: player.getState().dialog };
+  let spot: Spot = { at: 0, run: shownRun(), dialog: player.getState().dialog, isInside: false };
   let isTurning = false;
   history.replaceState(spot, '');
-  player.subscribe((state) => {
-    const [run, { dialog }, before] = [shownRun(), state, spot];
-    if (isTurning || (run === before.run && dialog === before.dialog)) return;
+  const follow = (): void => {
+    const [run, { dialog }, before] = [shownRun(), player.getState(), spot];
+    const isInside = dialog === 'study' && studyWish.getState().isInside === true;
+    if (isTurning || isSame({ at: before.at, run, dialog, isInside }, before)) return;
     // What replaces a dialog also takes its place in the history. But users return to an overview to watch another of its runs.
-    const isNew = before.dialog === null || (run !== before.run && /^(?:overview-|study)/.test(before.dialog));
-    spot = { at: before.at + (isNew ? 1 : 0), run, dialog };
+    const isNew =
+      before.dialog === null ||
+      (run !== before.run && /^(?:overview-|study)/.test(before.dialog)) ||
+      (isInside && before.dialog === 'study');
+    spot = { at: before.at + (isNew ? 1 : 0), run, dialog, isInside };
     if (isNew) history.pushState(spot, '');
     else history.replaceState(spot, '');
-  });
+  };
+  player.subscribe(follow);
+  studyWish.subscribe(follow);
   addEventListener('popstate', ({ state: wanted }: PopStateEvent) => {
     if (!isSpot(wanted)) return;
     const before = spot;
     spot = wanted;
     // A dialog that was closed left the same place twice.
-    if (wanted.run === before.run && wanted.dialog === before.dialog) return history.go(wanted.at - before.at);
+    if (isSame(wanted, before)) return history.go(wanted.at - before.at);
     const isWanted = ({ run }: { readonly run: Pick<PlayerState, 'scenario'> }): boolean =>
       numberOf(run) === wanted.run;
     isTurning = true;
+    if (wanted.dialog === 'study' && !wanted.isInside && studyWish.getState().isInside)
+      studyWish.setState({ wish: { type: 'list' }, isInside: false });
     if (wanted.run !== before.run) endLockStep();
     const { undoable, redoable } = player.getState();
     const turn = undoable.some(isWanted) ? 'undo' : redoable.some(isWanted) ? 'redo' : null;
@@ -72,5 +83,7 @@ function partnersOf(shownRun: () => number): ReadonlyMap<number, PlayerStore> {
   });
   return partners;
 }
+
+const isSame = (a: Spot, b: Spot): boolean => a.run === b.run && a.dialog === b.dialog && a.isInside === b.isInside;
 
 const isSpot = (value: unknown): value is Spot => typeof value === 'object' && value !== null && 'run' in value;

@@ -34,16 +34,18 @@ export function Explain({
         <h2>{t(isAssigned ? 'study.explain.own' : 'study.explain.title')}</h2>
         <p className="study-interviewer">{t('study.explain.quoted', { title: say(title) })}</p>
         <p className="study-how">{t('study.explain.aloud')}</p>
-        {isTimed ? (
-          <div className="study-seconds" onAnimationEnd={() => setSaid([])} />
-        ) : (
-          <button type="button" className="study-link" onClick={() => setTimed(true)}>
-            {t('study.explain.start')} <Chevron />
+        <div className="study-aloud">
+          {isTimed ? (
+            <div className="study-seconds" onAnimationEnd={() => setSaid([])} />
+          ) : (
+            <button type="button" className="study-link" onClick={() => setTimed(true)}>
+              {t('study.explain.start')} <Chevron />
+            </button>
+          )}
+          <button type="button" className="study-main" data-testid="study-points" onClick={() => setSaid([])}>
+            {t('study.explain.show')}
           </button>
-        )}
-        <button type="button" className="study-main" data-testid="study-points" onClick={() => setSaid([])}>
-          {t('study.explain.show')}
-        </button>
+        </div>
       </section>
     );
   const toggle = (point: number): void => {

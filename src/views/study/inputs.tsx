@@ -82,6 +82,7 @@ function Typed({ answer }: InputProps): JSX.Element {
         // biome-ignore lint/a11y/noAutofocus: it is the only thing to do here. On a phone, the keyboard would cover the picture
         autoFocus={kind !== 'phone'}
         maxLength={40}
+        required
         {...verbatim}
         value={text}
         onChange={({ target }) => setText(target.value)}

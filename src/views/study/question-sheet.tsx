@@ -60,7 +60,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
           </button>
         </div>
       )}
-      <Interview />
+      <Interview open={questions.length - explained} />
       <Assignments />
       {isAll && (
         <input
@@ -173,11 +173,13 @@ function Assignments(): JSX.Element {
   );
 }
 
-function Interview(): JSX.Element {
+/** `open` questions are still to learn. */
+function Interview({ open }: { readonly open: number }): JSX.Element {
   const t = useWords();
   const study = useStudy();
   const progress = useStudyState((state) => state.progress);
   const { interviewAt } = progress;
+  const days = Math.ceil(((interviewAt ?? 0) - study.now()) / day);
   // The field counts days in UTC. Half a day more or less does not matter here.
   const setInterview = (at: number): void =>
     study.store.setState({ progress: { ...progress, interviewAt: at >= 0 && at < 1e13 ? at : null } });
@@ -190,6 +192,7 @@ function Interview(): JSX.Element {
         defaultValue={interviewAt === null ? '' : new Date(interviewAt).toISOString().slice(0, 10)}
         onChange={({ target }) => setInterview(target.valueAsNumber)}
       />
+      {days > 0 && open > 0 && <span>{t('study.sheet.pace', { days, count: Math.ceil(open / days) })}</span>}
     </label>
   );
 }

@@ -9,6 +9,7 @@ import { liveExercise } from '../../study/live';
 import { type Attempt, roundOf, withAttempt } from '../../study/progress';
 import type { Question } from '../../study/question';
 import { isAnswered, itemFor, type Round, verdictsOf, withRepeat } from '../../study/round';
+import { isStartByHand } from '../open-and-play';
 import { changeRound, practice, show } from './study-store';
 import type { Study } from './use-study';
 
@@ -106,6 +107,7 @@ const lastBoot = ({ setup }: AnyTrace): number => (setup.start === 'all' ? setup
 /** Leaves the study mode for the page, where the user can step through the run and change it. */
 export function watch({ main, entries }: Study, trace: AnyTrace, steps: number, title: string): void {
   showAlone(main, { entries }, { trace, step: stepIndex(steps - 1) }, title);
+  if (!isStartByHand()) main.getState().play();
 }
 
 export function watchAttempt(study: Study, attempt: Attempt, title: string): void {

@@ -11,7 +11,7 @@ import { openData } from './files';
 import { QuestionSheet } from './question-sheet';
 import { LiveView, RoundView } from './round-view';
 import { askAboutRun, beginAssignment } from './study-actions';
-import { show, showList } from './study-store';
+import { type StudyStore, show, showList } from './study-store';
 import { Teacher } from './teacher';
 import { type Study, StudyContext, useStudy, useStudyState } from './use-study';
 import './study.css';
@@ -34,6 +34,7 @@ export function StudyPage({ study }: { readonly study: Study }): JSX.Element {
     if (wish === null) return;
     studyWish.setState({ wish: null });
     if (wish.type === 'file') return void openData(study, wish.file);
+    if (wish.type === 'list') return leavePart(store);
     if (wish.type === 'live') {
       if (askAboutRun(study)) return;
       main.getState().tell({ kind: 'info', id: 'study.live.nothing', values: {} });
@@ -63,6 +64,7 @@ function Shown(): JSX.Element {
   const [round, page] = [rounds[key], pages.find(({ id }) => id === key)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: each screen and each prompt begins at the top
   useEffect(() => void window.scrollTo(0, 0), [screen, round?.position, round?.items[round.position]?.given]);
+  useEffect(() => studyWish.setState({ isInside: key !== '' && live === null }), [key, live]);
   if (live !== null) return <LiveView key={live.asked.length} {...live} />;
   if (screen.type === 'round' && round) return <RoundView name={key} round={round} />;
   if (screen.type === 'page' && page) return <BackgroundPage page={page} />;
@@ -73,6 +75,9 @@ function Shown(): JSX.Element {
     <QuestionSheet key={screen.type} isAll={screen.type === 'all'} />
   );
 }
+
+const leavePart = (store: StudyStore): void =>
+  store.getState().screen.type === 'page' ? show(store, { type: 'background' }) : showList(store);
 
 const tabs = ['first', 'all', 'background', 'teacher'] as const;
 
