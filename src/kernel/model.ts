@@ -108,6 +108,8 @@ export interface Goal<P extends ProtocolTypes> extends Omit<Plan<P>, 'fields' | 
   readonly id: string;
   /** `broken` has the invariants that the run has broken so far. */
   isReached(world: World<P>, broken: readonly string[]): boolean;
+  /** The texts of the checker say why overlapping quorums rule it out. */
+  readonly hasArgument?: true;
   /** It counts only while no message is in flight. */
   readonly isAtRest?: boolean;
   /** `isReached` understands only the requests of this goal. */

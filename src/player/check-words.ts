@@ -45,11 +45,6 @@ export const meaningSentences = (goal: string | null, rulesOff: readonly RuleId[
 /** A stream cannot lose one message. It breaks, with all that is in flight. */
 export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count: number): Sentence =>
   said(`bound.${fault === 'losses' && hasStreams(model) ? 'breaks' : fault}`, { count });
-/** The usual argument for why no run reaches a goal. It needs all rules. */
-export const argumentSentences = (goal: string | null, rulesOff: readonly RuleId[]): readonly Sentence[] =>
-  ['two-leaders-one-epoch', 'lost-write', 'two-values'].includes(goal ?? '') && rulesOff.length === 0
-    ? [said(`holds.${goal}`)]
-    : [];
 export const growthPhrase = (counter: string, count: number): Sentence => said(`growth.${counter}`, { count });
 
 /** What these rules say. */

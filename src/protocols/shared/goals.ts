@@ -40,7 +40,11 @@ export function goalsOf<P extends ProtocolTypes>(protocol: Replicated<P>) {
   const hasAny = (broken: readonly string[], invariants: readonly string[]): boolean =>
     invariants.some((id) => broken.includes(id));
   return {
-    twoInAnEpoch: { id: 'two-leaders-one-epoch', isReached: (_, broken) => hasAny(broken, protocol.oneLeader) },
+    twoInAnEpoch: {
+      id: 'two-leaders-one-epoch',
+      hasArgument: true,
+      isReached: (_, broken) => hasAny(broken, protocol.oneLeader),
+    },
     twoLead: {
       id: 'two-lead',
       isReached: (world) => leadersIn(world).length > 1,
@@ -57,6 +61,7 @@ export function goalsOf<P extends ProtocolTypes>(protocol: Replicated<P>) {
     },
     lostWrite: {
       id: 'lost-write',
+      hasArgument: true,
       isReached: (world, broken) => hasAny(broken, protocol.completeLog) && confirmedIn(world) !== undefined,
     },
   } satisfies Record<string, Goal<P>>;

@@ -2,13 +2,7 @@ import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import type { Finding, Question } from '../../checker/check';
 import type { Progress } from '../../checker/search';
 import { useWords } from '../../i18n/use-words';
-import {
-  argumentSentences,
-  checkedSentences,
-  meaningSentences,
-  uncheckedSentences,
-  verdictSentences,
-} from '../../player/check-words';
+import { checkedSentences, meaningSentences, uncheckedSentences, verdictSentences } from '../../player/check-words';
 import { actSentences } from './found-run';
 import type { Checker } from './job';
 import type { Planned } from './plan';
@@ -88,11 +82,13 @@ function Unchecked({ plan, finding }: { readonly plan: Planned; readonly finding
   const t = useWords();
   const [, ...why] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
+  // The usual argument needs all rules.
+  const hasArgument =
+    plan.setup?.rulesOff.length === 0 && plan.model.goals.some((each) => each.id === goal && each.hasArgument);
   const checked = checkedSentences(plan, goal, t);
   return (
     <>
-      {finding.type === 'never' &&
-        argumentSentences(goal, plan.setup?.rulesOff ?? []).map((each) => <p key={each.id}>{t(each)}</p>)}
+      {finding.type === 'never' && hasArgument && <p>{t(`check.holds.${goal}`)}</p>}
       <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
       <h3>{t('check.unchecked')}</h3>
       <ul className="checker-small">

@@ -117,7 +117,6 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
     />
   ));
   const notes = [
-    ...(isOwnLarge && !isOwn && rule === null ? [t('check.cluster.tooLarge', values)] : []),
     ...(isPrepared ? [t('check.cluster.prepared')] : []),
     ...(setup === null ? [] : [t(requestsSentence(plan, t))]),
   ];
@@ -128,6 +127,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
       ) : (
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
+      {isOwnLarge && !isOwn && rule === null && `${t('check.cluster.tooLarge', values)} `}
       {own !== null && <Link id={`check.to.${isOwn ? 'small' : 'own'}`} act={() => change({ isOwn: !isOwn })} />}{' '}
       {notes.join(' ')}
       {setup !== null && plan.rulesAsked.length === 0 && (

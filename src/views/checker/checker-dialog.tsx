@@ -10,7 +10,7 @@ import { DecidedView } from './decided-view';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
 import { knownBugs } from './known-bugs';
-import { subjectOf } from './plan';
+import { modelsWith, subjectOf } from './plan';
 import { RulesTable } from './rules-table';
 import { protocolName } from './words';
 import './checker.css';
@@ -69,8 +69,7 @@ function Questions({ checker }: { readonly checker: Checker }): JSX.Element {
       <p className="checker-reason">{t('check.about.questions')}</p>
       <ul className="checker-questions">
         {[...goals].map((goal) => {
-          const names = checker.models
-            .filter((model) => model.goals.some(({ id }) => id === goal))
+          const names = modelsWith(goal, checker.models)
             .flatMap(({ protocol }) => subjectOf(checker, protocol.id) ?? [])
             .map(({ entry }) => t(protocolName(entry)));
           return (

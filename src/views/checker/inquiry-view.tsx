@@ -4,13 +4,13 @@ import { askSentence, rulesText } from '../../player/check-words';
 import { checkDialogs, goalDialog, type Inquiry, lastInquiry } from '../../player/checking';
 import type { OverviewId, PlayerState } from '../../player/contract';
 import { currentTrace } from '../../player/selectors';
-import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
 import { BoundsText, Link } from './bounds-text';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
-import { inquiryAbout, planned, subjectOf, whyNot } from './plan';
-import { protocolName } from './words';
+import { inquiryAbout, modelsWith, planned, subjectOf, whyNot } from './plan';
+import { ProtocolChoice } from './protocol-choice';
 
 interface InquiryViewProps {
   readonly dialog: OverviewId;
@@ -38,13 +38,28 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const entry = entries.find((each) => each.protocol.id === protocol);
   const plan = useMemo(() => subject && planned(subject, inquiry), [subject, inquiry]);
   const change = (changes: Partial<Inquiry>): void => setInquiry({ ...inquiry, ...changes });
+  const having = modelsWith(goal, checker.models);
+  const choose = (id: string): void =>
+    setInquiry(
+      inquiryAbout(
+        goal,
+        currentTrace(player.getState()).setup,
+        having.filter((model) => model.protocol.id === id),
+      ),
+    );
   const reason = subject && whyNot(subject.model, rule);
   const asked = plan?.setup ? plan.rulesAsked : rule === null ? [] : [rule];
   const off = inquiry.hasAllRules ? [] : asked;
   return (
     <>
       <h1 tabIndex={-1}>{t(rule === null ? askSentence(goal) : 'check.show.rule')}</h1>
-      {rule === null && <Protocols {...{ goal, protocol, checker }} choose={setInquiry} />}
+      {rule === null && (
+        <ProtocolChoice
+          entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
+          chosen={protocol}
+          choose={choose}
+        />
+      )}
       {entry && asked.length > 0 && (
         <p className="checker-reason" data-testid="rules-off">
           {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}
@@ -91,34 +106,4 @@ function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerStat
   const goal = models.flatMap(({ goals }) => goals).find(({ id }) => goalDialog(id) === dialog);
   if (goal !== undefined) return inquiryAbout(goal.id, own, models);
   return { protocol: own.protocol, own, goal: null, rule: (dialog === checkDialogs.rule && own.rulesOff[0]) || null };
-}
-
-interface ProtocolsProps {
-  readonly goal: string | null;
-  readonly protocol: string;
-  readonly checker: Checker;
-  choose(inquiry: Inquiry): void;
-}
-
-/** The protocols that can answer this question. */
-function Protocols({ goal, protocol, checker, choose }: ProtocolsProps): JSX.Element {
-  const t = useWords();
-  const { setup } = usePlayer(currentTrace);
-  const subjects = checker.models
-    .filter(({ goals }) => goal === null || goals.some(({ id }) => id === goal))
-    .flatMap((model) => subjectOf(checker, model.protocol.id) ?? []);
-  return (
-    <fieldset className="checker-protocols" aria-label={t('check.table.protocol')}>
-      {subjects.map(({ entry, model }) => (
-        <button
-          key={entry.protocol.id}
-          type="button"
-          aria-pressed={entry.protocol.id === protocol}
-          onClick={() => choose(inquiryAbout(goal, setup, [model]))}
-        >
-          {t(protocolName(entry))}
-        </button>
-      ))}
-    </fieldset>
-  );
 }

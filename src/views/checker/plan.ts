@@ -21,11 +21,13 @@ export function subjectOf({ registry, models }: Pick<Checker, 'registry' | 'mode
   return entry === undefined || model === undefined ? null : { entry, model };
 }
 
+/** The models that can answer a question. */
+export const modelsWith = (goal: string | null, models: readonly Model[]): readonly Model[] =>
+  models.filter(({ goals }) => goal === null || goals.some(({ id }) => id === goal));
+
 /** Asks about a goal in the user's protocol, or else in the first that has this goal. */
 export function inquiryAbout(goal: string | null, own: Setup<Any>, models: readonly Model[]): Inquiry {
-  const having = models
-    .filter(({ goals }) => goal === null || goals.some(({ id }) => id === goal))
-    .map(({ protocol }) => protocol.id);
+  const having = modelsWith(goal, models).map(({ protocol }) => protocol.id);
   const isOwn = having.includes(own.protocol);
   return { protocol: isOwn ? own.protocol : (having[0] ?? own.protocol), own: isOwn ? own : null, goal, rule: null };
 }

@@ -4,16 +4,16 @@ import { useWords } from '../../i18n/use-words';
 import type { RuleId } from '../../kernel/protocol';
 import { lastInquiry, openCheck } from '../../player/checking';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
-import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
 import { type Checker, glance, patience, type Report, type StartJob } from './job';
 import { type KnownBug, reportsOf } from './known-bugs';
 import { NoModel } from './no-model';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from './plan';
+import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, lengthText } from './row-words';
 import { usePlay } from './use-play';
 import { knownFinding, startSearch } from './use-search';
-import { protocolName, ruleText, toPlay } from './words';
+import { ruleText, toPlay } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -24,7 +24,6 @@ interface TableProps {
 /** What each safety rule is for. The checker turns each one off and searches, so the table has no typed results. */
 export function RulesTable({ checker, bug }: TableProps): JSX.Element {
   const t = useWords();
-  const { kind } = useMeasures(false);
   const current = usePlayer(({ entry, scenario }) => {
     // The user can come from a question about another protocol.
     const last = lastInquiry.getState();
@@ -34,32 +33,10 @@ export function RulesTable({ checker, bug }: TableProps): JSX.Element {
   const { entries } = checker.registry;
   const entry = entries.find(({ protocol }) => protocol.id === chosen);
   const subject = useMemo(() => subjectOf(checker, chosen), [checker, chosen]);
-  const list = { className: 'checker-protocols', 'aria-label': t('check.table.protocol') };
   return (
     <>
       <h1 tabIndex={-1}>{t('check.show.rules')}</h1>
-      {kind === 'phone' ? (
-        <select {...list} value={chosen} onChange={({ target }) => choose(target.value)}>
-          {entries.map((each) => (
-            <option key={each.protocol.id} value={each.protocol.id}>
-              {t(protocolName(each))}
-            </option>
-          ))}
-        </select>
-      ) : (
-        <fieldset {...list}>
-          {entries.map((each) => (
-            <button
-              key={each.protocol.id}
-              type="button"
-              aria-pressed={each === entry}
-              onClick={() => choose(each.protocol.id)}
-            >
-              {t(protocolName(each))}
-            </button>
-          ))}
-        </fieldset>
-      )}
+      <ProtocolChoice {...{ entries, chosen, choose }} />
       {subject === null ? (
         entry && <NoModel {...{ entry, checker, choose }} rule={null} />
       ) : (

@@ -93,7 +93,7 @@ export const multiModel: Model<MultiPaxos> = {
     fixed: ['config'],
   },
   goals: [
-    { id: 'two-values', ...rivals, isReached: (_, broken) => broken.includes('one-value-a-slot') },
+    { id: 'two-values', hasArgument: true, ...rivals, isReached: (_, broken) => broken.includes('one-value-a-slot') },
     {
       id: 'two-lead',
       requests: proposing(),

@@ -45,7 +45,7 @@ export const oneValue = <P extends Paxos>() =>
       keyed: [],
       fixed: ['config'],
     },
-    goals: [{ id: 'two-values', isReached: (_, broken) => broken.includes('one-value-chosen') }],
+    goals: [{ id: 'two-values', hasArgument: true, isReached: (_, broken) => broken.includes('one-value-chosen') }],
     stake,
   }) satisfies Partial<Model<P>>;
 

@@ -1,0 +1,36 @@
+import type { JSX } from 'react';
+import { useWords } from '../../i18n/use-words';
+import type { ProtocolEntry } from '../../kernel/entry';
+import { useMeasures } from '../story/measures';
+import { protocolName } from './words';
+
+interface ProtocolChoiceProps {
+  readonly entries: readonly ProtocolEntry[];
+  readonly chosen: string;
+  choose(protocol: string): void;
+}
+
+/** A button for each protocol. On a phone they would need three lines, so it has a list. */
+export function ProtocolChoice({ entries, chosen, choose }: ProtocolChoiceProps): JSX.Element {
+  const t = useWords();
+  const { kind } = useMeasures(false);
+  const list = { className: 'checker-protocols', 'aria-label': t('check.table.protocol') };
+  const names = entries.map((entry) => [entry.protocol.id, t(protocolName(entry))] as const);
+  return kind === 'phone' ? (
+    <select {...list} value={chosen} onChange={({ target }) => choose(target.value)}>
+      {names.map(([id, name]) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  ) : (
+    <fieldset {...list}>
+      {names.map(([id, name]) => (
+        <button key={id} type="button" aria-pressed={id === chosen} onClick={() => choose(id)}>
+          {name}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
