@@ -1,4 +1,5 @@
 import { type JSX, useEffect, useState } from 'react';
+import { createTranslator, type Translate } from '../../i18n/translator';
 import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
@@ -6,9 +7,9 @@ import type { Measured } from '../../player/counted-write';
 import { covering } from '../../player/noted';
 import { showAlone } from '../../player/show-alone';
 import { usePlayerStore } from '../../player/use-player';
-import { titlesOf } from '../../views/builder/titles-of';
 import { Cover } from '../../views/modal/cover';
 import { isStartByHand } from '../../views/open-and-play';
+import { ownName } from '../../views/own-name';
 import { useMeasures } from '../../views/story/measures';
 import { countIn, type Size, sizes, useCounts } from './use-counts';
 import './costs.css';
@@ -39,11 +40,11 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
     const run = countIn(each, size);
     if (run === undefined) return;
     const { messages, delays, trace } = run;
-    const text = titlesOf(
-      { id: 'costs.counted', values: { messages, delays, writes: each.measure.writes } },
-      t,
-      spoken,
-    );
+    const noteBy = (say: Translate): string => {
+      const how = ownName(say, each.entry.portrait, `counted.${each.entry.protocol.id}`, say('costs.how'));
+      return say('costs.counted', { messages, delays, how });
+    };
+    const text = { en: noteBy(t), ...Object.fromEntries(spoken.map((tag) => [tag, noteBy(createTranslator(tag))])) };
     const notes = [{ at: trace.head.world.now, step: stepIndex(trace.steps.length - 1), text }];
     showAlone(player, { entries: [each.entry] }, { ...run, notes }, runName(each));
     if (!isStartByHand()) player.getState().play();
