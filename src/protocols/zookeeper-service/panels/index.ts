@@ -33,7 +33,7 @@ export const panels: readonly ProtocolPanel[] = [
   clientPanel('recipe', RecipePanel),
 ];
 export const tools: readonly Overview[] = [
-  tool('console', needingClients('console', ConsoleDialog)),
+  { ...tool('console', needingClients('console', ConsoleDialog)), phrases: ['zkCli'] },
   tool('consistency', needingClients('consistency', ConsistencyDialog)),
   tool('tree', needingClients('tree', TreeDialog)),
   tool('zoo-cfg', ZooCfgDialog),

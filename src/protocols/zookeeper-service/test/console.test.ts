@@ -66,6 +66,11 @@ imok
     expect(output).toMatch(/ls \/\n\[zookeeper\]\n$/);
   });
 
+  it('still counts a connection whose watch has fired', async () => {
+    const { output } = await typeInto(script('create /x', 'get -w /x', 'set /x 1', 'wchs'));
+    expect(output).toContain('1 connections watching 0 paths\nTotal watches:0');
+  });
+
   it('takes the usual port for its own server, and names a port that no server has', async () => {
     const { output } = await typeInto(script('echo ruok | nc localhost 2181', 'echo ruok | nc localhost 99'));
     expect(output).toContain('imok');

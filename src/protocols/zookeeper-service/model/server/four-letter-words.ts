@@ -43,13 +43,14 @@ const words = {
     text(['SessionTracker dump:', ...sessions(turn.context), ...ephemerals(turn.context), ...connections(turn)]),
   wchs: ({ context }) => {
     const all = dataWatches(context);
-    const distinct = (key: 'session' | 'path'): number => new Set(all.map((watch) => watch[key])).size;
-    return text([
-      `${distinct('session')} connections watching ${distinct('path')} paths`,
-      `Total watches:${all.length}`,
-    ]);
+    const paths = new Set(all.map(({ path }) => path)).size;
+    return text([`${watchers(context).length} connections watching ${paths} paths`, `Total watches:${all.length}`]);
   },
-  wchc: ({ context }) => text([...grouped(dataWatches(context).map(({ session, path }) => [session, path])), '']),
+  wchc: ({ context }) => {
+    const pathsOf = (own: string): Lines =>
+      dataWatches(context).flatMap(({ session, path }) => (session === own ? `\t${path}` : []));
+    return text([...watchers(context).flatMap((session) => [session, ...pathsOf(session)]), '']);
+  },
   wchp: ({ context }) => text([...grouped(dataWatches(context).map(({ session, path }) => [path, session])), '']),
   dirs: ({ context }) => text([`datadir_size: ${diskSize(context)}`, `logdir_size: ${diskSize(context)}`]),
   srst: (turn) => {
@@ -238,6 +239,9 @@ function metrics({ context, now }: ServerTurn): Readonly<Record<string, string |
 }
 
 /** These three words do not show the watches on children. */
+const watchers = (context: ServerContext): Lines =>
+  linksOf(context).flatMap(({ session, hasWatched }) => (hasWatched ? (session ?? '') : []));
+
 const dataWatches = (context: ServerContext) =>
   [...mapEntries(servingOf(context).watches.data)].flatMap(([path, list]) =>
     list.map(({ link }) => ({ path, session: linkAt(context, link)?.session ?? '' })),

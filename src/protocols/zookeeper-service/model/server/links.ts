@@ -36,7 +36,7 @@ interface Connection {
 
 export const newLink = ({ now }: ServerTurn, key: string): Link => ({
   ...{ key, stream: null, session: null, timeout: 0, isOpen: false, openedAt: now },
-  ...{ ids: [], queue: [], traffic: noTraffic },
+  ...{ ids: [], queue: [], traffic: noTraffic, hasWatched: false },
 });
 
 /** A server accepts connections from its start on, even while it cannot serve them (NIOServerCnxnFactory.doAccept). */

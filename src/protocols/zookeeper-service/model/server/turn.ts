@@ -64,6 +64,8 @@ export interface Link {
   /** Its calls without an answer, oldest first (CommitProcessor.pendingRequests). */
   readonly queue: readonly Queued[];
   readonly traffic: Traffic;
+  /** It stays in the list of data watchers after its last watch has fired (WatchManager.watch2Paths). */
+  readonly hasWatched: boolean;
 }
 
 export interface Queued {

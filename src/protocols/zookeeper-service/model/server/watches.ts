@@ -13,6 +13,7 @@ import {
   emit,
   linkAt,
   oneSent,
+  putLink,
   reach,
   serve,
   servingOf,
@@ -32,6 +33,8 @@ function put(turn: Turn, table: WatchTable, path: string, list: readonly Watch[]
 
 /** A connection has at most one watch on a path in each table. In ZooKeeper 3.8.0, the newer mode replaces the older one. */
 export function addWatch(turn: Turn, table: WatchTable, path: string, watch: Watch): void {
+  const owner = table === 'data' ? linkAt(turn.context, watch.link) : undefined;
+  if (owner?.hasWatched === false) putLink(turn, { ...owner, hasWatched: true });
   put(turn, table, path, [...watchesAt(turn, table, path).filter(({ link }) => link !== watch.link), watch]);
 }
 

@@ -74,9 +74,9 @@ export function useConsole(): Console {
     const after = player.getState();
     const complaint = complaintIn(after, t);
     if (complaint !== null) setAside({ text: complaint, isError: true });
-    const isRequest = after.branches !== before.branches && lastActIn(after) === 'request';
+    const isRequest = isDone && hasAsked(before, after);
     if (!isDone || isRequest) after.dismissNotice();
-    if (!isDone || !isRequest) return isDone;
+    if (!isRequest) return isDone;
     if (isSlow) after.play();
     else after.stopAt(untilAnswered(rewind(currentTrace(after), after.step), after.entry).head.world.now);
     return true;
@@ -118,8 +118,11 @@ function firstUser({ selection }: PlayerState, trace: AnyTrace): ProcessId | und
   return selected ?? ready?.id;
 }
 
-const lastActIn = (state: PlayerState): string | undefined =>
-  last(runUpTo(currentTrace(state), state.step).interventions)?.act.type;
+/** Whether a command has sent a request. One that only lets time pass can cross a request of the scenario. */
+function hasAsked(before: PlayerState, after: PlayerState): boolean {
+  const act = last(runUpTo(currentTrace(after), after.step).interventions);
+  return act?.act.type === 'request' && act.step > before.step && act.step === after.step;
+}
 
 function complaintIn({ problem, notice }: PlayerState, t: ReturnType<typeof useWords>): string | null {
   if (problem === null) return notice?.kind === 'error' ? t(notice) : null;

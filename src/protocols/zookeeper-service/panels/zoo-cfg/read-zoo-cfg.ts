@@ -68,7 +68,7 @@ export function readZooCfg(text: string, base: Setup<Service>): ReadZooCfg {
   const lacks = needed.filter((key) => !keys.includes(key));
   if (lacks.length > 0) return { ok: false, mistakes: [], lacks };
   // The dialog always says that folders and ports have no effect.
-  const ignored = settings.flatMap(({ type, key }) => (type === 'ignored' && !/Dir$|Port/.test(key) ? key : []));
+  const ignored = settings.flatMap(({ type, key }) => (type === 'ignored' && !/Dir$|^clientPort/.test(key) ? key : []));
   return { ok: true, setup: read.value, ignored };
 }
 

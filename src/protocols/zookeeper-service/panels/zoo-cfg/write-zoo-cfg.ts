@@ -4,7 +4,7 @@ import { defaultFeatures, type Feature, type ServiceConfig } from '../../model/s
 import { firstMembers, isStandalone, listOf, portsOf, serverLine } from '../../model/tree/members';
 import { keyOf, wordsOf } from './keys';
 
-/** The zoo.cfg of a cluster. As in zoo_sample.cfg, a setting that has its default is a comment. */
+/** The zoo.cfg of the first server. As in zoo_sample.cfg, a setting that has its default is a comment. */
 export function writeZooCfg(config: ServiceConfig): string {
   const { voters, groups, weights, features, whitelist, superDigest } = config;
   const usual = numbersFor(config.tickTime);
@@ -13,14 +13,13 @@ export function writeZooCfg(config: ServiceConfig): string {
   const number = (name: keyof typeof usual): string => line(name, config[name], config[name] === usual[name].otherwise);
   const feature = (name: Feature): string =>
     line(name, wordsOf(name)[features[name] ? 0 : 1], features[name] === defaultFeatures[name]);
-  const servers =
-    isStandalone(config) && voters[0] === 1
-      ? [line('clientPort', portsOf(1).client)]
-      : listOf(firstMembers(config)).map((member) => `${serverLine(member)};${portsOf(member.id).client}`);
+  const [own = 1] = voters;
+  const servers = isStandalone(config) && own === 1 ? [] : listOf(firstMembers(config)).map(serverLine);
   const sections = [
     [
       ...(['tickTime', 'initLimit', 'syncLimit'] as const).map((name) => line(name, config[name])),
-      'dataDir=/var/lib/zookeeper',
+      `dataDir=/data/${own}`,
+      line('clientPort', portsOf(own).client),
     ],
     [
       ...servers,
