@@ -78,11 +78,17 @@ export interface WrongRun {
   readonly lost: Wording;
 }
 
+const numerals: Readonly<Record<string, number>> = {
+  ...Object.fromEntries([...'零一二三四五六七八九十'].map((digit, value) => [digit, value])),
+  两: 2,
+};
+
 /** Case, quotes and spaces do not matter in a typed answer, and a Chinese keyboard can type it. */
 function plain(answer: string): string {
   const text = answer
     .normalize('NFKC')
     .replaceAll('。', '.')
+    .replace(/^\s*[零一二两三四五六七八九十](?![零一二三四五六七八九十百])/, (digit) => String(numerals[digit.trim()]))
     .replace(/["'“”]/g, '')
     .trim()
     .replace(/\s+/g, ' ')

@@ -60,7 +60,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
           </button>
         </div>
       )}
-      <Interview open={questions.length - explained} />
+      <Interview open={isAll ? 0 : questions.length - explained} />
       <Assignments />
       {isAll && (
         <input
@@ -72,6 +72,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
           onChange={({ target }) => study.store.setState({ filter: target.value })}
         />
       )}
+      {isAll && found === null && <Topics />}
       <div className="study-sheet" data-new={isNew || undefined}>
         {(found?.questions ?? questions).map((question, i, listed) => (
           <Row
@@ -86,6 +87,22 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
       {found?.questions.length === 0 && found.pages.length === 0 && <p role="status">{t('study.sheet.noHit')}</p>}
       <Tools />
     </div>
+  );
+}
+
+/** The list is long, and most people need only a few of its topics. */
+function Topics(): JSX.Element {
+  const t = useWords();
+  const scrollTo = (topic: string): void =>
+    document.querySelector(`.study-entry[data-topic="${topic}"]`)?.scrollIntoView();
+  return (
+    <p className="study-topics">
+      {topics.map((topic) => (
+        <button key={topic} type="button" className="study-link" onClick={() => scrollTo(topic)}>
+          {t(`study.topic.${topic}`)}
+        </button>
+      ))}
+    </p>
   );
 }
 
@@ -114,6 +131,7 @@ function Row({ question, standing: { attempts, mark, dueAt }, isFirst }: RowProp
     <div
       className="study-entry"
       data-mark={mark}
+      data-topic={question.topic}
       data-first={isFirst || undefined}
       data-testid={`question-${question.id}`}
     >

@@ -1,4 +1,6 @@
-import { type Exercise, type Prompt, type Speech, type Wording, worded } from '../../study/exercise';
+import { at, slice, toArray } from '../../kernel/vector';
+import { tell } from '../../story/telling';
+import { type Exercise, type Speech, type Wording, worded } from '../../study/exercise';
 import { type Given, verdictsOf } from '../../study/round';
 import { answerText } from '../../study/sheet';
 
@@ -27,7 +29,8 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
     const remark = why && !verdicts[1] ? t('reason', { reason: answerText(why, why.answer, speech) }) : '';
     return { claim: t(remark === '' ? 'right' : 'half', { says }), reason, remark };
   }
-  if (exercise.kind === 'goal') return { claim: says, reason, remark: t('commands', { commands: actsIn(prediction) }) };
+  if (exercise.kind === 'goal')
+    return { claim: says, reason, remark: t('commands', { commands: actsIn(exercise, speech) }) };
   const isOrder = prediction.input === 'order';
   if (mine === null)
     return { claim: says, reason, remark: isOrder ? answerText(prediction, prediction.answer, speech) : '' };
@@ -48,9 +51,15 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
   };
 }
 
-/** The way to a goal, without the commands that only wait. */
-const actsIn = ({ answer }: Prompt): string =>
-  answer
-    .split('\n')
-    .filter((command) => !/^(?:run|expect) /.test(command))
-    .join(' → ');
+/** The way to a goal, as the story tells its acts. */
+function actsIn({ entry, whole, prompts: [{ past }] }: Exercise, { words }: Speech): string {
+  const { scenes } = tell(whole, entry.story);
+  return [...slice(whole.interventions, past.interventions.length)]
+    .flatMap(({ step }) => {
+      const scene = toArray(scenes).find((each) => each.step === step);
+      const done = at(whole.steps, step);
+      return scene?.claim.says ?? (done === undefined ? [] : entry.portrait.narrate(whole, done).slice(0, 1));
+    })
+    .map((sentence) => words(sentence))
+    .join(' ');
+}
