@@ -8,7 +8,11 @@ process.env[browserVariable] ||= findBrowser() ?? '';
 // Without a browser, Playwright reports what is missing.
 const executablePath = process.env[browserVariable];
 // A page lives for seconds. Emulating a GPU and optimizing its code take more time than they save.
-const args = ['--disable-gpu', '--js-flags=--max-optimized-bytecode-size=0'];
+const args = [
+  ...['--disable-gpu', '--js-flags=--max-optimized-bytecode-size=0'],
+  // Each process of the browser costs time too.
+  ...['--in-process-gpu', '--enable-features=NetworkServiceInProcess2'],
+];
 
 export default defineConfig({
   testMatch: '{e2e,src/protocols/*/test/e2e}/*.spec.ts',

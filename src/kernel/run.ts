@@ -160,8 +160,14 @@ export function momentAt<P extends ProtocolTypes>(trace: Trace<P>, index: number
   return moment;
 }
 
-export const worldAt = <P extends ProtocolTypes>(trace: Trace<P>, index: number): World<P> =>
-  momentAt(trace, index).world;
+/** The same without the auditor, which only a run that goes on needs. */
+export function worldAt<P extends ProtocolTypes>(trace: Trace<P>, index: number): World<P> {
+  if (index >= trace.steps.length - 1) return trace.head.world;
+  const first = index + 1 - ((index + 1) % frameInterval);
+  let { world } = momentAt(trace, first - 1);
+  for (const step of slice(trace.steps, first, index + 1)) world = worldAfter(trace, world, step);
+  return world;
+}
 
 /** Replays one step. To read many steps, use this and not `worldAt`, which replays up to 128 steps each time. */
 export function worldAfter<P extends ProtocolTypes>(

@@ -21,6 +21,8 @@ export interface Findable {
 export interface SearchIndex {
   readonly findables: Findable[];
   readonly words: Map<string, IndexedWord>;
+  /** The names of each findable, as a query is compared with them. */
+  readonly plainNames: Map<Findable, readonly string[]>;
 }
 interface IndexedWord {
   readonly stem: string;
@@ -80,9 +82,9 @@ const worstShare = 0.8;
  */
 const leastAnswered = { all: 0.2, known: 0.68, named: 0.8 };
 
-export const emptyIndex = (): SearchIndex => ({ findables: [], words: new Map() });
+export const emptyIndex = (): SearchIndex => ({ findables: [], words: new Map(), plainNames: new Map() });
 
-export function addTo({ findables, words }: SearchIndex, findable: Findable): void {
+export function addTo({ findables, words, plainNames }: SearchIndex, findable: Findable): void {
   const add = (text: string, fit: number): void => {
     for (const word of wordsIn(text)) {
       const indexed = words.get(word) ?? { stem: stem(word), fits: new Map<Findable, number>() };
@@ -91,6 +93,7 @@ export function addTo({ findables, words }: SearchIndex, findable: Findable): vo
     }
   };
   findables.push(findable);
+  plainNames.set(findable, findable.names.map(plain));
   for (const [i, texts] of findable.texts.entries()) {
     const fit = 1 + (importance[i] ?? 0);
     for (const text of texts) {
@@ -234,9 +237,9 @@ function questionsIn(index: SearchIndex, query: string): readonly string[] {
 const asksWhy = /^(why|how)\b|为什么|怎么|如何/i;
 
 function searchWhole(index: SearchIndex, query: string, { least = 'one word', protocol }: Options): Found {
-  const { findables, words } = index;
+  const { findables, words, plainNames } = index;
   const name = plain(query);
-  const named = findables.filter(({ names }) => names.some((each) => plain(each) === name));
+  const named = findables.filter((findable) => plainNames.get(findable)?.includes(name));
   const protocols = protocolsIn(index);
   const asked = namesIn(query, protocols);
   const main = findables.find((each) => each.protocol)?.protocol;
@@ -283,8 +286,10 @@ function searchWhole(index: SearchIndex, query: string, { least = 'one word', pr
   // An action of the page needs its whole name, because `split` is also about a network. "What if half is enough?" is no answer
   // to "half".
   const begun = hits.filter(
-    ({ findable: { protocol, isStatement, names } }) =>
-      protocol !== null && !isStatement && names.some((each) => plain(each).startsWith(name)),
+    ({ findable }) =>
+      findable.protocol !== null &&
+      !findable.isStatement &&
+      plainNames.get(findable)?.some((each) => each.startsWith(name)),
   );
   const [first] = hits;
   const all = sum(weights);
