@@ -44,6 +44,31 @@ export function questionFor(
   };
 }
 
+/** The trials of the rules that are off. */
+export const trialsOf = ({ trials }: Model, rulesOff: readonly RuleId[]): readonly Plan<Any>[] =>
+  rulesOff.flatMap((rule) => trials[rule] ?? []).flatMap((trial) => ('whyNot' in trial ? [] : trial));
+
+/** A rule that is off can need more faults, terms or ballots to do harm. Otherwise it would look useless. */
+export function widened(model: Model, own: Partial<Bounds>, rulesOff: readonly RuleId[]): Partial<Bounds> {
+  const all = [own, ...trialsOf(model, rulesOff).map(({ bounds }) => bounds ?? {})];
+  const most = (read: (bounds: Partial<Bounds>) => number | null | undefined): number | null =>
+    all.map(read).reduce<number | null>((a, b) => (b == null ? a : Math.max(a ?? 0, b)), null);
+  const faults = (['crashes', 'restarts', 'losses', 'copies', 'cuts'] as const).map((fault) => [
+    fault,
+    most((each) => each[fault]) ?? 0,
+  ]);
+  const growth = Object.entries(model.counters ?? {}).map(([name, { usual }]) => [
+    name,
+    most((each) => each.growth?.[name] ?? usual),
+  ]);
+  return {
+    ...own,
+    ...Object.fromEntries(faults),
+    detours: most(({ detours }) => detours),
+    growth: Object.fromEntries(growth),
+  };
+}
+
 /** A run without faults, in which a small cluster settles and answers its usual requests. Null if it has no such cluster. */
 export function usualRun(entry: Pick<ProtocolEntry, 'dialect'>, model: Model): Recipe<Any> | null {
   const setup = smallSetup(entry, model, {}, []);

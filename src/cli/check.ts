@@ -1,6 +1,6 @@
 import { check as explore, type Finding, type Question } from '../checker/check';
 import { mostOfEach } from '../checker/moves';
-import { questionFor } from '../checker/question';
+import { questionFor, trialsOf, widened } from '../checker/question';
 import type { Searching } from '../checker/search';
 import { createTranslator, type Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
@@ -9,9 +9,11 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import {
   askSentence,
   checkedSentences,
+  doubtSentences,
   faultsOf,
   meaningSentences,
   reachedSentence,
+  requestsSentence,
   rulesText,
   scopeSentences,
   uncheckedSentences,
@@ -84,35 +86,21 @@ function planOf(
     asked.length > 0 && usual?.hasOwnRequests !== true
       ? () => asked
       : (usual?.requests ?? requestsFor(model, script, isSettled));
-  const [counter] = Object.keys(model.counters ?? {});
-  const growth = { ...growthFor(model, script, asked), ...usual?.bounds?.growth };
-  if (counter !== undefined && rounds !== null) growth[counter] = rounds;
+  const wide = widened(model, usual?.bounds ?? {}, script.setup.rulesOff);
+  // The user's requests can need more ballots than usual.
+  const counters = Object.entries(model.counters ?? {}).map(([name, { least }], i) => [
+    name,
+    (i === 0 ? rounds : null) ?? Math.max(wide.growth?.[name] ?? 0, least?.(script.setup, asked) ?? 0),
+  ]);
   return {
     goal,
     requests,
-    bounds: { ...(hasFaults ? faults : usual?.bounds), ...more, growth },
+    bounds: { ...(hasFaults || goal === null ? faults : wide), ...more, growth: Object.fromEntries(counters) },
     isSettled: isSettled || (usual?.isSettled === true && (!hasFaults || requests(script.setup).length > 0)),
   };
 }
 
-const trialsOf = ({ trials }: Model, rulesOff: readonly string[]): readonly Plan<ProtocolTypes>[] =>
-  rulesOff.flatMap((rule) => trials[rule] ?? []).flatMap((trial) => ('whyNot' in trial ? [] : trial));
-
-/** The user's requests, or a rule that is off, can need more terms or ballots than usual. */
-function growthFor(
-  model: Model,
-  { setup }: Script<ProtocolTypes>,
-  asked: readonly Asked<ProtocolTypes>[],
-): Record<string, number> {
-  const growths = trialsOf(model, setup.rulesOff).map(({ bounds }) => bounds?.growth ?? {});
-  const most = Object.entries(model.counters ?? {}).map(([name, { usual, least }]) => [
-    name,
-    Math.max(usual, least?.(setup, asked) ?? 0, ...growths.map((each) => each[name] ?? 0)),
-  ]);
-  return Object.fromEntries(most);
-}
-
-/** It can need other requests too. Those that name a process belong to the cluster of their trial. */
+/** A rule that is off can need other requests. Those that name a process belong to the cluster of their trial. */
 function requestsFor(model: Model, { setup }: Script<ProtocolTypes>, isSettled: boolean): Model['requests'] {
   const trial = trialsOf(model, setup.rulesOff).find(({ requests }) =>
     requests?.(setup).every(({ to }) => to === null),
@@ -195,10 +183,25 @@ function asText(told: Told): Omit<Answer, 'status'> {
     };
   }
   const lines = [
-    ...[say(askSentence(question.goal)), ...verdict, ...checkedSentences(scope, question.goal, say).map(say)],
+    ...[
+      say(askSentence(question.goal)),
+      ...verdict,
+      ...doubtSentences(rulesOff, false).map(say),
+      ...otherRequests(told),
+      ...checkedSentences(scope, question.goal, say).map(say),
+    ],
     ...['', ...bounds, ''],
     words('check.unchecked'),
     ...uncheckedSentences(scope, question.goal, finding.exceeded, say).map((sentence) => `- ${say(sentence)}`),
   ];
   return { output: lines.map((line) => `${line}\n`), errors: [] };
+}
+
+/** The requests of a file can leave nothing to find, such as no write to lose. */
+function otherRequests({ script: { entry, setup }, model, question, words, isSettled }: Told): readonly string[] {
+  const goal = model.goals.find(({ id }) => id === question.goal);
+  const requests = goal === undefined ? [] : (goal.requests ?? model.requests)(setup);
+  if (requests.length === 0 || JSON.stringify(requests) === JSON.stringify(question.requests)) return [];
+  const usual = requestsSentence({ ...question, entry, model, isSettled, requests }, words);
+  return [words('cli.otherRequests', { usual: words(usual) })];
 }

@@ -45,6 +45,9 @@ export const meaningSentences = (goal: string | null, rulesOff: readonly RuleId[
 /** A stream cannot lose one message. It breaks, with all that is in flight. */
 export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count: number): Sentence =>
   said(`bound.${fault === 'losses' && hasStreams(model) ? 'breaks' : fault}`, { count });
+/** Nothing was found, although a rule is off. `isRule`: the search has used the plan for that rule. */
+export const doubtSentences = (rulesOff: readonly RuleId[], isRule: boolean): readonly Sentence[] =>
+  rulesOff.length > 0 && !isRule ? [said('never.ruleOff')] : [];
 export const growthPhrase = (counter: string, count: number): Sentence => said(`growth.${counter}`, { count });
 
 /** What these rules say. */

@@ -55,6 +55,18 @@ describe('ensemble check', () => {
     expect((await ensemble('check', commit(), '--goal', 'blocked', '--crashes', '0')).status).toBe(0);
   });
 
+  it('gives a goal the faults that a rule needs that is off', async () => {
+    const paxos = '---\nprotocol: paxos\nrules: {promise-on-disk: off}\n---\n';
+    expect((await ensemble('check', paxos, '--goal', 'two-values')).status).toBe(1);
+  });
+
+  it('doubts its No if a rule is off, or if the requests are not those of the goal', async () => {
+    const paxos = '---\nprotocol: paxos\nrules: {takes-newest-value: off}\n---\nP1 propose a\n';
+    expect((await ensemble('check', paxos, '--goal', 'two-values', '--detours', '0')).output).toMatch(
+      /missing rule useless.*depends on the requests.*propose y/s,
+    );
+  });
+
   it('allows as many terms as a rule needs that is off', async () => {
     const raft = '---\nprotocol: raft\nservers: 3\nrules: {newer-log-wins: off}\n---\n';
     expect([(await ensemble('check', raft)).status, (await ensemble('check', raft, '--rounds', '1')).status]).toEqual([

@@ -2,7 +2,13 @@ import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import type { Finding, Question } from '../../checker/check';
 import type { Progress } from '../../checker/search';
 import { useWords } from '../../i18n/use-words';
-import { checkedSentences, meaningSentences, uncheckedSentences, verdictSentences } from '../../player/check-words';
+import {
+  checkedSentences,
+  doubtSentences,
+  meaningSentences,
+  uncheckedSentences,
+  verdictSentences,
+} from '../../player/check-words';
 import { actSentences } from './found-run';
 import type { Checker } from './job';
 import type { Planned } from './plan';
@@ -89,6 +95,9 @@ function Unchecked({ plan, finding }: { readonly plan: Planned; readonly finding
   return (
     <>
       {finding.type === 'never' && hasArgument && <p>{t(`check.holds.${goal}`)}</p>}
+      {doubtSentences(plan.setup?.rulesOff ?? [], plan.isRule).map((each) => (
+        <p key={each.id}>{t(each)}</p>
+      ))}
       <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
       <h3>{t('check.unchecked')}</h3>
       <ul className="checker-small">

@@ -13,11 +13,9 @@ import {
   timersSentence,
 } from '../../player/check-words';
 import type { Inquiry } from '../../player/checking';
-import { checkDialogs } from '../../player/checking';
-import { usePlayer } from '../../player/use-player';
 import { actSentences } from './found-run';
 import type { Planned } from './plan';
-import { protocolName } from './words';
+import { protocolName, ruleText } from './words';
 
 interface BoundsProps {
   readonly plan: Planned;
@@ -107,7 +105,6 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
     name: variant ? t('check.variant', { name, variant: t(variant) }) : name,
     count: own?.processes.length ?? 0,
   };
-  const openDialog = usePlayer((state) => state.openDialog);
   const steppers = Object.entries(sizes).map(([kind, count]) => (
     <Stepper
       key={kind}
@@ -128,13 +125,27 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
       {isOwnLarge && !isOwn && rule === null && `${t('check.cluster.tooLarge', values)} `}
-      {own !== null && <Link id={`check.to.${isOwn ? 'small' : 'own'}`} act={() => change({ isOwn: !isOwn })} />}{' '}
+      {own !== null && (rule === null || own.rulesOff.includes(rule)) && (
+        <Link id={`check.to.${isOwn ? 'small' : 'own'}`} act={() => change({ isOwn: !isOwn })} />
+      )}{' '}
       {notes.join(' ')}
-      {setup !== null && plan.rulesAsked.length === 0 && (
-        <>
-          {' '}
-          {t('check.ruleOff', { count: 0 })} <Link id="check.to.rules" act={() => openDialog(checkDialogs.rules)} />
-        </>
+      {setup !== null && plan.rulesAsked.length === 0 && ` ${t('check.ruleOff', { count: 0 })}`}{' '}
+      {setup?.rulesOff.length === 0 && (
+        <select
+          className="checker-link"
+          aria-label={t('check.to.rules')}
+          value=""
+          onChange={({ target }) => change({ rule: target.value, hasAllRules: false, isOwn: false })}
+        >
+          <option value="">{t('check.to.rules')}</option>
+          {entry.protocol.rules
+            .filter(({ isSwitch }) => isSwitch)
+            .map(({ id }) => (
+              <option key={id} value={id}>
+                {t(ruleText(entry, id))}
+              </option>
+            ))}
+        </select>
       )}
     </p>
   );

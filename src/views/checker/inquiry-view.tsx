@@ -47,13 +47,14 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
         having.filter((model) => model.protocol.id === id),
       ),
     );
+  const isAboutRule = rule !== null && goal === null;
   const reason = subject && whyNot(subject.model, rule);
   const asked = plan?.setup ? plan.rulesAsked : rule === null ? [] : [rule];
   const off = inquiry.hasAllRules ? [] : asked;
   return (
     <>
-      <h1 tabIndex={-1}>{t(rule === null ? askSentence(goal) : 'check.show.rule')}</h1>
-      {rule === null && (
+      <h1 tabIndex={-1}>{t(isAboutRule ? 'check.show.rule' : askSentence(goal))}</h1>
+      {!isAboutRule && (
         <ProtocolChoice
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
           chosen={protocol}

@@ -1,4 +1,4 @@
-import { noFaults, questionFor, smallSetup } from '../../checker/question';
+import { noFaults, questionFor, smallSetup, widened } from '../../checker/question';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model, Plan } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
@@ -70,7 +70,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     start: question?.start,
     /** The rules that are off, unless the user turns them on for this check. */
     rulesAsked: asked?.rulesOff ?? [],
-    isRule: rule !== null,
+    isRule: rule !== null && goal === null,
     hasOpening: opening.length > 0,
     isLarge: setup !== null && setup.processes.length > reach,
     /** Whether the small cluster has settings or disks that were chosen for this rule. */
@@ -91,10 +91,14 @@ function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>): Setup<Any>
 
 const isSize = (field: readonly [string, unknown]): field is [string, number] => typeof field[1] === 'number';
 
-function usualPlan({ goals, trials, counters, usual }: Model, { goal, rule, own }: Inquiry): Plan<Any> {
-  const plan = goal === null ? trials[rule ?? own?.rulesOff[0] ?? ''] : goals.find(({ id }) => id === goal);
+function usualPlan(model: Model, { goal, rule, own }: Inquiry): Plan<Any> {
+  const { goals, trials, counters, usual } = model;
+  const asked = goals.find(({ id }) => id === goal);
+  const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
+  if (asked !== undefined) return { ...asked, bounds: widened(model, asked.bounds ?? {}, rulesOff) };
+  const plan = trials[rulesOff[0] ?? ''];
   // A cluster without a rule is checked where that can show, unless this takes another cluster.
-  if (plan !== undefined && !('whyNot' in plan) && (rule !== null || goal !== null || isPlain(plan))) return plan;
+  if (plan !== undefined && !('whyNot' in plan) && (rule !== null || isPlain(plan))) return plan;
   // With terms or ballots, a restart makes the search much longer.
   return usual ?? { bounds: { crashes: 1, restarts: counters ? 0 : 1 } };
 }
