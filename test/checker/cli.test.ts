@@ -57,7 +57,7 @@ describe('ensemble check', () => {
 
   it('gives a goal the faults that a rule needs that is off', async () => {
     const paxos = '---\nprotocol: paxos\nrules: {promise-on-disk: off}\n---\n';
-    expect((await ensemble('check', paxos, '--goal', 'two-values')).status).toBe(1);
+    expect((await ensemble('check', paxos, '--goal', 'two-values', '--detours', '3')).status).toBe(1);
   });
 
   it('doubts its No if a rule is off, or if the requests are not those of the goal', async () => {

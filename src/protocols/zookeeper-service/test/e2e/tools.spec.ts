@@ -16,12 +16,13 @@ test('a command of the console is an act of the run', async ({ page }) => {
     await input.press('Enter');
   };
   await enter('B');
+  await enter('create /markup <b>x</b>');
+  await expect(output).toContainText('Created /markup');
   const time = async (): Promise<number> =>
     Number((await page.getByTestId('time').textContent())?.replace(/[^\d.]/g, ''));
   const before = await time();
   await enter('run 2500ms');
   await expect.poll(time).toBeCloseTo(before + 2500);
-  await enter('create /markup <b>x</b>');
   await input.fill('get -w /mar');
   await input.press('Tab');
   await input.press('Enter');
