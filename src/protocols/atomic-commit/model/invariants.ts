@@ -29,10 +29,11 @@ const watchedTransactions = 32;
 const watchedIn = (memory: Memory, tx: number): Watched =>
   memory.find((each) => each.tx === tx) ?? { tx, hasVotedYes: false, decision: null };
 
-const withWatched = (memory: Memory, changed: Watched): Memory => [
-  changed,
-  ...memory.filter(({ tx }) => tx !== changed.tx).slice(0, watchedTransactions - 1),
-];
+const withWatched = (memory: Memory, changed: Watched): Memory =>
+  // Almost always it is the one that changed last.
+  memory[0]?.tx === changed.tx
+    ? memory.with(0, changed)
+    : [changed, ...memory.filter(({ tx }) => tx !== changed.tx).slice(0, watchedTransactions - 1)];
 
 interface Sight {
   readonly id: ProcessId;
