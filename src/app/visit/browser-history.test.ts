@@ -19,6 +19,9 @@ function browser() {
     if (at >= 0) listen({ state: entries[at] });
   };
   const history = {
+    get state() {
+      return entries[at];
+    },
     pushState: (state: unknown) => entries.splice(++at, entries.length, state),
     replaceState: (state: unknown) => entries.splice(at, 1, state),
     go,
@@ -56,6 +59,14 @@ describe('the Back button', () => {
     studyWish.setState({ wish: null });
     tab.go(-1);
     expect(state().dialog).toBeNull();
+  });
+
+  it('needs no more presses to leave a question after a reload', () => {
+    state().openDialog('study');
+    studyWish.setState({ isInside: true });
+    player = playerOf('---\nservers: 3\n---\nrun settled\n');
+    followHistory(player, tab.window);
+    expect(tab.window.history.state).toMatchObject({ at: 2, isInside: true });
   });
 
   it('does not return to a dialog that the user has closed', () => {

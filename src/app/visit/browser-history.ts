@@ -29,8 +29,11 @@ export function followHistory(player: PlayerStore, window: Window): void {
   const shownRun = (): number => numberOf((lockStep.getState().pair?.runs[0] ?? player).getState());
   const partners = partnersOf(shownRun);
   // A reload keeps the state of the history.
-  if (isSpot(history.state) && history.state.dialog === 'study') player.getState().openDialog('study');
-  let spot: Spot = { at: 0, run: shownRun(), dialog: player.getState().dialog, isInside: false };
+  const kept = isSpot(history.state) ? history.state : null;
+  if (kept?.dialog === 'study') player.getState().openDialog('study');
+  const isInside = kept?.isInside === true;
+  studyWish.setState({ isInside });
+  let spot: Spot = { at: kept?.at ?? 0, run: shownRun(), dialog: player.getState().dialog, isInside };
   let isTurning = false;
   history.replaceState(spot, '');
   const follow = (): void => {
