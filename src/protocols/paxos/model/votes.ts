@@ -49,6 +49,6 @@ export function findChosen(
 
 /** The other value that is chosen too, if this vote has chosen one. */
 export function rivalOf(voters: readonly Voter[], suffices: Suffices, vote: Proposal): string | null {
-  const other = findChosen(voters, suffices, (value) => value !== vote.value);
-  return other !== null && isChosen(voters, suffices, vote) ? other.value : null;
+  if (!isChosen(voters, suffices, vote)) return null;
+  return findChosen(voters, suffices, (value) => value !== vote.value)?.value ?? null;
 }

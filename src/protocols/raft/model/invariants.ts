@@ -64,15 +64,19 @@ export const auditor = auditorOf(referee);
  * Checks the log only when a server wins. A leader that was replaced without noticing can lack newer entries, and that is
  * correct.
  */
-function judgeLeader(term: number, log: Log, { own, sights }: Servers, report: Report): void {
+function judgeLeader(term: number, log: Log, { own, sights, setup }: Servers, report: Report): void {
   const other = sights.find((each) => each !== own && mapGet(each.memory.won, String(term)));
   if (other !== undefined) report('election-safety', { term, other: other.id });
+  // A log that has the newest entry also has all others, as long as equal entries have an equal past.
+  const isProof = setup.rulesOff.length === 0 && sights.every(({ memory }) => memory.rivals.length === 0);
   let missing: Committed | null = null;
-  for (const { memory } of sights)
-    for (const entry of [...slice(memory.committed, log.base.index), ...memory.rivals]) {
+  for (const { committed, rivals } of sights.map(({ memory }) => memory)) {
+    const due = lowerBound(committed, (each) => each.in >= term);
+    for (const entry of [...slice(committed, isProof ? Math.max(0, due - 1) : 0, due), ...rivals]) {
       const isDue = entry.in < term && entry.term !== 0 && entry.index > (missing?.index ?? log.base.index);
       if (isDue && !hasEntry(log, entry)) missing = entry;
     }
+  }
   if (missing === null) return;
   const { index } = missing;
   report('leader-completeness', { term, index, entryTerm: missing.term, own: termAt(log, index) });
