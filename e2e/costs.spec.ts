@@ -21,6 +21,9 @@ test('the search leads to the costs of a write, and a figure opens its run', asy
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page).toHaveTitle(/One write: .*, 5 servers/);
   await expect(page.getByTestId('claim')).toContainText(/write|client/i);
+  await page.keyboard.press('End');
+  await page.reload();
+  await expect(page.getByTestId('claim')).toContainText(/That took \d+ messages/);
 });
 
 test('a clicker returns from the costs to the story', async ({ page }) => {

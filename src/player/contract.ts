@@ -41,6 +41,8 @@ export interface Note {
   readonly at: Instant;
   readonly step: StepIndex;
   readonly text: Readonly<Partial<Record<Language, string>>>;
+  /** What it points at. By default, the same as the claim that it replaces. */
+  readonly about?: readonly Subject[];
 }
 
 /** A command that failed: where the mistake is, and what would be correct. */

@@ -5,7 +5,7 @@ import { begin, extend } from '../kernel/run';
 import { last, slice } from '../kernel/vector';
 import { isRunning } from '../kernel/world';
 import type { WriteMeasure } from '../kernel/write-measure';
-import { costOf, type WriteCost } from '../story/write-cost';
+import { type CountedCost, costOf } from '../story/write-cost';
 import { runLine } from './command-line';
 import type { AnyTrace } from './contract';
 
@@ -16,7 +16,7 @@ export interface Measured {
 }
 
 /** A run with one write. */
-export interface CountedWrite extends WriteCost {
+export interface CountedWrite extends CountedCost {
   readonly trace: AnyTrace;
   /** The step of the write. */
   readonly step: StepIndex;

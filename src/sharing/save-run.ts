@@ -49,7 +49,7 @@ function originOf({ scenario, notes, scriptEnd }: Savable, scenarios: Registry['
   const checksum = scenarioChecksum(parts);
   return shipped !== undefined && scenarioChecksum(shipped.parts) === checksum
     ? { type: 'shipped', id, checksum }
-    : { type: 'own', id, parts, notes, scriptEnd };
+    : { type: 'own', id, parts, notes: notes.map(({ at, step, text }) => ({ at, step, text })), scriptEnd };
 }
 
 function saveBranch({ id, name, trace, parent }: Branch, state: Savable, origin: Origin): SavedBranch {

@@ -1,3 +1,4 @@
+import type { Subject } from '../kernel/describe';
 import type { Instant, StepIndex } from '../kernel/ids';
 import { at, slice, vectorOf } from '../kernel/vector';
 import type { Scene, Telling } from './telling';
@@ -7,6 +8,7 @@ export interface SaidNote {
   readonly at: Instant;
   readonly step: StepIndex;
   readonly text: string;
+  readonly about?: readonly Subject[];
 }
 
 /** Says the notes of a scenario instead of the claims at the same moment. A note lasts until the next claim. */
@@ -27,9 +29,9 @@ export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling
 }
 
 /** The first sentence is the claim. The rest is the reason. */
-function sceneOf({ at, step, text }: SaidNote, { claim }: Scene): Scene {
+function sceneOf({ at, step, text, ...pointer }: SaidNote, { claim }: Scene): Scene {
   const [, first = text, rest = ''] = /^(.+?(?:[.?!](?=\s)|[。？！]))\s*(.+)$/s.exec(text) ?? [];
   const sentence = (part: string) => ({ id: 'story.plain', values: { text: part } });
   const because = rest === '' ? null : sentence(rest);
-  return { step, at, claim: { ...claim, says: sentence(first), because, contest: null } };
+  return { step, at, claim: { ...claim, ...pointer, says: sentence(first), because, contest: null } };
 }

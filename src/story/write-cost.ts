@@ -1,6 +1,7 @@
-import type { ProcessId, StepIndex } from '../kernel/ids';
+import type { MessageId, ProcessId, StepIndex } from '../kernel/ids';
+import { inFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { actorOf } from '../kernel/run';
+import { actorOf, worldAt } from '../kernel/run';
 import type { Trace } from '../kernel/trace';
 import { at, slice } from '../kernel/vector';
 import type { ClientRequest } from '../kernel/world';
@@ -16,6 +17,11 @@ export interface WriteCost {
   readonly disks: number;
 }
 
+export interface CountedCost extends WriteCost {
+  /** The ids of its messages, so that a picture can point at them. */
+  readonly counted: readonly MessageId[];
+}
+
 /** In microseconds. A process that sends its messages in separate steps waits less than this between them. */
 const shortestPause = 1000;
 
@@ -24,7 +30,7 @@ export function costOf<P extends ProtocolTypes>(
   trace: Trace<P>,
   { step: from, outcome }: ClientRequest<P>,
   { writes, isByClient, tellsResult, isOn }: WriteMeasure<P>,
-): WriteCost | null {
+): CountedCost | null {
   const hops = hopsFrom(trace, from);
   const needed = outcome?.type === 'answered' ? hops.get(outcome.step) : undefined;
   if (needed === undefined || !outcome) return null;
@@ -37,16 +43,20 @@ export function costOf<P extends ProtocolTypes>(
     const isCounted = (to: ProcessId): boolean =>
       tellsResult ? hop <= needed : hop + 1 < needed || (hop + 1 === needed && to === actorAt(outcome.step));
     // A process can also send a message to itself.
-    return (at(trace.steps, index)?.effects ?? []).filter(
-      (effect) => effect.type === 'send' && effect.to !== actorAt(index) && isCounted(effect.to),
+    return inFlight(worldAt(trace, index)).filter(
+      ({ cause, parcel, to }) => cause === index && parcel.type === 'message' && to !== actorAt(index) && isCounted(to),
     );
   });
   // Gray and Lamport let a participant begin a transaction, so nobody asks that one for its vote.
   const unasked = writes === 'transaction' && !isByClient ? 1 : 0;
+  const counted = sent
+    .map(({ id }) => id)
+    .sort((a, b) => a - b)
+    .slice(unasked);
   // The request and the answer of a client that is not a process of the run.
   const outside = isByClient ? 0 : 2;
   return {
-    ...{ messages: sent.length - unasked, delays: needed + outside },
+    ...{ messages: counted.length, counted, delays: needed + outside },
     disks: disksBefore(trace, from, outcome.step, isOn),
   };
 }

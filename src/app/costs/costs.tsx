@@ -39,13 +39,14 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
   const watch = (each: Measured): void => {
     const run = countIn(each, size);
     if (run === undefined) return;
-    const { messages, delays, trace } = run;
+    const { messages, delays, counted, trace } = run;
     const noteBy = (say: Translate): string => {
       const how = ownName(say, each.entry.portrait, `counted.${each.entry.protocol.id}`, say('costs.how'));
       return say('costs.counted', { messages, delays, how });
     };
     const text = { en: noteBy(t), ...Object.fromEntries(spoken.map((tag) => [tag, noteBy(createTranslator(tag))])) };
-    const notes = [{ at: trace.head.world.now, step: stepIndex(trace.steps.length - 1), text }];
+    const about = counted.map((id) => ({ type: 'message', id }) as const);
+    const notes = [{ at: trace.head.world.now, step: stepIndex(trace.steps.length - 1), text, about }];
     showAlone(player, { entries: [each.entry] }, { ...run, notes }, runName(each));
     if (!isStartByHand()) player.getState().play();
   };

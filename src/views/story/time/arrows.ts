@@ -65,9 +65,10 @@ export function clearFlights(
   };
   const clear: Flight[] = [];
   const arrived = flights.findLastIndex(({ at }) => at <= now);
-  for (let i = arrived + mostInFlight; i >= 0 && clear.length < mostClear; i--) {
+  for (let i = arrived + mostInFlight; i >= 0 && clear.length < (messages.size || mostClear); i--) {
     const flight = flights[i];
-    if (flight !== undefined && flight.at <= since) break;
+    // A sentence that names several messages can sum up the whole run.
+    if (flight !== undefined && flight.at <= since && messages.size < 2) break;
     if (flight !== undefined && isClear(flight)) clear.push(flight);
   }
   return clear;
