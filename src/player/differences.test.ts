@@ -23,3 +23,10 @@ it('names the acts that only one run has had by now', () => {
   expect(firstOwnAct(runs)).toBe(3);
   expect(firstOwnAct([runs[0], runs[0]])).toBeNull();
 });
+
+it('takes the same delay for one act, even if its message has another number', () => {
+  const delay = (number: number) => [
+    { text: `delay Vote S1 -> S2 ${number} by 1ms`, at: instant(1), step: 0 as StepIndex },
+  ];
+  expect(firstOwnAct([delay(2), delay(3)])).toBeNull();
+});

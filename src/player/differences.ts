@@ -102,9 +102,11 @@ export const firstOwnAct = (done: Two<Done>): Instant | null =>
 
 /** The first acts without the second ones. An act that occurs twice must be there twice. */
 function without(acts: Done, others: Done): Done {
-  const left = others.map(({ text }) => text);
+  // The number of a message depends on what else is in flight.
+  const gistOf = (text: string): string => text.replace(/(-> \S+) \d+\b/, '$1');
+  const left = others.map(({ text }) => gistOf(text));
   return acts.filter(({ text }) => {
-    const found = left.indexOf(text);
+    const found = left.indexOf(gistOf(text));
     if (found >= 0) left.splice(found, 1);
     return found < 0;
   });

@@ -11,21 +11,23 @@ import { readCommand } from './script';
 
 /**
  * The acts of a run as commands. Where it can, the scenario waits for an event and not for a time: “run until P1 sends VOTE” says why
- * the crash comes just then. `endings` are conditions that might name the last step.
+ * the crash comes just then. `endings` are conditions that might name the last step. Without `milestones`, it waits only for
+ * messages, timers and time.
  */
 export function writeActs<P extends ProtocolTypes>(
   trace: Trace<P>,
   entry: ProtocolEntry<P>,
   endings: readonly string[],
+  { milestones = true } = {},
 ): readonly string[] {
   const lines: string[] = [];
   let done = -1;
   for (const { at: instant, act, step } of slice(trace.interventions)) {
-    lines.push(...runLines({ trace, entry, instant }, done, step - 1, done === -1 ? ['settled'] : []));
+    lines.push(...runLines({ trace, entry, instant, milestones }, done, step - 1, done === -1 ? ['settled'] : []));
     lines.push(commandFor(act, rewind(trace, step - 1), entry));
     done = step;
   }
-  return [...lines, ...runLines({ trace, entry, instant: 0 }, done, trace.steps.length - 1, endings)];
+  return [...lines, ...runLines({ trace, entry, instant: 0, milestones }, done, trace.steps.length - 1, endings)];
 }
 
 interface Stretch<P extends ProtocolTypes> {
@@ -33,6 +35,7 @@ interface Stretch<P extends ProtocolTypes> {
   readonly entry: ProtocolEntry<P>;
   /** The clock must then show this, if it is later than the last step. */
   readonly instant: number;
+  readonly milestones: boolean;
 }
 
 /** Commands that run exactly the steps after `from` up to `to`. A time alone cannot always do that: several steps can be due at once. */
@@ -53,7 +56,7 @@ function runLines<P extends ProtocolTypes>(
     return after?.outcome.type === 'done' && after.trace.steps.length === to + 1;
   };
   if (instant > step.at && wait(clock).every(fits)) return wait(clock);
-  const conditions = [...preferred, ...conditionsFor(trace, step)].map((condition) => `run until ${condition}`);
+  const conditions = [...preferred, ...conditionsFor(stretch, step)].map((condition) => `run until ${condition}`);
   const byTime = `run ${writeDuration(step.at - clock)}`;
   const line = [...conditions, byTime].find(fits);
   if (line !== undefined || to === from + 1) return [line ?? byTime, ...wait(step.at)];
@@ -61,16 +64,18 @@ function runLines<P extends ProtocolTypes>(
 }
 
 /** Conditions that a step meets, the most telling first. An earlier step can meet them too. */
-function conditionsFor<P extends ProtocolTypes>(trace: Trace<P>, step: Step<P>): readonly string[] {
+function conditionsFor<P extends ProtocolTypes>({ trace, milestones }: Stretch<P>, step: Step<P>): readonly string[] {
   const { occurrence, effects } = step;
   const actor = actorOf(step);
   if (actor === null) return [];
   const name = nameIn(trace, actor);
   const sends = effects.flatMap((effect) => (effect.type === 'send' ? [`${name} sends ${effect.message.type}`] : []));
-  const milestones = effects.flatMap((effect) => (effect.type === 'reach' ? [`${effect.milestone} ${name}`] : []));
+  const reached = effects.flatMap((effect) =>
+    milestones && effect.type === 'reach' ? [`${effect.milestone} ${name}`] : [],
+  );
   if (occurrence.type !== 'event') return occurrence.type === 'boot' ? [`${name} boots`] : [];
   const { event } = occurrence;
   const words = { message: `receives ${eventName(event)}`, timer: `timer ${eventName(event)}` };
   const own = event.kind === 'message' || event.kind === 'timer' ? words[event.kind] : eventName(event);
-  return [...sends, ...milestones, `${name} ${own}`];
+  return [...sends, ...reached, `${name} ${own}`];
 }

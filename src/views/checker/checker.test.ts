@@ -9,6 +9,7 @@ import { createTranslator, hasText } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { stepIndex } from '../../kernel/ids';
 import { extend, intervene } from '../../kernel/run';
+import { last as lastOf } from '../../kernel/vector';
 import { checkedSentences, meaningSentences, requestsSentence, uncheckedSentences } from '../../player/check-words';
 import { decisionIn, type Inquiry } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
@@ -204,6 +205,16 @@ describe('a counterexample', () => {
     expect([off.violations.length > 0, off.setup.rulesOff]).toEqual([true, ['prepared-before-yes']]);
     expect([on.violations.length, on.setup.rulesOff]).toEqual([0, []]);
     expect(on.interventions.length).toBe(off.interventions.length);
+  });
+
+  it('does not wait for a commit that comes later with the rule on', () => {
+    const raft = clusterOf('raft', {});
+    const asked = planned(raft.subject, { ...raft.inquiry, rule: 'commits-own-term' }).question;
+    const result = asked && finished(check(raft.subject.model, asked, { states: 1e6, bytes: 1e9, walks: 0 }));
+    assert(result?.type === 'found' && result.run !== null, 'the rule has a counterexample');
+    const early = { entry: raft.subject.entry, run: result.run, goal: null };
+    const opened = openScenario(withRulesOn(early, scenarioOf(early, 'off'), 'on'), { entries });
+    expect(opened.ok && lastOf(opened.trace.interventions)?.at).toBe(result.run.acts.at(-1)?.at);
   });
 
   it('gets the usual quorums back with the rule that forbids smaller ones', () => {

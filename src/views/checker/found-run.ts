@@ -14,6 +14,7 @@ import { asRead } from '../../player/front-matter-text';
 import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
+import { writeActs } from '../../scenario/write-acts';
 
 /** A run that the checker has found. */
 export interface FoundRun {
@@ -35,7 +36,7 @@ export function scenarioOf({ entry, run, goal, answer }: FoundRun, title: string
 }
 
 /**
- * The same acts with all rules on. They wait for the same events if those still happen. Otherwise they come at the same instants,
+ * The same acts with all rules on. They wait for the same messages if those still come. Otherwise they come at the same instants,
  * without those that are no longer possible, such as the loss of a message that is never sent.
  */
 export function withRulesOn(found: FoundRun, { parts }: ScenarioSource, title: string): ScenarioSource {
@@ -50,9 +51,12 @@ export function withRulesOn(found: FoundRun, { parts }: ScenarioSource, title: s
   });
   const failingLine = (lines: readonly string[]): number | undefined =>
     openScenario(sourceOf(lines), { entries: [entry] }).problem?.place?.line;
-  const acts = parts.lines.slice(0, parts.lines.findLastIndex((line) => !/^(?:run |expect |$)/.test(line)) + 1);
+  const trace = repeat(entry.protocol, run);
+  // A rule can make a commit later. An act that waited for it would come later too, and the timing would seem to be the cure.
+  const written = writeActs(trace, entry, [], { milestones: false });
+  const acts = written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1);
   if (failingLine(acts) === undefined) return sourceOf(acts);
-  let lines = commandLines(repeat(entry.protocol, run), entry);
+  let lines = commandLines(trace, entry);
   for (let line = failingLine(lines); line !== undefined && line <= lines.length; line = failingLine(lines))
     lines = lines.toSpliced(line - 1, 1);
   return sourceOf(lines);

@@ -85,6 +85,8 @@ export function Disk(props: CardProps): JSX.Element {
   // The indexes grow into the room below the text.
   const indexRoom = indexY - textY - sizes.kept * 0.34 - 5;
   const indexSize = isStacked ? 12 : Math.max(sizes.kept * 0.7, Math.min(sizes.kept * 0.9, indexRoom));
+  // Half a window has no room for both.
+  const indexes = isStacked || texts.length === 0 || indexRoom + 5 >= sizes.kept / 2 ? numbered : [];
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
   // A narrow card has no words meanwhile, and a very wide one has room before them. So the entry can move away from the name.
@@ -115,7 +117,7 @@ export function Disk(props: CardProps): JSX.Element {
         </text>
       ))}
       <Pieces line={marks} x={cells.width === 0 ? x : x + cells.width + apart} y={y} />
-      {numbered.map(({ cell: { slot }, x: middle }) => (
+      {indexes.map(({ cell: { slot }, x: middle }) => (
         <text key={slot} className="card-kept" x={x + middle} y={indexY} fontSize={indexSize} textAnchor="middle">
           {slot + 1}
         </text>
