@@ -104,7 +104,8 @@ function Prompt({ prompt, history, enter, complete }: PromptProps): JSX.Element 
   }, []);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!enter(text)) return;
+    // A wrong line stays, so that the user can mend it. What they type replaces it.
+    if (!enter(text)) return input.current?.select();
     setText('');
     setRecall(newLine);
   };

@@ -19,6 +19,7 @@ import {
 import { useCalmPlayer, usePlayerStore } from '../../../../player/use-player';
 import { shell as zkCli } from '../../explain/shell';
 import { isConnected } from '../../model/client/state';
+import { fourLetterWords } from '../../model/server/four-letter-words';
 import { clientOf } from '../../model/servers-only';
 import { serviceTrace } from '../service-run';
 
@@ -76,6 +77,12 @@ export function useConsole(): Console {
     if (complaint !== null) setAside({ text: complaint, isError: true });
     const isRequest = isDone && hasAsked(before, after);
     if (!isDone || isRequest) after.dismissNotice();
+    if (isDone && complaint === null && /^run\b/.test(command))
+      say([
+        t('zookeeper.service.panel.console.waited', {
+          seconds: Math.round((after.playhead - before.playhead) / 1000) / 1000,
+        }),
+      ]);
     if (!isRequest) return isDone;
     if (isSlow) after.play();
     else after.stopAt(untilAnswered(rewind(currentTrace(after), after.step), after.entry).head.world.now);
@@ -94,7 +101,15 @@ export function useConsole(): Console {
     }
     if (read.type === 'says' && read.lines.length > 0) say(read.lines);
     if (read.type === 'help')
-      say([...entry.dialect.requests.map(({ form }) => form), '', t('zookeeper.service.panel.console.help')]);
+      say([
+        ...entry.dialect.requests.map(({ form }) => form),
+        '',
+        t('zookeeper.service.panel.console.names', {
+          words: fourLetterWords.join(' '),
+          recipes: shell.completions('recipe ', trace.head.world, user).join(' '),
+        }),
+        t('zookeeper.service.panel.console.help'),
+      ]);
     setMemory(read.memory);
     return true;
   };

@@ -11,6 +11,7 @@ import { say } from '../../explain/story/say';
 import { linkAt, servingOf } from '../../model/server/turn';
 import { serverOf } from '../../model/servers-only';
 import { askerOf, type Service } from '../../model/state';
+import { errorIn } from '../../model/tree/prepare';
 
 /** A znode that exists, that has just been deleted, or that somebody waits for. */
 export interface ShownNode {
@@ -162,6 +163,7 @@ export function txnInShort(world: World<Service>, txn: Transaction): Sentence {
   const { body } = txn;
   const asker = askerOf(txn);
   const isExpiry = body.type === 'closeSession' && asker?.client == null;
-  const type = isExpiry ? 'expiry' : asker?.call === 'reconfig' && body.type !== 'error' ? 'reconfig' : body.type;
+  const done = asker?.call === 'reconfig' ? 'reconfig' : body.type;
+  const type = isExpiry ? 'expiry' : errorIn(body) === null ? done : 'error';
   return say(`stage.txn.${type}`, { name: whoAsked(world, txn), path: 'path' in body ? shortPath(body.path) : '' });
 }
