@@ -1,8 +1,8 @@
 import type { Passage } from './study-file';
 
 const shortNames = [
-  [/[两二]阶段提交|two.phase commit/gi, '2pc'],
-  [/三阶段提交|three.phase commit/gi, '3pc'],
+  [/[两二]阶段(?:提交|$)|two.phase commit/gi, '2pc'],
+  [/三阶段(?:提交|$)|three.phase commit/gi, '3pc'],
 ] as const;
 const withShortNames = (text: string): string =>
   shortNames.reduce((each, [long, short]) => each.replace(long, `$& ${short} `), text);

@@ -64,7 +64,7 @@ function readCondition({ entry, trace }: Course, { text, place }: Line): Tried<C
 }
 
 /** The run after each step since the question. Do not extend these runs, because they lack the auditor's ghost. */
-export function* pastsOf({ trace, since, start }: Course): Generator<AnyTrace> {
+export function* pastsOf({ trace, since, start }: Pick<Course, 'trace' | 'since' | 'start'>): Generator<AnyTrace> {
   let world = start;
   for (const step of slice(trace.steps, since)) {
     world = worldAfter(trace, world, step);

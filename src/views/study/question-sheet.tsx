@@ -6,7 +6,15 @@ import { type Question, textsOf, topics } from '../../study/question';
 import { questionOf } from '../../study/round';
 import { PageList } from './background-view';
 import { openData, saveData } from './files';
-import { askAboutRun, beginPractice, firstOf, inStudyOrder, nextRound, watchAttempt } from './study-actions';
+import {
+  askAboutRun,
+  beginPractice,
+  firstOf,
+  inStudyOrder,
+  nextRound,
+  practiseOne,
+  watchAttempt,
+} from './study-actions';
 import { practice, show } from './study-store';
 import { type Study, useSay, useStudy, useStudyState } from './use-study';
 
@@ -136,7 +144,7 @@ function Row({ question, standing: { attempts, mark, dueAt }, isFirst }: RowProp
       data-testid={`question-${question.id}`}
     >
       <strong className="study-topic">{isFirst ? t(`study.topic.${question.topic}`) : ''}</strong>
-      <button type="button" className="study-title" onClick={() => beginPractice(study, [question.id])}>
+      <button type="button" className="study-title" onClick={() => practiseOne(study, question.id)}>
         {title} <KindTag kind={question.kind} />
       </button>
       <span className="study-due">

@@ -4,8 +4,10 @@ import { stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import type { PlayerState } from '../../player/contract';
 import { commandLines } from '../../player/scenario-text';
-import { currentTrace, runUpTo } from '../../player/selectors';
+import { currentTrace, runUpTo, worldAtPlayhead } from '../../player/selectors';
+import { lastStep } from '../../player/timeline';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
+import { pastsOf } from '../../study/probe';
 import { PartitionDialog } from '../story/menu/partition-dialog';
 import { StoryStage } from '../story/stage/story-stage';
 import { Chevron } from '../story/talk/chevron';
@@ -53,6 +55,13 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
     while (player.getState().undoable.length > 0) player.getState().undo();
     player.getState().dismissNotice();
   };
+  const skipAhead = (): void => {
+    const state = player.getState();
+    const trace = currentTrace(state);
+    const later = pastsOf({ trace, since: state.step + 1, start: worldAtPlayhead(state) });
+    for (const past of later) if (prompt.isReached?.(past)) return state.seekStep(lastStep(past));
+    state.toEnd();
+  };
   return (
     <>
       <div className="study-stage">
@@ -66,9 +75,14 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
           <p className="study-caption">{hasActed && scene ? t(scene.claim.says) : t('study.how.goal')}</p>
         )}
         {hasActed && (
-          <button type="button" className="study-link" onClick={startAgain}>
-            {t('study.again')}
-          </button>
+          <>
+            <button type="button" className="study-link" onClick={skipAhead}>
+              {t('study.toResult')}
+            </button>
+            <button type="button" className="study-link" onClick={startAgain}>
+              {t('study.again')}
+            </button>
+          </>
         )}
         <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
           {t(prompt.answer === '' ? 'study.giveUp' : 'study.skip')} <Chevron />

@@ -8,7 +8,7 @@ import type { Exercise } from '../../study/exercise';
 import { liveExercise } from '../../study/live';
 import { type Attempt, roundOf, withAttempt } from '../../study/progress';
 import type { Question } from '../../study/question';
-import { isAnswered, itemFor, type Round, verdictsOf, withRepeat } from '../../study/round';
+import { isAnswered, itemFor, questionOf, type Round, verdictsOf, withRepeat } from '../../study/round';
 import { isStartByHand } from '../open-and-play';
 import { changeRound, practice, show } from './study-store';
 import type { Study } from './use-study';
@@ -37,10 +37,18 @@ export const nextRound = (
     now(),
   );
 
-export function beginPractice({ store, seed }: Study, questions: readonly string[]): void {
+export function beginPractice({ store, seed }: Pick<Study, 'store' | 'seed'>, questions: readonly string[]): void {
   const items = questions.map((question) => itemFor(taskId({ question, seed: seed() })));
   changeRound(store, practice, { assignment: null, items, position: 0 });
   show(store, { type: 'round', key: practice });
+}
+
+/** A question from the list comes before the open ones of the round, so that those are not lost. */
+export function practiseOne(study: Pick<Study, 'store' | 'seed'>, question: string): void {
+  const items = study.store.getState().rounds[practice]?.items ?? [];
+  // A round without an answer was only a look at its first question.
+  const open = items.some(({ result }) => result !== null) ? items.filter(({ result }) => result === null) : [];
+  beginPractice(study, [question, ...open.map(questionOf).filter((each) => each !== question)]);
 }
 
 /** The same assignment continues where the student has left it. It begins before its first item, with the student's name. */

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type Memory, noMemory } from '../../player/memory';
 import type { Question } from '../../study/question';
-import { record, sequelOf } from './study-actions';
-import { createStudyStore, show, showList } from './study-store';
+import { itemFor, questionOf } from '../../study/round';
+import { practiseOne, record, sequelOf } from './study-actions';
+import { changeRound, createStudyStore, practice, show, showList } from './study-store';
 
 function memoryWith(saved: Readonly<Record<string, string>> = {}): Memory {
   const texts = new Map(Object.entries(saved));
@@ -39,6 +40,14 @@ describe('the study mode', () => {
     expect(sequelOf(study)).toEqual({ next: ['a'], isBeyond: false });
     record(store, attemptAt(1));
     expect(sequelOf(study)).toEqual({ next: ['b'], isBeyond: true });
+  });
+
+  it('keeps the open questions of a round when the user picks another one', () => {
+    const store = createStudyStore(memoryWith());
+    const items = [{ ...itemFor('a/1'), result: {} as never }, itemFor('b/1')];
+    changeRound(store, practice, { assignment: null, items, position: 1 });
+    practiseOne({ store, seed: () => 1 }, 'c');
+    expect(store.getState().rounds[practice]?.items.map(questionOf)).toEqual(['c', 'b']);
   });
 
   it('looks for the last question only on the way back to a list', () => {
