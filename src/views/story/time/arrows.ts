@@ -63,13 +63,14 @@ export function clearFlights(
     if (messages.size > 0) return messages.has(id);
     return changed && (processes.size === 0 || processes.has(from) || processes.has(to));
   };
+  // A sentence that names several messages counts them. So they can be in any chapter, and all look alike.
+  const isSum = messages.size > 1;
   const clear: Flight[] = [];
   const arrived = flights.findLastIndex(({ at }) => at <= now);
   for (let i = arrived + mostInFlight; i >= 0 && clear.length < (messages.size || mostClear); i--) {
     const flight = flights[i];
-    // A sentence that names several messages can sum up the whole run.
-    if (flight !== undefined && flight.at <= since && messages.size < 2) break;
-    if (flight !== undefined && isClear(flight)) clear.push(flight);
+    if (flight !== undefined && flight.at <= since && !isSum) break;
+    if (flight !== undefined && isClear(flight)) clear.push(isSum ? { ...flight, changed: true } : flight);
   }
   return clear;
 }
