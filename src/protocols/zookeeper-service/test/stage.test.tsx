@@ -136,3 +136,11 @@ it('the time line says that reads fail too when no server serves', () => {
   const { entry, trace } = runOf('{}', 'crash S1 S2 S3', '');
   expect(entry.story.period(trace.head.world)?.id).toBe('zookeeper.service.period.outage');
 });
+
+it('the time line gives no duration for the moment before an outage', () => {
+  const { entry, trace } = runOf('{}', 'crash leader', '');
+  expect(entry.story.period(trace.head.world)).toMatchObject({
+    id: 'zookeeper.service.period.vacant',
+    isUntimed: true,
+  });
+});

@@ -29,9 +29,10 @@ export const story: Story<Service> = {
     const waits = (each: Process<Service>): boolean => waiting.includes(clientOf(each)?.program?.shows?.key ?? '');
     if (clientsIn(world).some(waits)) return say('period.free');
     const teller = tellerIn(world);
-    return teller?.role?.type === 'leader' && teller.role.serves
-      ? { ...say('period.serving', { name: nameIn(world, teller.self) }), isUntimed: true }
-      : say(world.processes.some(serves) ? 'period.vacant' : 'period.outage');
+    if (teller?.role?.type === 'leader' && teller.role.serves)
+      return { ...say('period.serving', { name: nameIn(world, teller.self) }), isUntimed: true };
+    // Nobody can write during the outage that follows, so the first few milliseconds would say too little.
+    return world.processes.some(serves) ? { ...say('period.vacant'), isUntimed: true } : say('period.outage');
   },
   holders: (world) =>
     clientsIn(world).flatMap((each) =>

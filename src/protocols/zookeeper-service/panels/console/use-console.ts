@@ -5,6 +5,7 @@ import type { ProtocolTypes } from '../../../../kernel/protocol';
 import { rewind } from '../../../../kernel/run';
 import type { Screen, Shell } from '../../../../kernel/shell';
 import { last } from '../../../../kernel/vector';
+import { nameIn } from '../../../../kernel/world';
 import type { AnyTrace, PlayerState } from '../../../../player/contract';
 import { currentTrace, runUpTo } from '../../../../player/selectors';
 import { withFaults } from '../../../../player/shell-faults';
@@ -108,7 +109,7 @@ export function useConsole(): Console {
           words: fourLetterWords.join(' '),
           recipes: shell.completions('recipe ', trace.head.world, user).join(' '),
         }),
-        t('zookeeper.service.panel.console.help'),
+        t('zookeeper.service.panel.console.help', { name: nameIn(trace, user) }),
       ]);
     setMemory(read.memory);
     return true;
