@@ -43,12 +43,15 @@ export function beginPractice({ store, seed }: Pick<Study, 'store' | 'seed'>, qu
   show(store, { type: 'round', key: practice });
 }
 
-/** A question from the list comes before the open ones of the round, so that those are not lost. */
+/** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. */
 export function practiseOne(study: Pick<Study, 'store' | 'seed'>, question: string): void {
   const items = study.store.getState().rounds[practice]?.items ?? [];
-  // A round without an answer was only a look at its first question.
-  const open = items.some(({ result }) => result !== null) ? items.filter(({ result }) => result === null) : [];
-  beginPractice(study, [question, ...open.map(questionOf).filter((each) => each !== question)]);
+  const done = items.filter(({ result }) => result !== null);
+  const open = items.filter((item) => item.result === null && questionOf(item) !== question);
+  if (done.length === 0 || open.length === 0) return beginPractice(study, [question]);
+  const picked = itemFor(taskId({ question, seed: study.seed() }));
+  changeRound(study.store, practice, { assignment: null, items: [...done, picked, ...open], position: done.length });
+  show(study.store, { type: 'round', key: practice });
 }
 
 /** The same assignment continues where the student has left it. It begins before its first item, with the student's name. */

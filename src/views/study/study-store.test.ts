@@ -47,7 +47,8 @@ describe('the study mode', () => {
     const items = [{ ...itemFor('a/1'), result: {} as never }, itemFor('b/1')];
     changeRound(store, practice, { assignment: null, items, position: 1 });
     practiseOne({ store, seed: () => 1 }, 'c');
-    expect(store.getState().rounds[practice]?.items.map(questionOf)).toEqual(['c', 'b']);
+    const round = store.getState().rounds[practice];
+    expect([round?.items.map(questionOf), round?.position]).toEqual([['a', 'c', 'b'], 1]);
   });
 
   it('looks for the last question only on the way back to a list', () => {
