@@ -14,7 +14,7 @@ import { Chevron } from '../story/talk/chevron';
 import { NoticeLine, useIsNoticed } from '../story/talk/notice-line';
 import { StoryTime } from '../story/time/story-time';
 import { PlayButtons } from '../story/time/time-buttons';
-import { useScene } from '../story/use-story';
+import { useIsOver, useScene } from '../story/use-story';
 import type { AskingProps } from './asking';
 import { Headline } from './headline';
 import { openPlayer } from './study-player';
@@ -36,6 +36,7 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
   const say = useSay();
   const player = usePlayerStore();
   const scene = useScene();
+  const isOver = useIsOver();
   const isNoticed = useIsNoticed();
   const hasActed = usePlayer(({ undoable }) => undoable.length > 0);
   const isSplitting = usePlayer(({ dialog }) => dialog === 'partition');
@@ -75,18 +76,19 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
           <p className="study-caption">{hasActed && scene ? t(scene.claim.says) : t('study.how.goal')}</p>
         )}
         {hasActed && (
-          <>
-            <button type="button" className="study-link" onClick={skipAhead}>
-              {t('study.toResult')}
-            </button>
-            <button type="button" className="study-link" onClick={startAgain}>
-              {t('study.again')}
-            </button>
-          </>
+          <button type="button" className="study-link" onClick={startAgain}>
+            {t('study.again')}
+          </button>
         )}
-        <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
-          {t(prompt.answer === '' ? 'study.giveUp' : 'study.skip')} <Chevron />
-        </button>
+        {hasActed && !isOver ? (
+          <button type="button" className="study-link" onClick={skipAhead}>
+            {t('study.toResult')} <Chevron />
+          </button>
+        ) : (
+          <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
+            {t(prompt.answer === '' ? 'study.giveUp' : 'study.skip')} <Chevron />
+          </button>
+        )}
       </div>
       <div className="study-time">
         <StoryTime />
