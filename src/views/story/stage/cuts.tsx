@@ -58,10 +58,12 @@ export function Cuts({ held, losses, sky }: CutsProps): JSX.Element {
 }
 
 /** The cut links that no line between two sides explains: a cut in one direction, or between two that still reach others. */
-function brokenWays({ world, wayOf }: Sky): readonly Way[] {
+function brokenWays({ world, wayOf, row: { boxes } }: Sky): readonly Way[] {
   const sides = sidesOf(world, 1);
+  // A picture that stacks its processes draws those cuts itself.
+  const isBeside = (from: number, to: number): boolean => boxes[from]?.x !== boxes[to]?.x;
   return world.links.flatMap((links, from) =>
-    links.flatMap(({ cut }, to) => (cut && sides[from] === sides[to] ? [wayOf(from, to)] : [])),
+    links.flatMap(({ cut }, to) => (cut && sides[from] === sides[to] && isBeside(from, to) ? [wayOf(from, to)] : [])),
   );
 }
 

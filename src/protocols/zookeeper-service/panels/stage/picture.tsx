@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../../i18n/use-words';
 import { isDown, isToken, type Place } from '../../../../kernel/story';
 import type { Trace } from '../../../../kernel/trace';
-import { nameIn, type World } from '../../../../kernel/world';
+import { nameIn, sidesOf, type World } from '../../../../kernel/world';
 import { usePlayer } from '../../../../player/use-player';
 import { cardClass, hatching } from '../../../../views/story/stage/card';
 import { eraClass } from '../../../../views/story/stage/mark';
@@ -75,8 +75,24 @@ export function Picture({ places, sizes, card, trace, now, ...props }: PicturePr
       })}
       <DirectCalls {...{ world, row, sizes }} />
       <path className="service-rift" d={row.rifts} />
+      <path className="time-cross" strokeWidth={2.5} fill="none" d={stackedCuts(world, row)} />
     </>
   );
+}
+
+/** A bracket with a cross for each cut link between two servers of one column, unless a rift explains it. */
+function stackedCuts(world: World<Service>, { boxes, serverTops, serverSize }: ServiceRow): string {
+  const sides = sidesOf(world, 1);
+  const marks = boxes.flatMap(({ id, x }, i) =>
+    boxes.slice(0, i).flatMap((other, j) => {
+      const [y1, y2] = [id, other.id].map((each) => serverTops.get(each));
+      const isCut = sides[i] === sides[j] && (world.links[i]?.[j]?.cut || world.links[j]?.[i]?.cut);
+      if (!isCut || x !== other.x || y1 === undefined || y2 === undefined) return [];
+      const middle = (y1 + y2 + serverSize) / 2;
+      return `M${x + 3} ${y1 + serverSize / 2}h-8v${y2 - y1}h8M${x - 10} ${middle - 5}l10 10m0 -10l-10 10`;
+    }),
+  );
+  return marks.join('');
 }
 
 interface ClientProps {
