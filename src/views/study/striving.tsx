@@ -36,7 +36,9 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
   const say = useSay();
   const player = usePlayerStore();
   const scene = useScene();
-  const isOver = useIsOver();
+  // A client that repeats its calls keeps a run from ending.
+  const isAtEnd = usePlayer((state) => !state.isPlaying && state.step === lastStep(currentTrace(state)));
+  const isOver = useIsOver() || isAtEnd;
   const isNoticed = useIsNoticed();
   const hasActed = usePlayer(({ undoable }) => undoable.length > 0);
   const isSplitting = usePlayer(({ dialog }) => dialog === 'partition');
@@ -73,7 +75,9 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
         {isNoticed ? (
           <NoticeLine />
         ) : (
-          <p className="study-caption">{hasActed && scene ? t(scene.claim.says) : t('study.how.goal')}</p>
+          <p className="study-caption">
+            {!hasActed || !scene ? t('study.how.goal') : isOver ? t('study.goal.notYet') : t(scene.claim.says)}
+          </p>
         )}
         {hasActed && (
           <button type="button" className="study-link" onClick={startAgain}>
