@@ -63,8 +63,10 @@ function readCondition({ entry, trace }: Course, { text, place }: Line): Tried<C
   return goal?.type === 'condition' ? succeed(goal.condition) : fail(place, text, 'scenario.expectation');
 }
 
+type Stretch = Pick<Course, 'trace' | 'since' | 'start'>;
+
 /** The run after each step since the question. Do not extend these runs, because they lack the auditor's ghost. */
-export function* pastsOf({ trace, since, start }: Pick<Course, 'trace' | 'since' | 'start'>): Generator<AnyTrace> {
+export function* pastsOf({ trace, since, start }: Stretch): Generator<AnyTrace> {
   let world = start;
   for (const step of slice(trace.steps, since)) {
     world = worldAfter(trace, world, step);
@@ -73,7 +75,7 @@ export function* pastsOf({ trace, since, start }: Pick<Course, 'trace' | 'since'
 }
 
 /** The run up to the first step since the question that passes the test. */
-export function firstPast(course: Course, test: Test): AnyTrace | null {
+export function firstPast(course: Stretch, test: Test): AnyTrace | null {
   for (const past of pastsOf(course)) if (test(past)) return past;
   return null;
 }

@@ -1,5 +1,5 @@
 import { type JSX, useEffect, useState } from 'react';
-import { createTranslator, type Translate } from '../../i18n/translator';
+import type { Translate } from '../../i18n/translator';
 import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
@@ -7,6 +7,7 @@ import type { Measured } from '../../player/counted-write';
 import { covering } from '../../player/noted';
 import { showAlone } from '../../player/show-alone';
 import { usePlayerStore } from '../../player/use-player';
+import { titlesOf } from '../../views/builder/titles-of';
 import { Cover } from '../../views/modal/cover';
 import { isStartByHand } from '../../views/open-and-play';
 import { ownName } from '../../views/own-name';
@@ -44,7 +45,7 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
       const how = ownName(say, each.entry.portrait, `counted.${each.entry.protocol.id}`, say('costs.how'));
       return say('costs.counted', { messages, delays, how });
     };
-    const text = { en: noteBy(t), ...Object.fromEntries(spoken.map((tag) => [tag, noteBy(createTranslator(tag))])) };
+    const text = titlesOf(noteBy, t, spoken);
     const about = counted.map((id) => ({ type: 'message', id }) as const);
     const notes = [{ at: trace.head.world.now, step: stepIndex(trace.steps.length - 1), text, about }];
     showAlone(player, { entries: [each.entry] }, { ...run, notes }, runName(each));

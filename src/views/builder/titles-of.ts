@@ -2,12 +2,13 @@ import type { LanguageTag } from '../../i18n/languages';
 import { createTranslator, type Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 
-/** The name of the cluster in every loaded language, so that it changes with the language of the page. */
+/** A text in every loaded language, so that it changes with the language of the page. */
 export function titlesOf(
-  title: Sentence,
+  title: Sentence | ((say: Translate) => string),
   t: Translate,
   spoken: readonly LanguageTag[],
 ): Readonly<Record<string, string>> {
-  const titles = spoken.map((language) => [language, createTranslator(language)(title)]);
-  return { en: t(title), ...Object.fromEntries(titles) };
+  const textBy = typeof title === 'function' ? title : (say: Translate) => say(title);
+  const titles = spoken.map((language) => [language, textBy(createTranslator(language))]);
+  return { en: textBy(t), ...Object.fromEntries(titles) };
 }

@@ -7,7 +7,7 @@ import { commandLines } from '../../player/scenario-text';
 import { currentTrace, runUpTo, worldAtPlayhead } from '../../player/selectors';
 import { lastStep } from '../../player/timeline';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
-import { pastsOf } from '../../study/probe';
+import { firstPast } from '../../study/probe';
 import { PartitionDialog } from '../story/menu/partition-dialog';
 import { StoryStage } from '../story/stage/story-stage';
 import { Chevron } from '../story/talk/chevron';
@@ -60,10 +60,10 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
   };
   const skipAhead = (): void => {
     const state = player.getState();
-    const trace = currentTrace(state);
-    const later = pastsOf({ trace, since: state.step + 1, start: worldAtPlayhead(state) });
-    for (const past of later) if (prompt.isReached?.(past)) return state.seekStep(lastStep(past));
-    state.toEnd();
+    const ahead = { trace: currentTrace(state), since: state.step + 1, start: worldAtPlayhead(state) };
+    const reached = prompt.isReached && firstPast(ahead, prompt.isReached);
+    if (reached) state.seekStep(lastStep(reached));
+    else state.toEnd();
   };
   return (
     <>

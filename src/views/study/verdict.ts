@@ -53,10 +53,10 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
 
 /** The way to a goal, as the story tells its acts. */
 function actsIn({ entry, whole, prompts: [{ past }] }: Exercise, { words }: Speech): string {
-  const { scenes } = tell(whole, entry.story);
+  const scenes = toArray(tell(whole, entry.story).scenes);
   return [...slice(whole.interventions, past.interventions.length)]
     .flatMap(({ step }) => {
-      const scene = toArray(scenes).find((each) => each.step === step);
+      const scene = scenes.find((each) => each.step === step);
       const done = at(whole.steps, step);
       return scene?.claim.says ?? (done === undefined ? [] : entry.portrait.narrate(whole, done).slice(0, 1));
     })

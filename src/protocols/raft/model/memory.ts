@@ -149,10 +149,10 @@ function committedIn(
   was: RaftContext | null,
   { stable: { log, term }, commitIndex }: RaftContext,
 ): readonly Committed[] {
+  // Its own snapshot keeps the past of its log. One from the leader can replace it.
+  const kept = was !== null && agreeAt(was.stable.log, log, log.base.index) ? was.stable.log : log;
   const found: Committed[] = [];
   for (let index = (was?.commitIndex ?? 0) + 1; index <= commitIndex; index++) {
-    // Its own snapshot keeps the past of its log. One from the leader can replace it.
-    const kept = was !== null && agreeAt(was.stable.log, log, log.base.index) ? was.stable.log : log;
     const entry = entryAt(log, index) ?? entryAt(kept, index);
     found.push({ index, term: entry?.term ?? termAt(log, index) ?? 0, command: entry?.command ?? null, in: term });
   }
