@@ -112,11 +112,14 @@ const isFirstIn =
 function rankIn(trace: AnyTrace, scenes: readonly Scene[]): (scene: Scene) => number {
   const isFirst = isFirstIn(scenes);
   return (scene) => {
-    const { tone, isKey, contest } = scene.claim;
+    const { tone, isKey, contest, chapter } = scene.claim;
+    const before = scenes[scenes.indexOf(scene) - 1];
     if (tone === 'broken') return 4;
+    // The author of a scenario has chosen the moments at which its own chapters begin.
+    const isChosen = scene !== scenes[0] && chapter?.id === 'story.plain' && chapter !== before?.claim.chapter;
+    if (isChosen) return 3.5;
     if (scene === scenes.at(-1)) return 3;
     // A second sentence about the same moment would have the same picture.
-    const before = scenes[scenes.indexOf(scene) - 1];
     if (isKey && isFirst(scene)) return before?.claim.isKey === true ? 1 : 3;
     // Each new leader matters, and why it wins, but less than a fault.
     if (isKey || contest !== null) return 1.5;

@@ -46,6 +46,23 @@ describe('the notes of a scenario', () => {
       [9, 'c', null],
     ]));
 
+  it('replace the chapters of the story up to the last note, if one of them has a title', () => {
+    const title = { id: 'story.plain', values: { text: 'generated' } };
+    const next = { asks: title, commands: [] };
+    const scenes = vectorOf(
+      toArray(telling.scenes).map((each) => ({ ...each, claim: { ...each.claim, chapter: title, next } })),
+    );
+    const notes = ['[Own] First.', 'Second.'].map((text, i) => ({ at: instant(i * 70), step: stepIndex(i * 7), text }));
+    const told = toArray(withNotes({ ...telling, scenes }, notes).scenes);
+    expect(told.map(({ claim }) => [claim.says.values.text, claim.chapter?.values.text])).toEqual([
+      ['First.', 'Own'],
+      ['b', undefined],
+      ['Second.', undefined],
+      ['c', 'generated'],
+    ]);
+    expect(told.map(({ claim }) => claim.next)).toEqual([null, next, next, next]);
+  });
+
   it('split Chinese sentences too, but not numbers', () => {
     expect(saidWith(5, '都投了 S4。它赢了。')[1]).toEqual([5, '都投了 S4。', '它赢了。']);
     expect(saidWith(5, 'Write 2.3 is on disk.')[1]).toEqual([5, 'Write 2.3 is on disk.', null]);

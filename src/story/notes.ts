@@ -3,7 +3,7 @@ import type { Instant, StepIndex } from '../kernel/ids';
 import { at, slice, vectorOf } from '../kernel/vector';
 import type { Scene, Telling } from './telling';
 
-/** A note of a scenario in the language of the reader. */
+/** A note of a scenario in the language of the reader. It can begin with the title of a chapter, in square brackets. */
 export interface SaidNote {
   readonly at: Instant;
   readonly step: StepIndex;
@@ -14,7 +14,12 @@ export interface SaidNote {
 /** Says the notes of a scenario instead of the claims at the same moment. A note lasts until the next claim. */
 export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling {
   if (notes.length === 0) return telling;
-  const scenes = [...slice(telling.scenes)];
+  // Up to the last note, the chapters of the scenario replace those of the story, and they say what comes next.
+  const titledUntil = notes.some(({ text }) => title.test(text)) ? (notes.at(-1)?.step ?? 0) : -Infinity;
+  const scenes = [...slice(telling.scenes)].map((scene, i, all) => {
+    const next = (all[i + 1]?.step ?? Infinity) > titledUntil ? scene.claim.next : null;
+    return scene.step > titledUntil ? scene : { ...scene, claim: { ...scene.claim, chapter: null, next } };
+  });
   for (const note of notes) {
     const after = scenes.findIndex(({ step }) => step > note.step);
     const present = (after < 0 ? scenes.length : after) - 1;
@@ -28,10 +33,14 @@ export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling
   return { ...telling, scenes: vectorOf(scenes) };
 }
 
+const title = /^\[(.+?)\] */;
+
 /** The first sentence is the claim. The rest is the reason. */
-function sceneOf({ at, step, text, ...pointer }: SaidNote, { claim }: Scene): Scene {
-  const [, first = text, rest = ''] = /^(.+?(?:[.?!](?=\s)|[。？！]))\s*(.+)$/s.exec(text) ?? [];
-  const sentence = (part: string) => ({ id: 'story.plain', values: { text: part } });
-  const because = rest === '' ? null : sentence(rest);
-  return { step, at, claim: { ...claim, ...pointer, says: sentence(first), because, contest: null } };
+function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim }: Scene): Scene {
+  const text = whole.replace(title, '');
+  const [, first = text, rest] = /^(.+?(?:[.?!](?=\s)|[。？！]))\s*(.+)$/s.exec(text) ?? [];
+  const plain = (part: string) => ({ id: 'story.plain', values: { text: part } });
+  const [because, chapter] = [rest, title.exec(whole)?.[1]].map((part) => part && plain(part));
+  const own = { says: plain(first), because: because || null, chapter: chapter || claim.chapter };
+  return { step, at, claim: { ...claim, ...pointer, ...own, contest: null } };
 }
