@@ -84,15 +84,14 @@ describeSearch([
   ['ReadIndex', 'raft-stale-read'],
   ['Raft 线性一致读', 'raft-stale-read'],
   ['Raft 选举过程', 'raft-election'],
-  ['为什么不能提交之前任期的日志', 'raft-old-entry-erased'],
+  ['为什么不能提交之前任期的日志', 'raft-figure-8'],
   ['Raft 日志复制过程', 'raft-replication'],
-  ['Raft 的 leader 为什么不能直接提交旧任期的日志？', 'raft-old-entry-erased'],
-  ['旧任期的日志', 'raft-old-entry-erased'],
-  ...['figure 8', '图 8', '图8', 'fig. 8', 'figure 8c', 'figure 8 (e)'].map(
-    (query) => [query, 'raft-figure-8'] as const,
-  ),
-  ...['figure 8d', 'Figure 8 (d)', '图 8d', '图8(d)'].map((query) => [query, 'raft-old-entry-erased'] as const),
-  ['Why must Raft not commit an entry of an older term?', 'raft-old-entry-erased'],
+  ['Raft 的 leader 为什么不能直接提交旧任期的日志？', 'raft-figure-8'],
+  ['旧任期的日志', 'raft-figure-8'],
+  ...['figure 8', '图 8', '图8', 'fig. 8', 'figure 8c'].map((query) => [query, 'raft-figure-8'] as const),
+  ...['figure 8d', 'Figure 8 (d)', '图 8d', '图8(d)'].map((query) => [query, 'raft-figure-8'] as const),
+  ['figure 8 (e)', 'raft-old-entry-saved'],
+  ['Why must Raft not commit an entry of an older term?', 'raft-figure-8'],
   ['Raft 任期', 'raft-election'],
   ['Raft 的日志复制流程是什么？', 'raft-replication'],
   ['Raft 的快照有什么用？', 'raft-snapshot'],
@@ -124,7 +123,7 @@ describeSearch([
 ]);
 
 it.each(['figure 8', '图 8', 'figure 8d'])('lists the runs of figure 8 first for "%s"', (query) => {
-  expect(searchRuns(query).ids.slice(0, 2).toSorted()).toEqual(['raft-figure-8', 'raft-old-entry-erased']);
+  expect(searchRuns(query).ids.slice(0, 2).toSorted()).toEqual(['raft-figure-8', 'raft-old-entry-saved']);
 });
 
 const costs = {

@@ -14,10 +14,10 @@ async function claimsIn(id: string): Promise<readonly (string | undefined)[]> {
   return [...parts.join('').matchAll(/<h2[^>]*>(.*?)<\/h2>/g)].map(([, claim]) => claim);
 }
 
-it('a handout of figure 8 shows the old entry on three disks, and its commit', async () => {
+it('a handout of figure 8 shows each part of the figure', async () => {
   const claims = await claimsIn('raft-figure-8');
   const parts = claims.flatMap((claim) => /^Figure 8 \((.)\)/.exec(claim ?? '')?.[1] ?? []);
-  expect(parts).toEqual(['b', 'c', 'e']);
+  expect(parts).toEqual(['a', 'b', 'c', 'd']);
 });
 
 it('a handout shows how each leader is elected', async () => {

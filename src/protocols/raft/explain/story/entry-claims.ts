@@ -2,7 +2,7 @@ import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, RequestId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
 import { worldAt } from '../../../../kernel/run';
-import type { Claim, Past } from '../../../../kernel/story';
+import type { Claim, Past, WhatIf } from '../../../../kernel/story';
 import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
@@ -56,7 +56,8 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       ? unlessOff(world, 'survived', { term: write.term, name: nameIn(world, actor) })
       : unlessOff(world, 'older');
     const named = write ? entryName(write.command, write.term) : {};
-    return claim(say('claim.older', { ...values, ...named }), news, { ...more, because, isKey: true });
+    const next = hasErased(past, before?.step ?? -1) ? ifSaved : more.next;
+    return claim(say('claim.older', { ...values, ...named }), news, { ...more, because, next, isKey: true });
   }
   const hasSnapshot = step.effects.some((effect) => effect.type === 'reach' && effect.milestone === 'snapshotTaken');
   // The leader may already have left a joint change. The others count both groups until they hear of that.
@@ -165,3 +166,12 @@ export function dropped({ past, step, world, actor }: Event, { first, last }: Fa
     ? claim(say('claim.erases', { name: values.name, term }), news, { ...more, isKey: true })
     : claim(say(isRepaired ? 'claim.replaces' : 'claim.drops', values), news, more);
 }
+
+const ifSaved: WhatIf = { asks: say('ask.saved'), commands: ['open raft-old-entry-saved'] };
+
+/** Whether a server has erased an entry that a majority had, after this step. */
+const hasErased = (past: Event['past'], since: number): boolean =>
+  toArray(past.milestones).some(({ milestone, step: index, process: actor, facts }) => {
+    const step = milestone === 'truncated' && index > since ? at(past.steps, index) : undefined;
+    return step !== undefined && dropped({ past, step, world: worldAt(past, index), actor }, facts).isKey;
+  });

@@ -12,8 +12,23 @@ import { played } from '../played';
 import { toldRun } from './told-run';
 
 const figure8 = readFileSync(shippedScenarios().find(({ id }) => id === 'raft-figure-8')?.path ?? '', 'utf8');
-/** The moment when the entry of term 2 is on three disks. */
-const untilOldEntry = figure8.slice(0, figure8.indexOf('expect committed 0'));
+/** As in part (c) of the figure, but S5 runs and has seen term 4. So it wins its next election. */
+const untilOldEntry = `---
+protocol: raft
+disks:
+  S1: {term: 3, log: [1, 2]}
+  S2: {term: 3, log: [1, 2]}
+  S3: {term: 3, votedFor: S5, log: [1]}
+  S4: {term: 3, votedFor: S5, log: [1]}
+  S5: {term: 4, votedFor: S5, log: [1, 3]}
+config: {electionTimeout: 10s..20s, batch: 1}
+---
+run 1ms
+partition S1 S2 S3 / S4 S5
+timer S1 electionTimeout in 0ms
+run until S3 log 1 2
+run 6ms
+`;
 
 // A little later, newer entries of the leader are on their way.
 it.each(['', 'run 2ms', 'run 3ms'])('an entry of an older term offers a run in which it is erased: %s', (later) => {
@@ -35,10 +50,11 @@ it.each(['', 'run 2ms', 'run 3ms'])('an entry of an older term offers a run in w
   expect(toldRun(end).problems).toEqual([]);
 });
 
-it('S5 can win if S1 dies at (c) and the network heals, as the note says', () => {
-  expect(figure8).toContain('If S1 dies now and the network heals, S5 can win');
-  const then = 'crash S1\nheal\ntimer S5 electionTimeout in 1s\nrun 1200ms\nexpect S3 log 1 3 5';
-  expect(() => played(untilOldEntry + then)).not.toThrow();
+it('figure 8 ends with the question what would have saved the erased entry, and no earlier claim asks it', () => {
+  const offers = toArray(tell(played(figure8), story).scenes).map(({ claim: { next } }) =>
+    next !== null && 'commands' in next ? next.commands[0] : null,
+  );
+  expect(offers.indexOf('open raft-old-entry-saved')).toBe(offers.length - 1);
 });
 
 it('answers "why is this not committed?" at (c) with the rule about the own term', () => {
@@ -59,8 +75,7 @@ it('counts the disks that have the old entry, although the last answer is still 
 });
 
 it('does not promise the victory of a server whose next term is taken already', () => {
-  const text = readFileSync(shippedScenarios().find(({ id }) => id === 'raft-old-entry-erased')?.path ?? '', 'utf8');
-  const offers = toArray(tell(played(text), story).scenes).map(({ claim }) => claim.next);
+  const offers = toArray(tell(played(figure8), story).scenes).map(({ claim }) => claim.next);
   expect(offers).not.toContainEqual(
     expect.objectContaining({ asks: expect.objectContaining({ values: { name: 'S5', other: 'S1' } }) }),
   );

@@ -287,11 +287,11 @@ describe('the story of a Raft run', () => {
   });
 
   it('says when an old entry is committed, and why a server without it cannot win', () => {
-    const ids = toldIn('raft-figure-8').map(({ says }) => says.id.replace('raft.story.claim.', ''));
+    const ids = toldIn('raft-old-entry-saved').map(({ says }) => says.id.replace('raft.story.claim.', ''));
     expect(ids).toEqual(expect.arrayContaining(['oldEntry', 'older', 'refuses']));
-    expect(ids.indexOf('older')).toBe(ids.indexOf('oldEntry') + 1);
+    expect(ids.indexOf('older')).toBe(ids.lastIndexOf('oldEntry') + 1);
     expect(ids.indexOf('older')).toBeLessThan(ids.lastIndexOf('story.act.crash'));
-    expect(ids.at(-1)).toBe('refuses');
+    expect(ids.lastIndexOf('refuses')).toBeGreaterThan(ids.lastIndexOf('story.act.crash'));
   });
 
   it('tells that a write is lost, once a leader without it has committed its own entry', () => {
