@@ -76,7 +76,7 @@ export default defineConfig({
             // What changes, opens and saves a run.
             {
               name: 'visit',
-              test: /[/\\]src[/\\](?:(?:app[/\\]visit|protocols[/\\]shared|player|scenario|sharing|trace-formats)[/\\]|views[/\\](?:controls|own-name|presenter[/\\]notes-channel|story[/\\](?:talk[/\\]key-marks|stage[/\\]cuts))|pictures[/\\]work)/,
+              test: /[/\\]src[/\\](?:(?:app[/\\]visit|protocols[/\\]shared|player|scenario|sharing|trace-formats)[/\\]|views[/\\](?:controls|own-name|presenter[/\\]notes-channel|story[/\\](?:talk[/\\]key-marks|time[/\\]lane-words|stage[/\\]cuts))|pictures[/\\]work)/,
             },
             // An embedded page and the notes window must not wait for the later parts, with which they share these.
             { name: 'story-part', test: /[/\\](?:story-part|short-story|command-line)\.tsx$/ },

@@ -107,6 +107,8 @@ export interface Place {
   readonly called: Sentence | null;
   /** What it has in memory. A crash loses it. */
   readonly stance: readonly (Sentence | Token)[];
+  /** What its lane on the time line says, so that eras do not differ only by colour. */
+  readonly onLane?: Sentence;
   /** What is on its disk besides the log. Null: its card shows no disk. */
   readonly kept: readonly (Sentence | Token)[] | null;
   /** It never writes to a disk, so the page offers no disk faults. */

@@ -18,7 +18,7 @@ function drawn(commands: string): string {
 
 it('writes only one text on a lane, even if its disk is slow', () => {
   const markup = drawn('slow disk leader 2500x\nleader create /a\nrun 25ms\n');
-  expect(markup).toContain('near-words');
+  expect(markup).toContain('>follows S');
   expect(markup).not.toContain('time-writes');
 });
 

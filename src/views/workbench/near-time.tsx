@@ -4,13 +4,13 @@ import { currentTrace } from '../../player/selectors';
 import { endOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { compactMeasures, type Measures } from '../story/measures';
+import { LaneWords } from '../story/time/lane-words';
 import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../story/time/past-time';
 import { PresentTime, Within } from '../story/time/present-time';
 import type { TimeLayout } from '../story/time/time-layout';
 import { useLanes, useTimeLayout } from '../story/time/use-lanes';
 import { useToldRun } from '../story/use-story';
 import { evenScale, type Span, spanAround, ticksIn } from './even-scale';
-import { LaneWords } from './lane-words';
 import { Overview } from './overview';
 
 /** At first, a message crosses about a tenth of the picture. */
@@ -83,7 +83,7 @@ const NearPast = memo(function NearPast({ span, ...lanes }: LanesProps & { reado
       <LaneNames layout={layout} />
       <Within layout={layout}>
         <Lanes {...lanes} usualWrite={always} />
-        <LaneWords {...lanes} lanes={lanes.telling.lanes} />
+        <LaneWords {...lanes} isDetailed />
       </Within>
     </svg>
   );

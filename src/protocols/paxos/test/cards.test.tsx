@@ -1,12 +1,17 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { instant } from '../../../kernel/ids';
 import { isToken } from '../../../kernel/story';
 import { handout } from '../../../pictures/handout';
 import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { installPlayer } from '../../../player/player';
 import { playerOf, stillClock } from '../../../player/player-fixture';
+import { currentTrace } from '../../../player/selectors';
+import { endOf } from '../../../player/timeline';
+import { toldRun } from '../../../player/told-run';
 import { compactMeasures, type Measures, measure } from '../../../views/story/measures';
 import { StoryStage } from '../../../views/story/stage/story-stage';
+import { PrintedTime } from '../../../views/story/time/printed-time';
 import { MeasuresContext } from '../../../views/story/use-story';
 import { entries } from '../entries';
 import { portrait } from '../explain/portrait';
@@ -100,4 +105,13 @@ it('shows in the Workbench what an acceptor has promised and accepted, and no fi
   const { world } = told('protocol: paxos', 'run 1ms', 'P1 propose x', 'run settled').trace.head;
   const { fields } = portrait.process(world.processes[1] as never, world as never);
   expect(fields.map(({ key, value }) => `${key} ${value}`)).toEqual(['promised 1', 'accepted 1: x', 'learned -']);
+});
+
+it('the lanes name the ballots, so that they do not differ only by colour', () => {
+  const player = playerOf('---\nprotocol: paxos\n---\nrun 1ms\nP1 propose x\nrun settled\n', stillClock(), entries[0]);
+  player.getState().toEnd();
+  installPlayer(player);
+  const [run, trace] = [toldRun(player.getState()), currentTrace(player.getState())];
+  const markup = renderToStaticMarkup(<PrintedTime {...{ run, trace }} from={instant(0)} to={endOf(trace)} title="" />);
+  expect(markup).toMatch(/class="time-solid"[^>]*>1: x</);
 });

@@ -5,6 +5,7 @@ import '../talk/notice-line.css';
 export { MarksKey } from '../talk/marks-key';
 export { Summary } from '../talk/summary';
 export { DecidedMarks } from '../time/decided-marks';
+export { LaneWords } from '../time/lane-words';
 export { ChapterList } from './chapter-list';
 export { SkyHand } from './sky-hand';
 export { VerbBar } from './verb-bar';

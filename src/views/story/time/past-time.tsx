@@ -28,7 +28,7 @@ export interface LanesProps {
 export const PastTime = memo(function PastTime({
   Overlay,
   ...props
-}: LanesProps & { readonly Overlay: ComponentType<LanesProps> | undefined }): JSX.Element {
+}: LanesProps & { readonly Overlay: ComponentType<LanesProps> }): JSX.Element {
   const { top, bottom, width } = props.layout;
   return (
     <svg className="story-time" viewBox={`0 0 ${width} ${bottom}`} aria-hidden="true">
@@ -36,7 +36,7 @@ export const PastTime = memo(function PastTime({
       <rect className="time-ground" y={top} width={width} height={bottom - top} />
       <LaneNames layout={props.layout} />
       <Lanes {...props} />
-      {Overlay && <Overlay {...props} />}
+      <Overlay {...props} />
     </svg>
   );
 });

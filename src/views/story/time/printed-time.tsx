@@ -9,6 +9,7 @@ import { instantAt, secondAt } from '../../../story/reading';
 import type { Flight, Telling } from '../../../story/telling';
 import { measure } from '../measures';
 import { clearFlights } from './arrows';
+import { LaneWords } from './lane-words';
 import { MarkSign } from './mark-sign';
 import { placeMarks } from './marks';
 import { HatchPatterns, LaneNames, Lanes, Locks } from './past-time';
@@ -96,6 +97,7 @@ function Row({ run: { telling, reading }, trace, to, layout, seconds, clear }: R
     <>
       <LaneNames layout={lanes.layout} />
       <Lanes {...lanes} />
+      <LaneWords {...lanes} />
       <Locks {...lanes} until={layout.right} />
       <ClearArrows {...lanes} clear={clear.filter(arrivesHere)} now={end} />
       {marks.map((mark) => (

@@ -21,6 +21,7 @@ export interface SharedTime extends Pick<ToldRun, 'reading' | 'chapters'> {
 
 const hintSeconds = 10;
 
+const LaneWords = lateExtra((parts) => parts.LaneWords);
 const DecidedMarks = lateExtra((parts) => parts.DecidedMarks);
 
 /** Time: one lane for each process. Drag it to go to another instant. */
@@ -46,7 +47,7 @@ export function StoryTime({ shared }: { readonly shared?: SharedTime | undefined
     shared || !entrance ? '' : entrance === '1' ? t('story.time.hint') : isEarly ? t('story.time.scale') : '';
   return (
     <>
-      <PastTime {...lanes} Overlay={scenery?.Lanes} />
+      <PastTime {...lanes} Overlay={scenery?.Lanes ?? LaneWords} />
       <PresentTime {...lanes} chapters={run.chapters} hint={hint} hold={(isHeld) => hold(isHeld ? [from, to] : null)}>
         <PeriodLabels periods={run.telling.periods} scale={scale} layout={layout} />
         <DecidedMarks {...lanes} />

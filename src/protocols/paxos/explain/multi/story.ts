@@ -28,6 +28,7 @@ import {
   brokenClaims,
   claimOf,
   keptPromise,
+  laneOf,
   latestClaim,
   type Milestone,
   say,
@@ -89,6 +90,7 @@ function place(server: Server, world: World<MultiPaxos>): Place {
   const isOld = context?.lead != null && isReplaced(world, context.lead.ballot);
   return cached(server, `${chosen} ${isOld}`, () => ({
     ...{ ...plainPlace, ...standing(server, world, isOld), life: lifeOf(server), ...cellsOf(server, earlier, chosen) },
+    ...laneOf(context?.lead?.ballot ?? stableOf(server).promised, null),
     kept: world.setup.config.acceptors.includes(server.id) ? [keptPromise(server.disk.stable.promised)] : [],
   }));
 }

@@ -2,7 +2,7 @@ import type { Finding, Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
 import { actorOf, newlyBroken, rewind } from '../../../../kernel/run';
-import type { Claim, Era, Past, Tally, Token } from '../../../../kernel/story';
+import type { Claim, Era, Past, Place, Tally, Token } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../kernel/world';
 import { actClaims } from '../../../shared/act-claims';
@@ -37,6 +37,12 @@ export const proposalToken = (proposal: Proposal): Token => token('entry', textO
 /** What an acceptor has promised, on its disk. */
 export const keptPromise = (ballot: number): Sentence =>
   ballot === 0 ? say('kept.nothingPromised') : say('kept.promisedBallot', { ballot });
+
+/** A lane shows the ballot of its process, with the value if it has one in this ballot. */
+export function laneOf(ballot: number, proposal: Proposal | null): Pick<Place, 'onLane'> {
+  const text = proposal?.ballot === ballot ? textOf(proposal) : String(ballot);
+  return ballot === 0 ? {} : { onLane: { id: 'story.plain', values: { text } } };
+}
 
 /** A claim about a milestone, with its reason. */
 export const claimOf = (id: string, process: ProcessId, values: Facts, more: Partial<Claim> = {}): Claim =>

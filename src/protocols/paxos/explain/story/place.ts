@@ -7,7 +7,7 @@ import { isQuorum, quorumsIn } from '../../model/quorums';
 import type { Paxos, Proposal } from '../../model/state';
 import { contextOf, hasRole, type Member, phaseOf } from '../group';
 import { oncePerWorld } from '../once-per-world';
-import { keptPromise, proposalToken, say, token } from './parts';
+import { keptPromise, laneOf, proposalToken, say, token } from './parts';
 
 /** `more` adds what a variant knows besides. */
 export function placeIn<P extends Paxos>(
@@ -87,6 +87,7 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const own: Place = {
     ...{ ...plainPlace, life, group, kept, cells, stance },
     era: isAcceptor && promised > 0 ? promised : 'none',
+    ...(isAcceptor ? laneOf(promised, accepted) : {}),
   };
   if (context === null) return own;
   if (isWaiting) return { ...own, stance: [say('stance.waits')] };
@@ -111,6 +112,12 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   if (phase === 'counting' && (ballot === 0 || isOvertaken(member, world))) return { ...own, stance: wish };
   // A server with all roles would look like a replaced leader if it were stale.
   if (!leading.includes(phase) || (isAcceptor && isOvertaken(member, world)))
-    return { ...own, ...plan, role: 'looking', era: 'vacant' };
-  return { ...own, ...plan, role: isOvertaken(member, world) ? 'stale' : 'proposes', era: ballot };
+    return { ...own, ...plan, ...laneOf(ballot, null), role: 'looking', era: 'vacant' };
+  return {
+    ...own,
+    ...plan,
+    ...laneOf(ballot, proposal),
+    role: isOvertaken(member, world) ? 'stale' : 'proposes',
+    era: ballot,
+  };
 }

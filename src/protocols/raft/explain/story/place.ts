@@ -50,7 +50,7 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
   if (role.type === 'leader')
     return overview.stale.includes(server.id)
       ? { role: 'stale', era: term, called: say('called.stale'), stance: [say('stance.stale')] }
-      : { role: 'leads', era: term, stance: [say('stance.leads')] };
+      : { role: 'leads', era: term, stance: [say('stance.leads')], onLane: say('lane.leads', { term }) };
   if (role.type === 'candidate') {
     const votes = Object.values(role.votes).filter((granted) => granted).length;
     const stance = stateOf(server) === 'preCandidate' ? 'asksFirst' : 'asks';

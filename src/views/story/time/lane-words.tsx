@@ -1,32 +1,39 @@
 import type { JSX } from 'react';
-import { useWords } from '../../i18n/use-words';
-import { isDown, isToken, type Place } from '../../kernel/story';
-import { at, slice } from '../../kernel/vector';
-import type { Lane } from '../../story/telling';
-import { textWidth } from '../story/text-width';
-import { short } from '../story/time/lanes';
-import type { PlacedMark } from '../story/time/marks';
-import { laneTop, type TimeLayout } from '../story/time/time-layout';
-import { positionOf, type TimeScale } from '../story/time/time-scale';
+import { useWords } from '../../../i18n/use-words';
+import { isDown, isToken, type Place } from '../../../kernel/story';
+import { at, slice } from '../../../kernel/vector';
+import type { Lane } from '../../../story/telling';
+import { textWidth } from '../text-width';
+import { short } from './lanes';
+import type { LanesProps } from './past-time';
+import { laneTop, type TimeLayout } from './time-layout';
+import { positionOf, type TimeScale } from './time-scale';
 
-interface LaneWordsProps {
-  readonly lanes: readonly Lane[];
-  readonly marks: readonly PlacedMark[];
-  readonly scale: TimeScale;
-  readonly layout: TimeLayout;
+interface LaneWordsProps extends LanesProps {
+  /** The Workbench has room for what each process does: "votes for S4". */
+  readonly isDetailed?: boolean;
 }
 
-/** What each process does, written on its lane where there is room: "votes for S4". */
-export function LaneWords({ lanes, marks, scale, layout }: LaneWordsProps): JSX.Element {
+const smallestType = 9;
+
+/** Writes on each lane where there is room. */
+export function LaneWords({
+  telling: { lanes },
+  marks,
+  scale,
+  layout,
+  isDetailed,
+}: LaneWordsProps): JSX.Element | null {
   const t = useWords();
-  const size = layout.bar * 0.62;
-  const sayingOf = ({ stance }: Place): string =>
-    stance.map((part) => (isToken(part) ? part.label : t(part))).join(' ');
+  const size = layout.bar * (isDetailed ? 0.62 : 0.7);
+  if (size < smallestType) return null;
+  const sayingOf = ({ stance, onLane }: Place): string =>
+    (isDetailed ? stance : onLane ? [onLane] : []).map((part) => (isToken(part) ? part.label : t(part))).join(' ');
   const texts = lanes.flatMap((lane, i) =>
     partsOf(lane, sayingOf, scale, layout).map((part) => ({ ...part, lane: i })),
   );
   return (
-    <g className="near-words" fontSize={size}>
+    <g fontSize={size} fontWeight={600}>
       {texts.map(({ lane, from, to, text, isSolid }) => {
         const taken = marks
           .filter((mark) => mark.lane === lane)
@@ -34,13 +41,13 @@ export function LaneWords({ lanes, marks, scale, layout }: LaneWordsProps): JSX.
         const start =
           Math.max(from, ...taken.filter(([a]) => a < from + size).map(([, b]) => (b < to ? b : from))) + size * 0.4;
         const end = start + textWidth(text, size, true);
-        if (end > to || taken.some(([a, b]) => a < end && b > start)) return null;
+        if (text === '' || end > to || taken.some(([a, b]) => a < end && b > start)) return null;
         return (
           <text
             key={`${lane} ${from}`}
-            className={isSolid ? 'is-solid' : undefined}
+            className={isSolid ? 'time-solid' : undefined}
             x={short(start)}
-            y={short(laneTop(layout, lane) + layout.bar * 0.71)}
+            y={short(laneTop(layout, lane) + layout.bar / 2 + size * 0.34)}
           >
             {text}
           </text>
@@ -76,8 +83,10 @@ function partsOf(
     ];
     const text = sayingOf(place);
     const before = parts.at(-1);
-    if (before !== undefined && before.text === text && before.to >= from) parts[parts.length - 1] = { ...before, to };
-    else parts.push({ from, to, text, isSolid: ['leads', 'proposes'].includes(place.role) });
+    const isSolid = ['leads', 'proposes'].includes(place.role);
+    if (before?.text === text && before.isSolid === isSolid && before.to >= from)
+      parts[parts.length - 1] = { ...before, to };
+    else parts.push({ from, to, text, isSolid });
   }
   return parts;
 }
