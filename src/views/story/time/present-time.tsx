@@ -137,6 +137,8 @@ export function ClearArrows({ clear, now, telling, scale, layout }: ClearArrowsP
       {[...arrowPaths(thin, lineOf)].map(([colour, d]) => (
         <path key={colour} className="time-thin" stroke={colour} d={d} />
       ))}
+      {/* Otherwise an arrow would vanish on a lane of its own colour. */}
+      <path stroke="var(--ground)" strokeWidth={4.4} d={bold.map(lineOf).join('')} />
       {[...arrowPaths(bold, (arrow) => lineOf(arrow) + headOf(arrow, size))].map(([colour, d]) => (
         <path key={colour} className="time-bold" stroke={colour} fill={colour} d={d} />
       ))}
