@@ -20,6 +20,8 @@ export interface WriteCost {
 export interface CountedCost extends WriteCost {
   /** The ids of its messages, so that a picture can point at them. */
   readonly counted: readonly MessageId[];
+  /** The processes that the delays lead through, from the one that gets the request to the one that answers. */
+  readonly path: readonly ProcessId[];
 }
 
 /** In microseconds. A process that sends its messages in separate steps waits less than this between them. */
@@ -57,6 +59,7 @@ export function costOf<P extends ProtocolTypes>(
   const outside = isByClient ? 0 : 2;
   return {
     ...{ messages: counted.length, counted, delays: needed + outside },
+    path: pathTo(trace, from, outcome.step),
     disks: disksBefore(trace, from, outcome.step, isOn),
   };
 }
@@ -75,6 +78,15 @@ function hopsFrom<P extends ProtocolTypes>({ steps }: Trace<P>, from: StepIndex)
     if (!hasWaited) hops.set(index, before + (kind === 'message' ? 1 : 0));
   }
   return hops;
+}
+
+/** The processes along the causes of a step, with one entry for each message between them. */
+function pathTo<P extends ProtocolTypes>(trace: Trace<P>, from: StepIndex, index: StepIndex): readonly ProcessId[] {
+  const step = at(trace.steps, index);
+  const actor = step === undefined ? null : actorOf(step);
+  if (actor === null) return [];
+  const before = index === from || step?.cause == null ? [] : pathTo(trace, from, step.cause);
+  return before.at(-1) === actor ? before : [...before, actor];
 }
 
 /** Goes back from the answer through everything that its sender could know, and counts the disks that had the write. */

@@ -6,11 +6,11 @@ export interface Speaker {
 }
 
 /** The name of something of a protocol's own, such as `timer.tick`: from its catalogue, else `usual` or as the protocol writes it. */
-export function ownName(t: Translate, { catalogue }: Speaker, key: string, usual?: string): string {
+export function ownName(t: Translate, { catalogue }: Speaker, key: string, usual?: string, values = {}): string {
   // A timer can exist once for each peer, as in `timer.learnerTimeout.3`.
   const [kind, name = '', peer = ''] = key.split('.');
   const id = `${catalogue}.${kind}.${name}`;
-  const text = t(id, { peer });
+  const text = t(id, { peer, ...values });
   return text === id ? (usual ?? name) : text;
 }
 

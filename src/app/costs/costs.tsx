@@ -3,6 +3,7 @@ import type { Translate } from '../../i18n/translator';
 import { useSpokenLanguages } from '../../i18n/use-spoken-languages';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
+import { nameIn } from '../../kernel/world';
 import type { Measured } from '../../player/counted-write';
 import { covering } from '../../player/noted';
 import { showAlone } from '../../player/show-alone';
@@ -41,8 +42,10 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
     const run = countIn(each, size);
     if (run === undefined) return;
     const { messages, delays, counted, trace } = run;
+    const path = run.path.map((id) => nameIn(trace, id)).join(' → ');
     const noteBy = (say: Translate): string => {
-      const how = ownName(say, each.entry.portrait, `counted.${each.entry.protocol.id}`, say('costs.how'));
+      const { portrait, protocol } = each.entry;
+      const how = ownName(say, portrait, `counted.${protocol.id}`, say('costs.how', { path }), { path });
       return say('costs.counted', { messages, delays, how });
     };
     const text = titlesOf(noteBy, t, spoken);

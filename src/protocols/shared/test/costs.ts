@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import type { ProtocolEntry } from '../../../kernel/entry';
 import { countWrite } from '../../../player/counted-write';
 import type { WriteCost } from '../../../story/write-cost';
@@ -17,7 +18,9 @@ export function countedCosts(
     for (;;) {
       const { done, value } = work.next();
       if (!done) continue;
-      const { messages, delays, disks } = value;
+      const { messages, delays, disks, path } = value;
+      // The page names this path, so that the user can count the delays.
+      expect(path.length - 1 + (measure.isByClient ? 0 : 2)).toBe(delays);
       return { messages, delays, disks };
     }
   });
