@@ -94,10 +94,10 @@ test('on a phone, the way back from a run leads to the search that found it', as
 
 test('a group starts at its top, however far the user has scrolled', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.getByTestId('open-picker').click();
-  await page.getByTestId('all-runs').click();
-  for (const group of ['Recovery', 'Paxos without one of its rules']) {
-    await page.getByRole('navigation').getByRole('button', { name: group }).click();
+  await page.getByTestId('open-protocols').click();
+  await expect(page.getByRole('button', { name: 'Tables and tools' })).toBeInViewport({ ratio: 1 });
+  for (const group of ['Recovery', 'Paxos', 'Paxos without one of its rules']) {
+    await page.getByRole('navigation').getByRole('button', { name: group, exact: true }).click();
     await expect(page.getByRole('option').first()).toBeInViewport({ ratio: 1 });
     await page.getByRole('option').last().scrollIntoViewIfNeeded();
   }

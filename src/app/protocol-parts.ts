@@ -39,7 +39,7 @@ export async function loadOverviews({ entries }: Registry): Promise<readonly Ove
   const models = explained
     .flatMap((each) => each.models ?? [])
     .filter((model) => entries.some(({ protocol }) => protocol.id === model.protocol.id));
-  return [...new Set(own), ...costsOverviews(measured), ...checkerOverviews(models, entries)];
+  return [...costsOverviews(measured), ...checkerOverviews(models, entries), ...new Set(own)];
 }
 
 /** The protocols that say how to count the costs of a write. */

@@ -5,10 +5,13 @@ import { protocolOf } from '../../../player/opening';
 import type { ScenarioGroup } from '../../../player/scenario-groups';
 import { usePlayer } from '../../../player/use-player';
 import type { Overview } from '../../inspector/panel';
+import { ownName } from '../../own-name';
 import { Chevron } from '../talk/chevron';
 
 /** The group of the runs that the user has saved. */
 export const ownRuns = 'find.own';
+/** The group of the overviews that belong to no group of runs. */
+export const tools = 'find.tools';
 
 interface AllRunsProps {
   readonly registry: Registry;
@@ -18,56 +21,58 @@ interface AllRunsProps {
   show(group: string): void;
 }
 
-/** The groups of all runs, by protocol. An overview replaces its group. Only one is open, so that everything fits on the page. */
+/** A row with each family of protocols, and the groups of one of them. An overview replaces its group. */
 export function AllRuns({ registry, groups, overviews, shown, show }: AllRunsProps): JSX.Element {
   const t = useWords();
   const openDialog = usePlayer((state) => state.openDialog);
-  const families = [...new Set(groups.map(familyOf))].map((family) =>
-    groups.filter((each) => familyOf(each) === family),
-  );
-  const groupButton = (name: string): JSX.Element => (
+  const firsts = groups.filter(({ name }, i) => groups.findIndex((each) => isAkin(each.name, name)) === i);
+  const members = groups.filter(({ name }) => isAkin(name, shown));
+  const familyName = ({ name, scenarios: [first] }: ScenarioGroup): string =>
+    ownName(
+      t,
+      { catalogue: familyOf(name) },
+      'name.family',
+      t((first && protocolOf(first, registry)?.name.id) ?? name),
+    );
+  const button = (name: string, text: string, isPressed: boolean): JSX.Element => (
     <button
       key={name}
       type="button"
-      aria-pressed={name === shown}
+      aria-pressed={isPressed}
       // The field keeps the focus, so that the arrow keys choose a run.
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => show(name)}
     >
-      {t(name)}
+      {text}
     </button>
   );
+  const groupButton = (name: string): JSX.Element => button(name, t(name), name === shown);
   const overviewButton = ({ id, labelId }: Overview): JSX.Element => (
     <button key={id} type="button" data-testid={`open-${id}`} onClick={() => openDialog(id)}>
       {t(labelId)} <Chevron />
     </button>
   );
   return (
-    <nav className="find-groups" aria-label={t('find.all')}>
-      {families.map((members) => (
-        <section key={members[0]?.name}>
-          <ProtocolHeading groups={members} registry={registry} />
-          {overviews.filter(({ group }) => members.some(({ name }) => name === group)).map(overviewButton)}
-          {members
-            .filter(({ name }) => overviews.every(({ group }) => group !== name))
-            .map(({ name }) => groupButton(name))}
-        </section>
-      ))}
-      <section>
-        {overviews.filter(({ group }) => group === null).map(overviewButton)}
-        {groupButton(ownRuns)}
-      </section>
-    </nav>
+    <>
+      <nav className="find-families" aria-label={t('story.protocols')}>
+        {firsts.map((first) => button(first.name, familyName(first), isAkin(first.name, shown)))}
+        {[tools, ownRuns].map(groupButton)}
+      </nav>
+      {members.length > 0 && (
+        <>
+          <nav className="find-groups" aria-label={t('find.all')}>
+            {overviews.filter(({ group }) => members.some(({ name }) => name === group)).map(overviewButton)}
+            {members
+              .filter(({ name }) => overviews.every(({ group }) => group !== name))
+              .map(({ name }) => groupButton(name))}
+          </nav>
+          <h2 className="find-shown">{t(shown)}</h2>
+        </>
+      )}
+    </>
   );
 }
 
-/** Groups of one family have the same protocols, and their text ids start with the same word. */
-const familyOf = ({ name }: ScenarioGroup): string => name.slice(0, name.indexOf('.'));
-
-/** The name of the protocol. If there are several, the names of the groups say which. */
-function ProtocolHeading({ groups, registry }: Pick<AllRunsProps, 'groups' | 'registry'>): JSX.Element | null {
-  const t = useWords();
-  const sources = groups.flatMap(({ scenarios }) => scenarios);
-  const [name, ...others] = new Set(sources.flatMap((source) => protocolOf(source, registry)?.name.id ?? []));
-  return name === undefined || others.length > 0 ? null : <h2>{t(name)}</h2>;
-}
+/** The text ids of the groups of one family start with the same word. */
+const familyOf = (group: string): string => group.slice(0, group.indexOf('.'));
+const isAkin = (one: string, other: string): boolean => familyOf(one) === familyOf(other);

@@ -56,10 +56,7 @@ export function FindPage(props: FindPageProps): JSX.Element {
       {/* A new element, because the old one may be scrolled. */}
       <div key={String(group === null)} className="find-body" data-is-browsing={group !== null}>
         {group === null ? null : (
-          <>
-            <AllRuns registry={registry} groups={groups} overviews={overviews} shown={group} show={openGroup} />
-            <h2 className="find-shown">{t(group)}</h2>
-          </>
+          <AllRuns registry={registry} groups={groups} overviews={overviews} shown={group} show={openGroup} />
         )}
         {group === ownRuns ? <EarlierRunList earlier={earlier} /> : <Choices registry={registry} {...find} />}
       </div>

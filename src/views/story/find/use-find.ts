@@ -3,6 +3,7 @@ import type { Question } from '../../../kernel/describe';
 import { wish } from '../../../player/cluster-draft';
 import { isDeed, isMistaken } from '../../../player/command-line';
 import type { PlayerState, Registry, ScenarioSource } from '../../../player/contract';
+import { groupOf } from '../../../player/opening';
 import { groupsOf, type ScenarioGroup } from '../../../player/scenario-groups';
 import { currentTrace } from '../../../player/selectors';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
@@ -11,7 +12,8 @@ import type { Said } from '../../../story/said';
 import type { Overview } from '../../inspector/panel';
 import { openWithPartner } from '../../lock-step/put-beside';
 import { ask } from '../talk/asking';
-import { ownRuns } from './all-runs';
+import { ownRuns, tools } from './all-runs';
+import { browsing } from './browsing';
 import { chooseFile } from './earlier-runs';
 import type { FindPageProps } from './find-page';
 import { clusterSize, type PageAction, take } from './page-actions';
@@ -49,8 +51,14 @@ let last: Pick<Find, 'query' | 'group'> & { readonly run: Choice } = { query: ''
 export function useFind({ workshop, overviews, typed, earlier }: FindPageProps): Find {
   const { registry } = workshop;
   const player = usePlayerStore();
-  const [query, setQuery] = useState(last.query);
-  const [opened, setOpened] = useState(last.group);
+  const groups = useMemo(() => groupsOf(registry), [registry]);
+  const [query, setQuery] = useState(browsing.isWanted ? '' : last.query);
+  const [opened, setOpened] = useState(() =>
+    browsing.isWanted ? groupNear(player.getState(), groups, registry) : last.group,
+  );
+  useEffect(() => {
+    browsing.isWanted = false;
+  }, []);
   const [moved, activate] = useState<number | null>(null);
   const [isRefused, setRefused] = useState(false);
   const [isEntered, setEntered] = useState(false);
@@ -64,7 +72,6 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
     setQuery(text.trimEnd());
     setEntered(text.endsWith('\n'));
   }, [typed]);
-  const groups = useMemo(() => groupsOf(registry), [registry]);
   const questions = useMemo(() => questionsIn(registry, overviews), [registry, overviews]);
   const found = useSearch(registry, overviews, query);
   const about = useRunQuestions(query);
@@ -78,8 +85,14 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
   const group = found === null ? opened : null;
   // An answer about this run needs no other runs that only have the same words.
   const hitsBeside = about.length + offered.length > 0 && found?.isAnswer === false ? none : found?.hits;
-  const hits =
-    hitsBeside ?? (group === null ? questions : (groups.find(({ name }) => name === group)?.scenarios ?? none));
+  const ofGroup = useMemo(
+    (): readonly Listed[] =>
+      group === tools
+        ? overviews.filter((each) => each.group === null)
+        : (groups.find(({ name }) => name === group)?.scenarios ?? none),
+    [group, groups, overviews],
+  );
+  const hits = hitsBeside ?? (group === null ? questions : ofGroup);
   const runs = useMemo(() => hits.filter(isRun), [hits]);
   const commands = new Set([...(isCommand ? [query.trim()] : []), ...offered]);
   const choices = [...commands, ...besideHits<Choice>(query, about, hits, isChosen)];
@@ -87,7 +100,7 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
   const before = query === last.query && group === last.group ? choices.indexOf(last.run) : 0;
   // Without an answer, Enter must not open a wrong one.
   const active = moved ?? (isAnswered ? Math.max(0, before) : -1);
-  const kind = found !== null ? 'result' : group !== null ? 'title' : 'question';
+  const kind = found !== null || group === tools ? 'result' : group !== null ? 'title' : 'question';
 
   const write = (text: string): void => {
     setQuery(text);
@@ -154,3 +167,14 @@ const placeOf = (each: Listed): number => Number((isRun(each) ? each.parts.field
 
 const questionsIn = ({ scenarios }: Registry, overviews: readonly Overview[]): readonly Listed[] =>
   [...scenarios, ...overviews].filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));
+
+/** The group of the current run. A run of the user has none, so it gets the first one of its family. */
+function groupNear(
+  { entry, scenario }: PlayerState,
+  groups: readonly ScenarioGroup[],
+  registry: Registry,
+): string | null {
+  const names = groups.map(({ name }) => name);
+  const own = groupOf(scenario, registry);
+  return names.includes(own) ? own : (names.find((name) => name.startsWith(`${entry.portrait.catalogue}.`)) ?? null);
+}

@@ -4,6 +4,7 @@ import { useWords } from '../../../i18n/use-words';
 import { presenting } from '../../../player/presenting';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { turnLanguage, turnTheme } from '../../preferences';
+import { browsing } from '../find/browsing';
 import { useStoryMeasures, useToldRun } from '../use-story';
 import { usePresentChapter } from './chapters';
 import { NoticeLine, useIsNoticed } from './notice-line';
@@ -19,6 +20,10 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
   const title = usePlayer((state) => state.title);
   const isNoticed = useIsNoticed();
   const find = (): void => player.getState().openDialog('picker');
+  const browse = (): void => {
+    browsing.isWanted = true;
+    find();
+  };
   if (kind === 'projector') return null;
   if (kind === 'phone')
     return (
@@ -36,7 +41,11 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
         <strong className="story-name">Ensemble</strong>
       </button>
       {isNoticed && tools === null ? <NoticeLine /> : <span className="story-title">{title}</span>}
-      {tools}
+      {tools ?? (
+        <button type="button" data-testid="open-protocols" onClick={browse}>
+          {t('story.protocols')}
+        </button>
+      )}
       <button type="button" data-testid="open-study" onClick={() => player.getState().openDialog('study')}>
         {t('story.study')}
       </button>

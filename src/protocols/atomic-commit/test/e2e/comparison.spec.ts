@@ -82,8 +82,7 @@ for (const locale of ['en-US', 'zh-CN'])
 
       test('the comparison fits for every fault, moment and variant', async ({ page }) => {
         await page.keyboard.press('/');
-        await page.getByTestId('all-runs').click();
-        await page.getByTestId('open-overview-commit').click();
+        await page.getByTestId('find-overview-commit').click();
         for (const part of [result(page, 'alone'), result(page, 'book'), fields(page, 'book')])
           await expect(part).toBeInViewport({ ratio: 1 });
         const [first, second] = await dialog(page).getByRole('combobox').all();
@@ -120,8 +119,7 @@ for (const height of [844, 640])
   }) => {
     await page.setViewportSize({ width: 390, height });
     await page.keyboard.press('/');
-    await page.getByTestId('all-runs').click();
-    await page.getByTestId('open-overview-commit').click();
+    await page.getByTestId('find-overview-commit').click();
     await expect(fields(page, 'book')).toBeInViewport({ ratio: 1 });
     const [places, heights] = [new Set<number | undefined>(), new Set<number | undefined>()];
     for (const field of await fields(page, 'book').getByRole('radio').all()) {
@@ -136,8 +134,7 @@ for (const height of [844, 640])
 test('on a phone, two buttons that a thumb can hit go through the moments', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('/');
-  await page.getByTestId('all-runs').click();
-  await page.getByTestId('open-overview-commit').click();
+  await page.getByTestId('find-overview-commit').click();
   for (const [name, claim] of [
     ['Later', 'to two of three'],
     ['Earlier', 'to one of three'],
@@ -152,8 +149,7 @@ test('on a phone, two buttons that a thumb can hit go through the moments', asyn
 test('on a phone, the fields, the repair and each decision have a name, and no icon is cut', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('/');
-  await page.getByTestId('all-runs').click();
-  await page.getByTestId('open-overview-commit').click();
+  await page.getByTestId('find-overview-commit').click();
   await expect(fields(page, 'book').getByText('PreCommit', { exact: true })).toBeInViewport();
   await expect(result(page, 'book').locator('.compare-repair')).toBeVisible();
   const lock = result(page, 'alone').locator('.is-locked').first();
