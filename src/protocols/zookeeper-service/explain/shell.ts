@@ -124,6 +124,9 @@ function printedBy(asked: ClientRequest<Service>, status: Status | undefined): r
   const command = { step, process, prompt: status === undefined ? '$ ' : promptOf(status), text };
   if (outcome === null) return [command];
   const output = outcome.type === 'lost' ? lossOf(request.words) : outcome.result.output.replace(/\n$/, '');
+  // A recipe is not a command of zkCli, and has no output of its own.
+  const [verb, name] = request.words;
+  if (verb === 'recipe' && output === '') return [command, { step, process, prompt: null, text: `Started ${name}` }];
   return output === '' ? [command] : [command, { step: outcome.step, process, prompt: null, text: output }];
 }
 

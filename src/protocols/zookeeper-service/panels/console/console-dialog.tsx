@@ -1,4 +1,13 @@
-import { type FormEvent, type JSX, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type FormEvent,
+  type JSX,
+  type KeyboardEvent,
+  useEffect,
+  useLayoutEffect,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
 import { useWords } from '../../../../i18n/use-words';
 import { nameIn } from '../../../../kernel/world';
 import { usePresenting } from '../../../../player/presenting';
@@ -18,8 +27,11 @@ export function ConsoleDialog(): JSX.Element {
   const { users, user, trace, choose } = terminal;
   const [isSlow, setSlow] = useState(false);
   const isWorkbench = usePlayer((state) => state.isWorkbench);
-  const [isTall, setTall] = useState(false);
+  // Until the user chooses, the console grows with the first long answer.
+  const [chosen, setTall] = useState<boolean | null>(null);
+  const [hasOverflowed, overflow] = useReducer(() => true, false);
   const { kind } = useMeasures(usePresenting((now) => now.isOn));
+  const isTall = chosen ?? (hasOverflowed && kind !== 'projector');
   const isFixed = kind === 'phone' || (isWorkbench && kind !== 'projector');
   const place = kind === 'phone' ? 'below' : isFixed ? 'over' : isTall ? 'beside' : 'lanes';
   useLayoutEffect(() => {
@@ -50,7 +62,7 @@ export function ConsoleDialog(): JSX.Element {
           ✕
         </Button>
       </div>
-      <Output key={place} {...terminal} />
+      <Output key={place} {...terminal} overflow={overflow} />
       <Prompt {...terminal} enter={(line) => terminal.enter(line, isSlow)} />
     </dialog>
   );
@@ -58,12 +70,21 @@ export function ConsoleDialog(): JSX.Element {
 
 /** A run can have thousands of commands, and a znode a megabyte of data. */
 const [mostPrinted, longestText] = [300, 20_000];
+const margin = 16;
 
-function Output({ printed, aside, trace, user }: Console): JSX.Element {
+function Output({ printed, aside, trace, user, overflow }: Console & { overflow(): void }): JSX.Element {
   const t = useWords();
   const scroller = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only new output scrolls, so that the user can read old output
-  useEffect(() => void scroller.current?.scrollTo(0, scroller.current.scrollHeight), [printed.length, aside]);
+  useEffect(() => {
+    const [box, newest] = [scroller.current, scroller.current?.lastElementChild];
+    if (!box || !newest) return;
+    const excess = Math.max(0, newest.scrollHeight + margin - box.clientHeight);
+    // The stage shrinks for a tall console, so that is only worth it for a much longer answer.
+    if (excess > 2 * box.clientHeight) overflow();
+    // A long answer shows its beginning.
+    box.scrollTo(0, box.scrollHeight - box.clientHeight - excess);
+  }, [printed.length, aside]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: users must be able to scroll with keys
     <div className="console-output" role="log" aria-labelledby="console-title" tabIndex={0} ref={scroller}>

@@ -43,6 +43,23 @@ test('a command of the console is an act of the run', async ({ page }) => {
   await expect(dialog).toBeHidden();
 });
 
+test.describe('on the story page', () => {
+  test.use({ storageState: undefined });
+
+  test('the console grows for a long answer, and shows its beginning', async ({ page }) => {
+    await page.goto('/#scenario=lock-holder-silent');
+    await page.getByTestId('tool-console').click();
+    const dialog = page.getByTestId('dialog-console');
+    await expect(dialog.getByLabel('More lines')).not.toBeChecked();
+    await dialog.getByRole('textbox').fill('help');
+    await page.keyboard.press('Enter');
+    await expect(dialog.getByLabel('More lines')).toBeChecked();
+    const [log, help] = [dialog.getByRole('log'), dialog.locator('pre').last()];
+    const topOf = async (part: typeof log): Promise<number> => (await part.boundingBox())?.y ?? 0;
+    await expect.poll(async () => (await topOf(help)) - (await topOf(log))).toBeGreaterThanOrEqual(0);
+  });
+});
+
 test('the panels, the history and zoo.cfg are accessible, and a wrong zoo.cfg is not lost', async ({ page }) => {
   await page.goto('/#scenario=session-stale-read');
   await expect(stage(page)).toBeVisible();
