@@ -22,6 +22,10 @@ export function ClientLanes(props: LanesProps): JSX.Element {
   const labelSize = layout.type.duration * 0.85;
   return (
     <>
+      <pattern id="service-stale" width={7} height={7} patternUnits="userSpaceOnUse" patternTransform="rotate(40)">
+        <rect width={7} height={7} fill="var(--paper)" />
+        <rect width={2} height={7} fill="var(--hair)" />
+      </pattern>
       {props.telling.lanes.map((lane, i) =>
         trace.setup.processes[i]?.kind === 'client' ? (
           <g key={lane.id}>
@@ -74,19 +78,20 @@ function Stances({ lane, top, scale, layout }: LanesProps & { lane: Lane; top: n
       const [part] = stance;
       const said = part === undefined || isToken(part) ? null : part;
       // Only what a client holds names a lock.
-      return { at, text: said === null ? '' : t(said), isHeld: said?.values.lock !== undefined };
+      const isStale = said?.id.endsWith('.believes') === true;
+      return { at, text: said === null ? '' : t(said), isStale, isHeld: !isStale && said?.values.lock !== undefined };
     })
     .filter(({ text }, i, all) => text !== all[i - 1]?.text);
   return (
     <>
-      {changes.map(({ at, text, isHeld }, i) => {
+      {changes.map(({ at, text, isHeld, isStale }, i) => {
         const next = changes[i + 1];
         const from = Math.max(layout.left, positionOf(scale, at));
         const to = next === undefined ? layout.right : Math.min(layout.right, positionOf(scale, next.at));
         if (text === '' || to - from < 2) return null;
         return (
           <g key={`${at} ${text}`} className={isHeld ? 'service-held' : 'service-stance'}>
-            {isHeld && <path d={roundedBar(from, top, to - from - 1, layout.bar)} />}
+            {(isHeld || isStale) && <path d={roundedBar(from, top, to - from - 1, layout.bar)} />}
             {size >= 10 && textWidth(text, size, true) + size < to - from && (
               <text x={short(from + size / 2)} y={short(top + layout.bar / 2 + size * 0.35)} fontSize={size}>
                 {text}
