@@ -60,8 +60,8 @@ test('the menu of a process works with the keyboard, and the space bar only play
   await expect(more).toBeFocused();
 
   await page.keyboard.press('Enter');
-  await page.keyboard.press('s');
-  await page.keyboard.press('s');
+  // The clock, the split, the link, and then the disk.
+  await page.keyboard.type('ssss');
   await expect(act(page, 'slowerDisk')).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.type('25');

@@ -38,8 +38,6 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
   return (
     <Menu name={t('menu.of', { what: name })} {...{ anchor, close }}>
       <MenuSection title={name} items={[...lifeItems(process), ...clockItems(process)]} perform={perform} />
-      {hasDisk && <MenuSection title={t('menu.section.disk')} items={diskItems(process)} perform={perform} />}
-      {timers.length > 0 && <MenuSection title={t('menu.section.timers')} items={timers} perform={perform} />}
       {other !== undefined && (
         <section>
           <h2>{t('menu.section.network')}</h2>
@@ -56,6 +54,8 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
           <MenuRows key={other.id} items={linkItems(world, process, other)} perform={perform} />
         </section>
       )}
+      {hasDisk && <MenuSection title={t('menu.section.disk')} items={diskItems(process)} perform={perform} />}
+      {timers.length > 0 && <MenuSection title={t('menu.section.timers')} items={timers} perform={perform} />}
       {process.status === 'up' && dialect.requests.length > 0 && (
         <section>
           <h2>{t('menu.section.request')}</h2>
