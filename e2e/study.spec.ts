@@ -33,9 +33,11 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   await expect(page.getByTestId('study-two')).toContainText(
     /By your rule.*was committed, but S4 was elected without it/,
   );
-  await page.reload();
   await page.getByTestId('study-points').click();
+  await page.getByRole('checkbox').nth(1).check();
+  await page.reload();
   await expect(page.getByRole('checkbox')).toHaveCount(4);
+  await expect(page.getByRole('checkbox').nth(1)).toBeChecked();
   expect(await violationsIn(page)).toEqual([]);
   await page.getByRole('button', { name: 'To the question sheet' }).click();
   const entry = page.getByTestId('question-who-leads');

@@ -49,6 +49,8 @@ export interface Prompt {
   accepts(answer: string): boolean;
   /** For a goal: whether this run has reached it. */
   readonly isReached?: (past: AnyTrace) => boolean;
+  /** For a goal: whether this run has an act that the task forbids. */
+  readonly isSpoiled?: (past: AnyTrace) => boolean;
   /** For a goal: the run that these commands make. Null if one of them is not possible. */
   readonly runOf?: (commands: string) => AnyTrace | null;
   /** For a decision: the run after it. */
@@ -69,6 +71,8 @@ export interface Option {
 }
 
 export interface WrongRun {
+  /** The name of the wrong rule. A reason of the question can have the same one. */
+  readonly name: string;
   readonly trace: AnyTrace;
   /** The step at which the question was asked. */
   readonly asked: number;

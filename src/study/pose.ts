@@ -117,7 +117,8 @@ function wrongRunOf({ question }: Staged, { setup, values, entries }: Beginning,
     const ended = followLoosely(judged, question.rest);
     const said = (key: string, of = name): Wording | null => wordingOf(question, ended.values, key, of);
     return {
-      ...{ trace: ended.trace, asked: asked.since - 1, rule: said('yours') ?? [], realRule: said('real', '') ?? [] },
+      ...{ name, trace: ended.trace, asked: asked.since - 1 },
+      ...{ rule: said('yours') ?? [], realRule: said('real', '') ?? [] },
       lost: said('lost') ?? brokenIn(ended),
     };
   }

@@ -185,7 +185,11 @@ function goalOf({ question, asked, judged }: Staged): Tried<readonly Prompt[]> {
   if (!goal.value(judged.trace) || goal.value(foresee(asked.trace, asked.entry)))
     return fail(place, text, 'study.expected.goal');
   const answer = judged.commands.slice(asked.commands.length).join('\n');
-  return succeed([{ ...goalPrompt(asked, goal.value, place), ...openingOf(question, asked.values), answer }]);
+  const bans = text.split(' and ').filter((clause) => clause.startsWith('without '));
+  const isFair = readTest(asked, { text: bans.join(' and '), place });
+  const isSpoiled = (past: AnyTrace): boolean => isFair.ok && !isFair.value(past);
+  const prompt = { ...goalPrompt(asked, goal.value, place), ...openingOf(question, asked.values) };
+  return succeed([{ ...prompt, answer, isSpoiled }]);
 }
 
 /** A prompt whose answer is a list of commands. */

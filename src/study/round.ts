@@ -7,6 +7,10 @@ const itemSchema = v.object({
   scenario: v.optional(v.string()),
   /** One answer for each prompt so far. Null means "I don't know". */
   given: v.array(v.nullable(v.string())),
+  /** The points of the explanation that the user has ticked. Absent until the page shows them. */
+  said: v.optional(v.array(v.number())),
+  /** The user has opened it from the list, in the middle of a round. */
+  isPicked: v.optional(v.boolean()),
   /** Null until the last prompt has its answer. */
   result: v.nullable(v.object({ at: v.number(), isRight: v.boolean() })),
 });

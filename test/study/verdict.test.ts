@@ -12,3 +12,9 @@ it('the verdict on a wrong order corrects its first mistake, and shows the order
   expect(claim).toBe('No. Step 3: C logs its decision.');
   expect(remark).toMatch(/\(3\)\sC logs.*Your order: 1–2–4–3–5/);
 });
+
+it('a goal knows when the user has done what its task forbids', () => {
+  const [{ isSpoiled, runOf, past }] = exerciseOf('make-the-smallest-lead/1').prompts;
+  const runs = [past, runOf?.('crash S2'), runOf?.('wipe S2')];
+  expect(runs.map((run) => run && isSpoiled?.(run))).toEqual([false, false, true]);
+});

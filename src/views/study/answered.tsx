@@ -46,7 +46,9 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
         <Proof {...{ entry, trace, steps, remark }} title={say(exercise.title)} asked={first.past.steps.length} />
       )}
       <Headline claim={claim} reason={reason} />
-      {wrong !== null && <TwoRuns exercise={exercise} wrong={wrong} />}
+      {wrong !== null && (
+        <TwoRuns exercise={exercise} wrong={wrong} isYours={(given[1] ?? wrong.name) === wrong.name} />
+      )}
       <div className="study-band">{children}</div>
     </>
   );

@@ -7,17 +7,20 @@ import { Answered, Decided } from './answered';
 import { Asking } from './asking';
 import { Striving } from './striving';
 import { useSpeech } from './use-study';
+import { actsIn } from './verdict';
 
 interface ExerciseProps {
   readonly exercise: Exercise;
   readonly given: Given;
+  /** A teacher grades it, so the page gives no hints. */
+  readonly isAssigned?: boolean;
   answer(text: string | null): void;
   /** What follows the answer. */
   readonly children: ReactNode;
 }
 
 /** One exercise: its prompts, one after another, and then the answer. */
-export function ExerciseView({ exercise, given, answer, children }: ExerciseProps): JSX.Element {
+export function ExerciseView({ exercise, given, isAssigned, answer, children }: ExerciseProps): JSX.Element {
   const t = useWords();
   const speech = useSpeech();
   const { entry, kind, prompts } = exercise;
@@ -36,7 +39,8 @@ export function ExerciseView({ exercise, given, answer, children }: ExerciseProp
     );
   const prompt = isAnswered(exercise, given) ? undefined : prompts[given.length];
   if (prompt === undefined) return <Answered {...{ exercise, given }}>{children}</Answered>;
-  if (kind === 'goal') return <Striving {...{ entry, prompt, answer }} />;
+  if (kind === 'goal')
+    return <Striving {...{ entry, prompt, answer }} way={isAssigned ? [] : actsIn(exercise, speech)} />;
   const [mine] = given;
   const reason =
     kind !== 'server' && mine ? t('study.youSaid', { answer: answerText(prompts[0], mine, speech) }) : undefined;

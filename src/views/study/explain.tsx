@@ -1,4 +1,4 @@
-import { type JSX, useCallback, useState } from 'react';
+import { type JSX, useCallback, useEffect, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Exercise } from '../../study/exercise';
 import { Check } from '../controls';
@@ -10,8 +10,9 @@ interface ExplainProps {
   readonly isRight: boolean;
   /** A class does not prepare for an interview. */
   readonly isAssigned: boolean;
-  /** Called with the number of points that the user has said. */
-  tick(said: number): void;
+  /** The points that the user has said. Undefined until the page shows them. */
+  readonly said: readonly number[] | undefined;
+  tick(said: number[]): void;
 }
 
 /** Thirty seconds aloud. Then the points appear, and the question that an interviewer would ask next. */
@@ -19,16 +20,16 @@ export function Explain({
   exercise: { title, points, followUp, notes },
   isRight,
   isAssigned,
+  said,
   tick,
 }: ExplainProps): JSX.Element | null {
   const t = useWords();
   const say = useSay();
-  const [said, setSaid] = useState<readonly number[] | null>(null);
   const [isTimed, setTimed] = useState(false);
   // On a phone, the points appear below the edge of the screen.
   const reveal = useCallback((part: HTMLElement | null) => void part?.scrollIntoView({ block: 'nearest' }), []);
   if (points.length === 0) return null;
-  if (said === null)
+  if (said === undefined)
     return (
       <section className="study-explain">
         <h2>{t(isAssigned ? 'study.explain.own' : 'study.explain.title')}</h2>
@@ -36,23 +37,20 @@ export function Explain({
         <p className="study-how">{t('study.explain.aloud')}</p>
         <div className="study-aloud">
           {isTimed ? (
-            <div className="study-seconds" onAnimationEnd={() => setSaid([])} />
+            <Seconds end={() => tick([])} />
           ) : (
             <button type="button" className="study-link" onClick={() => setTimed(true)}>
               {t('study.explain.start')} <Chevron />
             </button>
           )}
-          <button type="button" className="study-main" data-testid="study-points" onClick={() => setSaid([])}>
+          <button type="button" className="study-main" data-testid="study-points" onClick={() => tick([])}>
             {t('study.explain.show')}
           </button>
         </div>
       </section>
     );
-  const toggle = (point: number): void => {
-    const next = said.includes(point) ? said.filter((each) => each !== point) : [...said, point];
-    setSaid(next);
-    tick(next.length);
-  };
+  const toggle = (point: number): void =>
+    tick(said.includes(point) ? said.filter((each) => each !== point) : [...said, point]);
   return (
     <>
       <section className="study-explain">
@@ -74,5 +72,23 @@ export function Explain({
         {notes && <p className="study-notes">{say(notes)}</p>}
       </aside>
     </>
+  );
+}
+
+const secondsAloud = 30;
+
+function Seconds({ end }: { end(): void }): JSX.Element {
+  const [left, setLeft] = useState(secondsAloud);
+  useEffect(() => {
+    const timer = setInterval(() => setLeft((before) => before - 1), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  useEffect(() => {
+    if (left === 0) end();
+  });
+  return (
+    <div className="study-seconds" role="timer">
+      {left} s <i style={{ scale: `${left / secondsAloud} 1` }} />
+    </div>
   );
 }

@@ -9,6 +9,7 @@ import { openData, saveData } from './files';
 import {
   askAboutRun,
   beginPractice,
+  continuePractice,
   firstOf,
   inStudyOrder,
   nextRound,
@@ -47,8 +48,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
         document.querySelector(`[data-testid="question-${questionOf(last)}"]`)?.scrollIntoView({ block: 'center' }),
       );
   }, []);
-  const begin = (): void =>
-    isOpen ? show(study.store, { type: 'round', key: practice }) : beginPractice(study, round);
+  const begin = (): void => (isOpen ? continuePractice(study) : beginPractice(study, round));
   const count = standings.filter(({ mark }) => mark === 'predicted').length;
   const explained = standings.filter(({ mark }) => mark === 'explained').length;
   return (

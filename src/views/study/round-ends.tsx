@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { textsOf } from '../../study/question';
-import { questionOf } from '../../study/round';
+import { type Item, questionOf } from '../../study/round';
 import { saveData } from './files';
 import type { RoundProps } from './round-view';
 import { answersOf, beginPractice, sequelOf } from './study-actions';
@@ -63,13 +63,15 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
     const question = study.questions.find((each) => each.id === id);
     return question ? say(textsOf(question, 'title') ?? []) : t('study.teacher.goal');
   };
+  // A missed question has come back, but it is still one question.
+  const keyOf = (item: Item): string => (assignment ? item.id : questionOf(item));
+  const tries = [...new Set(items.map(keyOf))].map((key) => items.filter((item) => keyOf(item) === key));
+  const right = tries.filter((each) => each.at(-1)?.result?.isRight).length;
   const { next, isBeyond } = sequelOf(study);
   const [suggested] = next;
   return (
     <div className="study-paper">
-      <h1 data-testid="study-claim">
-        {t('study.end.title', { right: items.filter(({ result }) => result?.isRight).length, all: items.length })}
-      </h1>
+      <h1 data-testid="study-claim">{t('study.end.title', { right, all: tries.length })}</h1>
       <p className="study-lead">
         {assignment
           ? t('study.assignment.send')
@@ -78,12 +80,14 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
             : t('study.sheet.nothingDue')}
       </p>
       <ul className="study-results">
-        {items.map((item) => (
-          <li key={item.id} data-right={item.result?.isRight ?? false}>
-            <span role="img" aria-label={t(item.result?.isRight ? 'study.end.right' : 'study.end.wrong')}>
-              {item.result?.isRight ? '✓' : '✕'}
-            </span>
-            {titleOf(questionOf(item))}
+        {tries.map((each) => (
+          <li key={each[0]?.id} data-right={each.at(-1)?.result?.isRight ?? false}>
+            {each.map(({ id, result }) => (
+              <span key={id} role="img" aria-label={t(result?.isRight ? 'study.end.right' : 'study.end.wrong')}>
+                {result?.isRight ? '✓' : '✕'}
+              </span>
+            ))}
+            {titleOf(questionOf(each[0] ?? { id: '' }))}
           </li>
         ))}
       </ul>

@@ -54,21 +54,27 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
     );
   const exercise = posed.value;
   const { source } = exercise;
+  const isAssigned = round.assignment !== null;
+  const tick = (said: number[]): void => {
+    changeRound(study.store, name, { ...round, items: items.with(position, { ...item, said }) });
+    if (source && result) record(study.store, { ...source, ...result, said: said.length });
+  };
   return (
     <>
       <RoundLine exercise={exercise} right={<Return item={item} round={round} />}>
         <span>{t('study.position', { number: position + 1, all: items.length })}</span>
         <Dots items={items} position={position} />
       </RoundLine>
-      <ExerciseView {...{ exercise, given }} answer={(text) => answer(study, name, exercise, text)}>
+      <ExerciseView {...{ exercise, given, isAssigned }} answer={(text) => answer(study, name, exercise, text)}>
         <Explain
           exercise={exercise}
           isRight={result?.isRight === true}
-          isAssigned={round.assignment !== null}
-          tick={(said) => source && result && record(study.store, { ...source, ...result, said })}
+          isAssigned={isAssigned}
+          said={item.said}
+          tick={tick}
         />
         <div className="study-onward">
-          {source && round.assignment === null && (
+          {source && !isAssigned && (
             <button
               type="button"
               className="study-link"

@@ -1,4 +1,4 @@
-import { type JSX, useEffect } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
@@ -22,8 +22,13 @@ import { useKeys } from './use-keys';
 import { useOwnPlayer } from './use-run';
 import { useSay } from './use-study';
 
+interface StrivingProps extends AskingProps {
+  /** One way to the goal, as sentences. Empty if the user gets no hints. */
+  readonly way: readonly string[];
+}
+
 /** "Make it happen": the user acts until the run meets the goal. */
-export function Striving(props: AskingProps): JSX.Element {
+export function Striving(props: StrivingProps): JSX.Element {
   return (
     <PlayerContext value={useOwnPlayer(props.entry, props.prompt.past, openPlayer)}>
       <Goal {...props} />
@@ -31,7 +36,7 @@ export function Striving(props: AskingProps): JSX.Element {
   );
 }
 
-function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
+function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const player = usePlayerStore();
@@ -42,6 +47,15 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
   const isNoticed = useIsNoticed();
   const hasActed = usePlayer(({ undoable }) => undoable.length > 0);
   const isSplitting = usePlayer(({ dialog }) => dialog === 'partition');
+  const isSpoiled = usePlayer((state) => prompt.isSpoiled?.(currentTrace(state)) === true);
+  const [hints, setHints] = useState(0);
+  const [hasFailed, setFailed] = useState(false);
+  if (hasActed && (isOver || isSpoiled) && !hasFailed) setFailed(true);
+  const progress = (): string => {
+    if (!hasActed || !scene) return t('study.how.goal');
+    if (isSpoiled) return t('study.goal.spoiled');
+    return isOver ? t('study.goal.notYet', { says: t(scene.claim.says) }) : t(scene.claim.says);
+  };
   useKeys();
   useEffect(() => {
     const asked = stepIndex(prompt.past.steps.length - 1);
@@ -70,21 +84,27 @@ function Goal({ entry, prompt, answer }: AskingProps): JSX.Element {
       <div className="study-stage">
         <StoryStage />
       </div>
-      <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
+      <Headline
+        claim={say(prompt.asks)}
+        reason={
+          hints === 0
+            ? say(prompt.hint)
+            : t('study.goal.way', { acts: way.slice(0, hints).join(' '), isWhole: hints === way.length })
+        }
+      />
       <div className="study-row">
-        {isNoticed ? (
-          <NoticeLine />
-        ) : (
-          <p className="study-caption">
-            {!hasActed || !scene ? t('study.how.goal') : isOver ? t('study.goal.notYet') : t(scene.claim.says)}
-          </p>
+        {isNoticed ? <NoticeLine /> : <p className="study-caption">{progress()}</p>}
+        {hasFailed && hints < way.length && (
+          <button type="button" className="study-link" data-testid="study-hint" onClick={() => setHints(hints + 1)}>
+            {t('study.goal.hint')}
+          </button>
         )}
         {hasActed && (
           <button type="button" className="study-link" onClick={startAgain}>
             {t('study.again')}
           </button>
         )}
-        {hasActed && !isOver ? (
+        {hasActed && !isOver && !isSpoiled ? (
           <button type="button" className="study-link" onClick={skipAhead}>
             {t('study.toResult')} <Chevron />
           </button>

@@ -47,11 +47,19 @@ export function beginPractice({ store, seed }: Pick<Study, 'store' | 'seed'>, qu
 export function practiseOne(study: Pick<Study, 'store' | 'seed'>, question: string): void {
   const items = study.store.getState().rounds[practice]?.items ?? [];
   const done = items.filter(({ result }) => result !== null);
-  const open = items.filter((item) => item.result === null && questionOf(item) !== question);
+  const open = items.filter((item) => item.result === null && !item.isPicked && questionOf(item) !== question);
   if (done.length === 0 || open.length === 0) return beginPractice(study, [question]);
-  const picked = itemFor(taskId({ question, seed: study.seed() }));
+  const picked = { ...itemFor(taskId({ question, seed: study.seed() })), isPicked: true };
   changeRound(study.store, practice, { assignment: null, items: [...done, picked, ...open], position: done.length });
   show(study.store, { type: 'round', key: practice });
+}
+
+/** A question that the user has only looked at does not stay in the round. */
+export function continuePractice({ store }: Pick<Study, 'store'>): void {
+  const round = store.getState().rounds[practice];
+  const items = round?.items.filter(({ isPicked, given }) => !isPicked || given.length > 0);
+  if (round && items) changeRound(store, practice, { ...round, items });
+  show(store, { type: 'round', key: practice });
 }
 
 /** The same assignment continues where the student has left it. It begins before its first item, with the student's name. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Memory, noMemory } from '../../player/memory';
 import type { Question } from '../../study/question';
 import { itemFor, questionOf } from '../../study/round';
-import { practiseOne, record, sequelOf } from './study-actions';
+import { continuePractice, practiseOne, record, sequelOf } from './study-actions';
 import { changeRound, createStudyStore, practice, show, showList } from './study-store';
 
 function memoryWith(saved: Readonly<Record<string, string>> = {}): Memory {
@@ -40,6 +40,17 @@ describe('the study mode', () => {
     expect(sequelOf(study)).toEqual({ next: ['a'], isBeyond: false });
     record(store, attemptAt(1));
     expect(sequelOf(study)).toEqual({ next: ['b'], isBeyond: true });
+  });
+
+  it('drops a question from the round that the user has picked and only looked at', () => {
+    const store = createStudyStore(memoryWith());
+    const items = [{ ...itemFor('a/1'), result: { at: 1, isRight: true } }, itemFor('b/1')];
+    changeRound(store, practice, { assignment: null, items, position: 1 });
+    const listed = () => store.getState().rounds[practice]?.items.map(questionOf);
+    for (const question of ['c', 'd']) practiseOne({ store, seed: () => 1 }, question);
+    expect(listed()).toEqual(['a', 'd', 'b']);
+    continuePractice({ store });
+    expect(listed()).toEqual(['a', 'b']);
   });
 
   it('keeps the open questions of a round when the user picks another one', () => {

@@ -18,13 +18,20 @@ import { watch } from './study-actions';
 import { usePlayed } from './use-run';
 import { useSay, useStudy } from './use-study';
 
+interface TwoRunsProps {
+  readonly exercise: Exercise;
+  readonly wrong: WrongRun;
+  /** False if the user has given another reason. Then the rule only leads to the same answer. */
+  readonly isYours: boolean;
+}
+
 /** The real run above the run by the user's rule. Both play from the question to the point where they differ. */
-export function TwoRuns({ exercise, wrong }: { readonly exercise: Exercise; readonly wrong: WrongRun }): JSX.Element {
+export function TwoRuns({ exercise, wrong, isYours }: TwoRunsProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const { entry, whole, prompts } = exercise;
   const real = { name: t('study.real'), rule: say(wrong.realRule), result: say(exercise.says) };
-  const yours = { name: t('study.yours'), rule: say(wrong.rule), result: say(wrong.lost) };
+  const yours = { name: t(isYours ? 'study.yours' : 'study.needed'), rule: say(wrong.rule), result: say(wrong.lost) };
   return (
     <div className="study-two" data-testid="study-two">
       <Run {...real} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />

@@ -30,7 +30,7 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
     return { claim: t(remark === '' ? 'right' : 'half', { says }), reason, remark };
   }
   if (exercise.kind === 'goal')
-    return { claim: says, reason, remark: t('commands', { commands: actsIn(exercise, speech) }) };
+    return { claim: says, reason, remark: t('commands', { commands: actsIn(exercise, speech).join(' ') }) };
   const isOrder = prediction.input === 'order';
   if (mine === null)
     return { claim: says, reason, remark: isOrder ? answerText(prediction, prediction.answer, speech) : '' };
@@ -52,7 +52,7 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
 }
 
 /** The way to a goal, as the story tells its acts. */
-function actsIn({ entry, whole, prompts: [{ past }] }: Exercise, { words }: Speech): string {
+export function actsIn({ entry, whole, prompts: [{ past }] }: Exercise, { words }: Speech): readonly string[] {
   const scenes = toArray(tell(whole, entry.story).scenes);
   return [...slice(whole.interventions, past.interventions.length)]
     .flatMap(({ step }) => {
@@ -60,6 +60,5 @@ function actsIn({ entry, whole, prompts: [{ past }] }: Exercise, { words }: Spee
       const done = at(whole.steps, step);
       return scene?.claim.says ?? (done === undefined ? [] : entry.portrait.narrate(whole, done).slice(0, 1));
     })
-    .map((sentence) => words(sentence))
-    .join(' ');
+    .map((sentence) => words(sentence));
 }
