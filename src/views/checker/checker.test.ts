@@ -146,7 +146,7 @@ describe('a counterexample', () => {
   assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
   const found = { entry, run: finding.run, goal: null };
   const source = scenarioOf(found, 'off');
-  const [off, on] = [source, withRulesOn(found, source, 'on')].map((each): AnyTrace => {
+  const [off, on] = [source, withRulesOn(found, source, { title: 'on' })].map((each): AnyTrace => {
     const opened = openScenario(each, { entries });
     assert(opened.ok && opened.problem === null, 'the page can play it');
     return opened.trace;
@@ -213,7 +213,7 @@ describe('a counterexample', () => {
     const result = asked && finished(check(raft.subject.model, asked, { states: 1e6, bytes: 1e9, walks: 0 }));
     assert(result?.type === 'found' && result.run !== null, 'the rule has a counterexample');
     const early = { entry: raft.subject.entry, run: result.run, goal: null };
-    const opened = openScenario(withRulesOn(early, scenarioOf(early, 'off'), 'on'), { entries });
+    const opened = openScenario(withRulesOn(early, scenarioOf(early, 'off'), { title: 'on' }), { entries });
     expect(opened.ok && lastOf(opened.trace.interventions)?.at).toBe(result.run.acts.at(-1)?.at);
   });
 
@@ -222,7 +222,7 @@ describe('a counterexample', () => {
     const start = planned(subject, { ...inquiry, rule: 'quorums-meet' }).question?.start;
     assert(start !== undefined, 'the rule has a question');
     const small = { entry: subject.entry, run: start, goal: null };
-    expect(openScenario(withRulesOn(small, scenarioOf(small, 'off'), 'on'), { entries }).problem).toBeNull();
+    expect(openScenario(withRulesOn(small, scenarioOf(small, 'off'), { title: 'on' }), { entries }).problem).toBeNull();
   });
 
   it('keeps the moment of a decision while the run grows, and drops it after an act or without a rule', () => {
@@ -250,7 +250,7 @@ describe('the table of rules', () => {
   it.each([
     ['epoch-promise', null],
     ['new-leader-quorum', 'The search assumes disks that already have data'],
-    ['resign-before-rollover', 'The search assumes settings that are not the default, one order of messages'],
+    ['resign-before-rollover', 'The search assumes “initialCounter: 4294967295”, one order of messages'],
   ])('says what the trial of %s takes for granted', (rule, given) => {
     const { subject, inquiry } = clusterOf('zookeeper', {});
     expect(givenText(planned(subject, { ...inquiry, rule }), rule, t)).toBe(given);

@@ -39,7 +39,11 @@ export function scenarioOf({ entry, run, goal, answer }: FoundRun, title: string
  * The same acts with all rules on. They wait for the same messages if those still come. Otherwise they come at the same instants,
  * without those that are no longer possible, such as the loss of a message that is never sent.
  */
-export function withRulesOn(found: FoundRun, { parts }: ScenarioSource, title: string): ScenarioSource {
+export function withRulesOn(
+  found: FoundRun,
+  { parts }: ScenarioSource,
+  heading: { readonly title: string; readonly summary?: string },
+): ScenarioSource {
   const { entry, run } = found;
   // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
   const read = entry.dialect.readSetup(asRead(entry.dialect.writeSetup({ ...run.setup, rulesOff: [] })));
@@ -47,7 +51,7 @@ export function withRulesOn(found: FoundRun, { parts }: ScenarioSource, title: s
   const fields = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !dropped.includes(key)));
   const sourceOf = (lines: readonly string[]): ScenarioSource => ({
     id: 'found-with-rules',
-    parts: { fields: { ...fields, title }, firstLine: 1, lines },
+    parts: { fields: { ...fields, ...heading }, firstLine: 1, lines },
   });
   const failingLine = (lines: readonly string[]): number | undefined =>
     openScenario(sourceOf(lines), { entries: [entry] }).problem?.place?.line;

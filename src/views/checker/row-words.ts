@@ -41,11 +41,18 @@ export function lengthText({ model, hasOpening, isSettled }: Planned, { steps, r
 /** What the trial of a rule takes for granted. Null if it is an ordinary cluster, and messages come in any order. */
 export function givenText({ model, sizes, bounds }: Planned, rule: RuleId, t: Translate): string | null {
   const trial = model.trials[rule] ?? {};
-  const fields = Object.keys(('fields' in trial && trial.fields) || {}).filter((key) => !(key in sizes));
+  const { disks, ...fields } = ('fields' in trial && trial.fields) || {};
+  const settings = settingsIn(Object.fromEntries(Object.entries(fields).filter(([key]) => !(key in sizes))));
   const givens = [
-    ...(fields.includes('disks') ? [t('check.table.disks')] : []),
-    ...(fields.some((key) => key !== 'disks') ? [t('check.table.settings')] : []),
+    ...(disks === undefined ? [] : [t('check.table.disks')]),
+    ...settings,
     ...(bounds.detours === null ? [] : [t('check.table.order', { count: bounds.detours })]),
   ];
   return givens.length === 0 ? null : t('check.table.given', { givens });
 }
+
+/** Fields of a front matter as the user would write them, without `config`: “batch: 1”. */
+const settingsIn = (fields: object, within = ''): readonly string[] =>
+  Object.entries(fields).flatMap(([key, value]) =>
+    typeof value === 'object' ? settingsIn(value, key === 'config' ? '' : `${key}.`) : `“${within}${key}: ${value}”`,
+  );

@@ -35,7 +35,10 @@ export function usePlay(workshop: Workshop): Play {
       return player.getState().stopAt(instantOf(currentTrace(player.getState()), stepIndex(found.run.steps - 1)));
     seek(startOfStory(player.getState()));
     if (count > 0 && company !== 'alone') {
-      const twin = withRulesOn(found, source, rulesTitle(found, 'with', t));
+      const twin = withRulesOn(found, source, {
+        title: rulesTitle(found, 'with', t),
+        summary: rulesTitle(found, 'saves', t),
+      });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);
     }

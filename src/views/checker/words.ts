@@ -24,6 +24,9 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   return goal === null ? [found, t('check.run.broken', { name })] : [{ ...found, answer: name }, name];
 }
 
-/** The title of a run without its rules, or of the same acts with them. */
-export const rulesTitle = ({ entry, run: { setup } }: FoundRun, side: 'with' | 'without', t: Translate): string =>
-  t(`check.run.${side}`, { count: setup.rulesOff.length, rules: rulesText(entry, setup.rulesOff, t) });
+/** The title of a run without its rules, or the title or summary of the same acts with them. */
+export const rulesTitle = (
+  { entry, run: { setup } }: FoundRun,
+  side: 'with' | 'without' | 'saves',
+  t: Translate,
+): string => t(`check.run.${side}`, { count: setup.rulesOff.length, rules: rulesText(entry, setup.rulesOff, t) });
