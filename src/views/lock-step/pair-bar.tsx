@@ -197,7 +197,8 @@ function diskText(differences: readonly Difference[], t: Translate, say: Say): s
       return say('only', name, { parts: [...first, ...second], number: first.length > 0 ? 1 : 2 });
     const [known = [], alsoKnown = []] = places.map(({ cells }) => cells.filter(({ committed }) => committed));
     const [number, more] = known.length > alsoKnown.length ? [1, known] : [2, alsoKnown];
-    if (known.length !== alsoKnown.length) return say('knows', name, { number, entry: more.at(-1)?.label ?? '' });
+    const { called, label = '' } = more.at(-1) ?? {};
+    if (known.length !== alsoKnown.length) return say('knows', name, { number, entry: called ? t(called) : label });
   }
   return null;
 }

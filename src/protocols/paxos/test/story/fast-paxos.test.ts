@@ -52,7 +52,7 @@ describe('the story of Fast Paxos', () => {
     );
 
     it('says why the proposer must guess', () => {
-      expect(said[said.indexOf('P1 proposes x, but y is chosen.') + 1]).toBe(
+      expect(said[said.indexOf('y is chosen, yet P1 proposes a second value, x.') + 1]).toBe(
         'P1 heard x, x, y. With fast quorums of three, either value might be chosen.',
       );
     });
