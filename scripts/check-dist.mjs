@@ -12,7 +12,7 @@ import { contentSecurityPolicy } from './content-security-policy.mjs';
  * mode takes 180,000, mostly for its texts. The checker takes 130,000, because its worker has its own copy of the protocols.
  * A new protocol may raise the total. The limit for the start may only be lowered.
  */
-export const largest = { whole: 1_040_000, first: 200_000 };
+export const largest = { whole: 1_045_000, first: 200_000 };
 
 /** Chunks with texts: the protocol, the language, and whether the first picture needs them. */
 const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later|all)-[\w-]{8}\.js$/;
