@@ -1,9 +1,10 @@
 import type { ScenarioSource } from './contract';
 
-/** Sorts by group, then by id, with `fle-2` before `fle-10`. */
+/** Sorts by group. In each, the lessons come first, and the others follow by id, with `fle-2` before `fle-10`. */
 export const inCourse =
-  (groups: readonly string[]) =>
+  (groups: readonly string[], lessons: readonly string[] = []) =>
   (a: ScenarioSource, b: ScenarioSource): number => {
     const groupOf = ({ parts }: ScenarioSource): number => groups.indexOf(String(parts.fields.group));
-    return groupOf(a) - groupOf(b) || a.id.localeCompare(b.id, 'en', { numeric: true });
+    const placeOf = ({ id }: ScenarioSource): number => [...lessons, id].indexOf(id);
+    return groupOf(a) - groupOf(b) || placeOf(a) - placeOf(b) || a.id.localeCompare(b.id, 'en', { numeric: true });
   };
