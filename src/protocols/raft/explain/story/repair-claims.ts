@@ -13,9 +13,13 @@ export const repairRules: readonly string[] = ['entry-missing', 'looks-further-b
 
 /**
  * The entries that a leader has asked a server about and that are different there, the newest question first. A log that is only
- * too short does not count.
+ * too short does not count, unless the caller wants every refusal.
  */
-export function conflictsOf({ past, step }: Pick<Event, 'past' | 'step'>, server: ProcessId): readonly number[] {
+export function conflictsOf(
+  { past, step }: Pick<Event, 'past' | 'step'>,
+  server: ProcessId,
+  isEvery = false,
+): readonly number[] {
   const found: number[] = [];
   for (let index = step.index; index >= 0; index--) {
     const { occurrence, effects } = at(past.steps, index) ?? step;
@@ -24,7 +28,7 @@ export function conflictsOf({ past, step }: Pick<Event, 'past' | 'step'>, server
       if (effect.type === 'reach' && effect.milestone === 'leaderElected') return found;
       if (!isAnswer) continue;
       if (effect.type === 'send' && effect.message.type === 'Appended') return found;
-      if (effect.type === 'because' && effect.rule === 'entry-missing' && effect.facts.own !== null)
+      if (effect.type === 'because' && effect.rule === 'entry-missing' && (isEvery || effect.facts.own !== null))
         found.push(Number(effect.facts.index));
     }
   }
@@ -46,7 +50,7 @@ export function refusedEntries(event: Event, facts: Facts): Claim | null {
 export function stepsBack(event: Event, { from, next }: Facts): Claim | null {
   const { world, actor } = event;
   const server = Number(from) as ProcessId;
-  const first = conflictsOf(event, server).at(-1);
+  const first = conflictsOf(event, server).length > 0 ? conflictsOf(event, server, true).at(-1) : undefined;
   const index = Number(next);
   const [own, other] = [contextOf(processOf(world, actor)), processOf(world, server)];
   if (first === undefined || index === 0 || own === null || other === undefined) return null;

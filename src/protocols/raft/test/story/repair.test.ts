@@ -37,6 +37,16 @@ it.each([
       'S2 replaces an entry with five from its leader.',
     ],
   ],
+  [
+    '[1, 1, 3]',
+    [
+      'S2 refuses to copy from S1.',
+      'The message names the entry before: index 3, term 2. S2 has term 3 there.',
+      'S1 steps back to index 2, where it agrees with S2.',
+      'After each refusal, it tries an earlier one. It began with index 4.',
+      'S2 replaces an entry with three from its leader.',
+    ],
+  ],
   // Nothing conflicts here. The log is only too short.
   ['[1, 1]', []],
 ])('tells how a leader finds the last entry that a log of %s shares', (log, expected) => {
