@@ -172,11 +172,13 @@ export function oldEntry(world: World<Raft>): Claim | null {
   if (index <= committed.index || term === null) return null;
   const have = disksWith(world, log, index);
   if (!areEnough(members, have)) return null;
+  const isSafe = index < lastIndex(log) && areEnough(members, disksWith(world, log, index + 1));
+  const because = say(isSafe ? 'because.oldEntrySafe' : 'because.oldEntry', { term, now });
   return claim(
     say('claim.oldEntry', { have: have.length, position: index, ...entryName(entryAt(log, index)?.command, term) }),
     news,
     {
-      ...{ because: say('because.oldEntry', { term, now }), about: about(leader.id, ...have), isKey: true },
+      ...{ because, about: about(leader.id, ...have), isKey: true },
       terms: [say('term.block')],
       next: ifErased(world, leader.id, { index, term }) ?? ifDies(world, leader.id),
     },

@@ -1,5 +1,5 @@
 import { last, toArray } from '../../../../kernel/vector';
-import { lastIndex, termAt } from '../../model/log';
+import { lastIndex, lastPosition, termAt } from '../../model/log';
 import { contextOf, knownBy, named, onDisks, type RaftWorld, stateOf, suffices } from './observed';
 import { inWorld, milestones, type Truth } from './truths';
 
@@ -15,6 +15,13 @@ const drops: Truth = ({ past, before }, { name, count }) => {
 /** What must be true about entries that a server drops, and before that. */
 export const erasedTruths: Readonly<Record<string, Truth>> = {
   'raft.story.claim.drops': drops,
+  'raft.story.because.oldEntrySafe': inWorld((world, { now }) => {
+    const having = world.processes.filter(({ disk }) => lastPosition(disk.stable.log).term >= Number(now));
+    return suffices(
+      world,
+      having.map(({ id }) => id),
+    );
+  }),
   'raft.story.because.survived': inWorld((world, { name, term, index }) => {
     const { log, term: own } = knownBy(named(world, name) as Server);
     return Number(term) < own && termAt(log, Number(index)) === own;

@@ -57,6 +57,17 @@ it('figure 8 ends with the question what would have saved the erased entry, and 
   expect(offers.indexOf('open raft-old-entry-saved')).toBe(offers.length - 1);
 });
 
+it('says that only ACKs are missing, once a majority has the entry of the own term', () => {
+  const reasonAt = (later: string) =>
+    story
+      .claims(perform(scriptOf(untilOldEntry + later, [raftEntry])).trace)
+      .find(({ says }) => says.id === 'raft.story.claim.oldEntry')?.because?.id;
+  expect(['', 'run until S3 log 1 2 4\nrun until S3 synced'].map(reasonAt)).toEqual([
+    'raft.story.because.oldEntry',
+    'raft.story.because.oldEntrySafe',
+  ]);
+});
+
 it('answers "why is this not committed?" at (c) with the rule about the own term', () => {
   const { trace } = perform(scriptOf(untilOldEntry, [raftEntry]));
   const { explainer } = explanations.raft;
