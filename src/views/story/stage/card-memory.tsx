@@ -68,12 +68,14 @@ function WideMemory({ box, row, sizes, name, place, before, words, top }: Memory
     isCrowded ? before : null,
   );
   const beside = marks.pieces.length === 0 ? status : marks;
+  // In a low card, the entry stands where the words are, unless it can move aside.
+  const isCovered = isWriting && (row.form === 'narrow' || (row.line - row.top < 60 && box.width <= 8 * sizes.name));
   return (
     <>
       <text className="card-name" x={left} y={baseline.toFixed(1)} fontSize={sizes.name}>
         {name}
       </text>
-      {!(isWriting && row.form === 'narrow') && <Pieces line={beside} x={end - beside.width} y={middle} />}
+      {!isCovered && <Pieces line={beside} x={end - beside.width} y={middle} />}
       {status.pieces.length === 0 && <RoleAbove {...{ box, sizes, place, words, top }} />}
       {sign !== null && <Sign d={sign} x={right - sizes.words / 2} y={middle} size={sizes.words * 1.08} />}
       <Pieces line={own} x={hasTwoLines ? left : afterName} y={hasTwoLines ? row.line - sizes.ballot * 0.74 : middle} />

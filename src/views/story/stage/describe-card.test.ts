@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Place } from '../../../kernel/story';
-import { describeCard } from './describe-card';
+import { describeCard, describeDisk } from './describe-card';
 
 it('leaves no gap for a process whose memory says nothing', () => {
   const place: Place = {
@@ -9,4 +9,9 @@ it('leaves no gap for a process whose memory says nothing', () => {
   };
   expect(describeCard('C', place, (id, values) => `${id} ${JSON.stringify(values)}`)).toContain('{"card":"C",');
   expect(describeCard('C', { ...place, cells: [] }, String)).toBe('C');
+});
+
+it('does not call an entry saved while the disk still writes it', () => {
+  const cells: Place['cells'] = [{ slot: 1, label: '1.1', era: 1, where: 'memory', committed: false }];
+  expect(describeDisk({ kept: null, cells } as Place, String)).toEqual(['story.stage.unsaved']);
 });

@@ -14,6 +14,7 @@ export function describeCard(name: string, place: Place, words: Translate): stri
 export function describeDisk({ kept, cells }: Place, words: Translate, isFull = false): readonly string[] {
   const log = cells.flatMap(({ label: name, committed, writes, where }) => {
     const label = isFull && writes !== undefined ? `${name} ${writes}` : name;
+    if (where === 'memory' && !isFull) return words('story.stage.unsaved', { label });
     return where === 'missing' ? [] : committed ? label : words('story.stage.uncommitted', { label });
   });
   return [...(kept ?? []).map((part) => say(part, words)), ...log];
