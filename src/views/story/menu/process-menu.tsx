@@ -44,13 +44,16 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
           <button type="button" onClick={split} data-menu-item="split">
             {t('menu.split')}
           </button>
-          <Select
-            aria-label={t('menu.peer')}
-            value={other.id}
-            values={others.map(({ id }) => id)}
-            say={(id) => `${name} – ${nameIn(world, id)}`}
-            choose={(id) => choosePeer(id)}
-          />
+          {/* biome-ignore lint/a11y/noLabelWithoutControl: `Select` is one */}
+          <label className="acts-peer">
+            {t('menu.peer')}
+            <Select
+              value={other.id}
+              values={others.map(({ id }) => id)}
+              say={(id) => `${name} – ${nameIn(world, id)}`}
+              choose={(id) => choosePeer(id)}
+            />
+          </label>
           <MenuRows key={other.id} items={linkItems(world, process, other)} perform={perform} />
         </section>
       )}
