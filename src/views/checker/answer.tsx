@@ -46,7 +46,11 @@ export function Answer({ plan, checker }: AnswerProps): JSX.Element {
     if (failure !== null) return ['failure', t('check.failure'), <p key="why">{failure || t('check.failure.load')}</p>];
     if (finding?.type === 'found') {
       const name = foundName(plan, finding.what, t);
-      const headline = t(question.goal === null ? 'check.broken' : 'check.yes', { name, isRule: plan.isRule });
+      const headline = t(question.goal === null ? 'check.broken' : 'check.yes', {
+        name,
+        isRule: plan.isRule,
+        off: setup?.rulesOff.length ?? 0,
+      });
       return ['found', headline, <Found key="found" {...{ plan, checker, finding }} />];
     }
     if (finding !== null)

@@ -152,6 +152,9 @@ describe('a counterexample', () => {
     return opened.trace;
   }) as [AnyTrace, AnyTrace];
 
+  it('ends with a summary if the rule has kept every property', () =>
+    expect(withRulesOn(found, source, { title: 'on', summary: 'safe' }).parts.fields.summary).toBe('safe'));
+
   it('is told in plain words', () => {
     expect(actSentences(found).map((each) => t(each))).toContainEqual(
       expect.stringMatching(/^P\d crashes just after it sends VOTE/),

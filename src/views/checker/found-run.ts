@@ -9,6 +9,7 @@ import type { Recipe } from '../../kernel/trace';
 import { at, slice } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
+import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
 import { asRead } from '../../player/front-matter-text';
 import { openScenario } from '../../player/opening';
@@ -42,7 +43,7 @@ export function scenarioOf({ entry, run, goal, answer }: FoundRun, title: string
 export function withRulesOn(
   found: FoundRun,
   { parts }: ScenarioSource,
-  heading: { readonly title: string; readonly summary?: string },
+  { title, summary }: { readonly title: string; readonly summary?: string },
 ): ScenarioSource {
   const { entry, run } = found;
   // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
@@ -51,7 +52,7 @@ export function withRulesOn(
   const fields = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !dropped.includes(key)));
   const sourceOf = (lines: readonly string[]): ScenarioSource => ({
     id: 'found-with-rules',
-    parts: { fields: { ...fields, ...heading }, firstLine: 1, lines },
+    parts: { fields: { ...fields, title }, firstLine: 1, lines },
   });
   const failingLine = (lines: readonly string[]): number | undefined =>
     openScenario(sourceOf(lines), { entries: [entry] }).problem?.place?.line;
@@ -59,11 +60,14 @@ export function withRulesOn(
   // A rule can make a commit later. An act that waited for it would come later too, and the timing would seem to be the cure.
   const written = writeActs(trace, entry, [], { milestones: false });
   const acts = written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1);
-  if (failingLine(acts) === undefined) return sourceOf(acts);
-  let lines = commandLines(trace, entry);
+  let lines = failingLine(acts) === undefined ? acts : commandLines(trace, entry);
   for (let line = failingLine(lines); line !== undefined && line <= lines.length; line = failingLine(lines))
     lines = lines.toSpliced(line - 1, 1);
-  return sourceOf(lines);
+  const source = sourceOf(lines);
+  const opened = openScenario(source, { entries: [entry] });
+  // The summary says that no property is broken.
+  const isSafe = opened.ok && foresee(opened.trace, entry).violations.length === 0;
+  return isSafe && summary ? { ...source, parts: { ...source.parts, fields: { ...fields, title, summary } } } : source;
 }
 
 /** The acts of a run in plain words. */
