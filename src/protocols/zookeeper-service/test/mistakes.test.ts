@@ -57,6 +57,7 @@ describe('a mistake is reported with its place and with what was expected', () =
     ['C1 set /a x -v^', 'a value after -v'],
     ['C1 get /a ^/b', 'end'],
     ['C1 addWatch -m ^ONCE /a', 'PERSISTENT'],
+    ['C1 multi create /m ^1; set /a q -v 0', 'with “ ; ” between'],
     ['C1 multi set /a x ; ^get /a', 'only get and ls'],
     ['C1 multi set /a x ; delete /a ^one', 'whole number'],
     ['C1 reconfig ^-members 1,2 -add 3', 'either -members'],

@@ -310,7 +310,10 @@ function readMulti(words: Words): ReadWords<Command> {
   for (const [i, start] of starts.entries()) {
     const own = words.slice(start, (starts[i + 1] ?? words.length + 1) - 1);
     const read = readOne(own, partVerbs, expected('multiPart'));
-    if (!read.ok) return fail(start + read.word, read.expected);
+    // A semicolon without a space before it is a part of its word.
+    const glued = own.findIndex((word) => word.endsWith(';'));
+    if (!read.ok)
+      return glued < 0 ? fail(start + read.word, read.expected) : fail(start + glued, expected('multiPart'));
     if (read.value.type === 'call' && !read.value.warnings && !read.value.complaint) parts.push(read.value.call);
     if (parts.length <= i || !(parts.every(isChange) || parts.every(isPlainRead)))
       return fail(start, expected('multiPart'));
