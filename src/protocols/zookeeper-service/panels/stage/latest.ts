@@ -22,6 +22,8 @@ export function latestOf({ milestones }: Trace<Service>, world: World<Service>, 
     if (milestone !== 'replied') continue;
     const result = facts.error ?? (facts.value === facts.path ? null : facts.value);
     const call = `${verbOf(String(facts.call))} ${path}`.trim();
+    // The result of a create is the whole name of its znode.
+    if (result && call.startsWith('create ') && !facts.error) return `create ${shortPath(String(result))}`;
     return result ? `${call}: ${clipped(withoutZeros(String(result)), 24)}` : call;
   }
   return '';
