@@ -11,6 +11,7 @@ import { compactMeasures, type Measures } from '../story/measures';
 import { Card } from '../story/stage/card';
 import { columnsOf } from '../story/stage/card-cells';
 import { describeCard } from '../story/stage/describe-card';
+import { sceneries } from '../story/stage/scenery';
 import { sizes as allSizes } from '../story/stage/sizes';
 import { useRow } from '../story/stage/use-row';
 import { useStoryMeasures } from '../story/use-story';
@@ -33,7 +34,7 @@ export function TwoRuns({ exercise, wrong, isYours }: TwoRunsProps): JSX.Element
   const real = { name: t('study.real'), rule: say(wrong.realRule), result: say(exercise.says) };
   const yours = { name: t(isYours ? 'study.yours' : 'study.needed'), rule: say(wrong.rule), result: say(wrong.lost) };
   return (
-    <div className="study-two" data-testid="study-two">
+    <div className="study-two" data-testid="study-two" data-tall={sceneries.has(entry.story) || undefined}>
       <Run {...real} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />
       <Run {...yours} entry={entry} trace={wrong.trace} steps={wrong.asked + 1} />
     </div>
@@ -52,16 +53,19 @@ interface RunProps {
 const seconds = 4;
 const card = { top: 12, memory: 52, disk: 74 };
 const laptop: Measures = { ...compactMeasures(860, 140), margin: 2, card, fullCard: card };
+/** The picture of a protocol is higher than a row of cards, so it must be smaller. */
+const forScenery: Measures = { ...compactMeasures(1060, 400), margin: 2 };
 
 function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element {
   const study = useStudy();
   const words = useWords();
   const page = useStoryMeasures();
   const world = useRun(usePlayed(entry, trace, steps, seconds), worldAtPlayhead);
-  const measures = page.kind === 'phone' ? page : laptop;
+  const scenery = sceneries.get(entry.story);
+  const measures = page.kind === 'phone' ? page : scenery ? forScenery : laptop;
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => entry.story.place(process, world));
-  const { row } = useRow(world, places, noLanes, measures);
+  const { row } = useRow(world, places, noLanes, measures, scenery);
   const columns = row.form === 'stacked' ? columnsOf(places, (row.boxes[0]?.width ?? 0) - 4, sizes.cell) : null;
   const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
   return (
@@ -74,11 +78,12 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
       </header>
       <svg
         className="story-stage"
-        viewBox={`0 ${row.top - 12} ${measures.width} ${row.bottom - row.top + 14}`}
+        viewBox={`0 ${row.top - 12} ${measures.width} ${(row.end ?? row.bottom) - row.top + 14}`}
         role="img"
         aria-label={label}
       >
-        {row.boxes.map((box, i) => (
+        {scenery && <scenery.Picture {...{ world, row, places, sizes, measures, trace }} now={world.now} />}
+        {(scenery ? [] : row.boxes).map((box, i) => (
           <Card
             key={box.id}
             {...{ box, row, sizes, words, columns }}

@@ -71,6 +71,7 @@ export function rowOf(seats: readonly Seat[], { kind, width, margin }: Measures)
   });
   return {
     ...{ form: isPhone ? 'stacked' : 'wide', top, line: foot, foot, bottom: isPhone ? foot : bottom, lines: [], cuts },
+    end: bottom,
     boxes: seats.map(({ id }) => standing.find((box) => box.id === id) as Box),
     tree: isPhone
       ? { x: margin, y: foot + 6, width: whole, height: bottom - foot - 6 }

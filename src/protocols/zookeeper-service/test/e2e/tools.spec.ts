@@ -46,6 +46,16 @@ test('a command of the console is an act of the run', async ({ page }) => {
 test.describe('on the story page', () => {
   test.use({ storageState: undefined });
 
+  test('after a wrong answer, both runs show their trees', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/#study');
+    await page.getByTestId('question-kinds-of-znodes').getByRole('button').click();
+    await page.getByTestId('study-claim').waitFor();
+    await page.locator('.study input').fill('3');
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('study-two').locator('.service-box')).toHaveCount(2);
+  });
+
   test('the console grows for a long answer, and shows its beginning', async ({ page }) => {
     await page.goto('/#scenario=lock-holder-silent');
     await page.getByTestId('tool-console').click();
