@@ -34,9 +34,13 @@ export function findIn<T extends { readonly passages: readonly Passage[] }>(
   const rarity = wanted.map((_, i) => Math.log(1 + files.length / (1 + fits.filter((fit) => fit[i]).length)));
   const scored = files.map((file, place) => ({
     file,
+    length: file.passages.find(({ key }) => key === 'title')?.texts.en?.length ?? 0,
     score: rarity.reduce((sum, rare, i) => sum + rare * (fits[place]?.[i] ?? 0), 0),
   }));
   const best = Math.max(...scored.map(({ score }) => score));
-  const hits = scored.filter(({ score }) => score > best / 2).toSorted((a, b) => b.score - a.score);
+  // Of equal hits, the shortest title is most about these words.
+  const hits = scored
+    .filter(({ score }) => score > best / 2)
+    .toSorted((a, b) => b.score - a.score || a.length - b.length);
   return hits.filter(({ score }, i) => i < mostHits || score === best).map(({ file }) => file);
 }

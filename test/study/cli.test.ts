@@ -177,6 +177,9 @@ describe('the shipped questions', () => {
     expect(findIn(library.questions, words).map((each) => each.id)).toContain(id),
   );
 
+  it('are listed with the shortest title first if they fit equally well', () =>
+    expect(findIn(library.questions, 'ZooKeeper 是什么？')[0]?.id).toBe('what-zookeeper-is'));
+
   it('have twelve for a newcomer, different ids, and all protocols', () => {
     const { questions, entries } = library;
     expect(questions.flatMap(({ first }) => first ?? []).toSorted((a, b) => a - b)).toEqual(
