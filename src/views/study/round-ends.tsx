@@ -81,9 +81,14 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
       </p>
       <ul className="study-results">
         {tries.map((each) => (
-          <li key={each[0]?.id} data-right={each.at(-1)?.result?.isRight ?? false}>
+          <li key={each[0]?.id}>
             {each.map(({ id, result }) => (
-              <span key={id} role="img" aria-label={t(result?.isRight ? 'study.end.right' : 'study.end.wrong')}>
+              <span
+                key={id}
+                data-right={result?.isRight}
+                role="img"
+                aria-label={t(result?.isRight ? 'study.end.right' : 'study.end.wrong')}
+              >
                 {result?.isRight ? '✓' : '✕'}
               </span>
             ))}

@@ -20,11 +20,22 @@ export const inStudyOrder = (questions: readonly Question[]): readonly Question[
 export const firstOf = (questions: readonly Question[]): readonly Question[] =>
   inStudyOrder(questions).filter(({ first }) => first !== null);
 
-/** What follows a round. A user of the short list finishes that first, and then hears that it is done. */
+/**
+ * What follows a round. A user of the short list finishes that first, and then hears that it is done. The questions of this round
+ * wait while there are others.
+ */
 export function sequelOf(study: Pick<Study, 'store' | 'now' | 'questions'>) {
-  const isShort = study.store.getState().list === 'first';
-  const left = isShort ? nextRound(study, firstOf(study.questions)) : [];
-  return { next: left.length > 0 ? left : nextRound(study, study.questions), isBeyond: isShort && left.length === 0 };
+  const { list, rounds } = study.store.getState();
+  const asked = rounds[practice]?.items.map(questionOf) ?? [];
+  const roundFrom = (questions: readonly Question[]): readonly string[] => {
+    const others = nextRound(
+      study,
+      questions.filter(({ id }) => !asked.includes(id)),
+    );
+    return others.length > 0 ? others : nextRound(study, questions);
+  };
+  const left = list === 'first' ? roundFrom(firstOf(study.questions)) : [];
+  return { next: left.length > 0 ? left : roundFrom(study.questions), isBeyond: list === 'first' && left.length === 0 };
 }
 
 export const nextRound = (

@@ -42,6 +42,14 @@ describe('the study mode', () => {
     expect(sequelOf(study)).toEqual({ next: ['b'], isBeyond: true });
   });
 
+  it('suggests other questions after a round, before those that the user has just missed', () => {
+    const store = createStudyStore(memoryWith());
+    const questions = ['a', 'b'].map((id, i) => ({ id, first: i + 1 })) as Question[];
+    record(store, { ...attemptAt(1), isRight: false });
+    changeRound(store, practice, { assignment: null, items: [itemFor('a/1')], position: 1 });
+    expect(sequelOf({ store, questions, now: () => 2 }).next).toEqual(['b']);
+  });
+
   it('drops a question from the round that the user has picked and only looked at', () => {
     const store = createStudyStore(memoryWith());
     const items = [{ ...itemFor('a/1'), result: { at: 1, isRight: true } }, itemFor('b/1')];
