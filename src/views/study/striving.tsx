@@ -52,6 +52,8 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
   const [hasFailed, setFailed] = useState(false);
   if (hasActed && (isOver || isSpoiled) && !hasFailed) setFailed(true);
   const progress = (): string => {
+    if (hints > 0 && (!hasActed || isOver || isSpoiled))
+      return t('study.goal.way', { hasActed, acts: way.slice(0, hints).join(' ') });
     if (!hasActed || !scene) return t('study.how.goal');
     if (isSpoiled) return t('study.goal.spoiled');
     return isOver ? t('study.goal.notYet', { says: t(scene.claim.says) }) : t(scene.claim.says);
@@ -84,14 +86,7 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
       <div className="study-stage">
         <StoryStage />
       </div>
-      <Headline
-        claim={say(prompt.asks)}
-        reason={
-          hints === 0
-            ? say(prompt.hint)
-            : t('study.goal.way', { acts: way.slice(0, hints).join(' '), isWhole: hints === way.length })
-        }
-      />
+      <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">
         {isNoticed ? <NoticeLine /> : <p className="study-caption">{progress()}</p>}
         {hasFailed && hints < way.length && (

@@ -32,8 +32,14 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
   if (exercise.kind === 'goal')
     return { claim: says, reason, remark: t('commands', { commands: actsIn(exercise, speech).join(' ') }) };
   const isOrder = prediction.input === 'order';
+  // Alone, the text of an option is no sentence.
+  const isBare = prediction.options.some(({ label }) => label === exercise.says);
   if (mine === null)
-    return { claim: says, reason, remark: isOrder ? answerText(prediction, prediction.answer, speech) : '' };
+    return {
+      claim: isBare ? t('answer', { says }) : says,
+      reason,
+      remark: isOrder ? answerText(prediction, prediction.answer, speech) : '',
+    };
   if (isOrder) {
     // What the question says can be a part that the user had right. So correct the first mistake.
     const [real, chosen] = [prediction.answer.split(' '), mine.split(' ')];
