@@ -51,6 +51,8 @@ export interface Prompt {
   readonly isReached?: (past: AnyTrace) => boolean;
   /** For a goal: whether this run has an act that the task forbids. */
   readonly isSpoiled?: (past: AnyTrace) => boolean;
+  /** For a goal: what this run still lacks. */
+  readonly whyNot?: (past: AnyTrace) => Wording | null;
   /** For a goal: the run that these commands make. Null if one of them is not possible. */
   readonly runOf?: (commands: string) => AnyTrace | null;
   /** For a decision: the run after it. */

@@ -188,8 +188,14 @@ function goalOf({ question, asked, judged }: Staged): Tried<readonly Prompt[]> {
   const bans = text.split(' and ').filter((clause) => clause.startsWith('without '));
   const isFair = readTest(asked, { text: bans.join(' and '), place });
   const isSpoiled = (past: AnyTrace): boolean => isFair.ok && !isFair.value(past);
+  const reasons = tryEach(question.reasons, (reason) => readTest(asked, reason));
+  if (!reasons.ok) return reasons;
+  const whyNot = (past: AnyTrace): Wording | null => {
+    const reason = question.reasons.find((_, i) => reasons.value[i]?.(past));
+    return wordingOf(question, asked.values, reason ? 'why' : 'not', reason?.name);
+  };
   const prompt = { ...goalPrompt(asked, goal.value, place), ...openingOf(question, asked.values) };
-  return succeed([{ ...prompt, answer, isSpoiled }]);
+  return succeed([{ ...prompt, answer, isSpoiled, whyNot }]);
 }
 
 /** A prompt whose answer is a list of commands. */

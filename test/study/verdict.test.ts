@@ -18,3 +18,11 @@ it('a goal knows when the user has done what its task forbids', () => {
   const runs = [past, runOf?.('crash S2'), runOf?.('wipe S2')];
   expect(runs.map((run) => run && isSpoiled?.(run))).toEqual([false, false, true]);
 });
+
+it('a goal says why an attempt has failed', () => {
+  const [{ whyNot, runOf }] = exerciseOf('two-that-lead/1').prompts;
+  expect(['crash S3', 'crash S1'].map((act) => runOf?.(act)).map((run) => run && whyNot?.(run))).toMatchObject([
+    { en: expect.stringMatching(/^S3 is down/) },
+    { en: expect.stringMatching(/^The other two must/) },
+  ]);
+});

@@ -56,7 +56,8 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
       return t('study.goal.way', { hasActed, acts: way.slice(0, hints).join(' ') });
     if (!hasActed || !scene) return t('study.how.goal');
     if (isSpoiled) return t('study.goal.spoiled');
-    return isOver ? t('study.goal.notYet', { says: t(scene.claim.says) }) : t(scene.claim.says);
+    if (!isOver) return t(scene.claim.says);
+    return t('study.goal.notYet', { says: say(prompt.whyNot?.(pastOf(player.getState())) ?? [scene.claim.says]) });
   };
   useKeys();
   useEffect(() => {
