@@ -5,8 +5,9 @@ import { madeRunOf } from '../../player/made-run';
 import { toldRun } from '../../player/told-run';
 import { usePlayer } from '../../player/use-player';
 import { type Assignment, poseTask } from '../../study/assignment';
-import type { Exercise } from '../../study/exercise';
+import { type Exercise, worded } from '../../study/exercise';
 import { fitsOnPaper, keyOf, sheetItem } from '../../study/sheet';
+import { inFlightIn } from '../../study/situation';
 import { PrintedStage } from '../story/stage/printed-stage';
 import { protocolNameIn } from '../story/talk/protocol-name';
 import { useSpeech, useStudy } from './use-study';
@@ -42,7 +43,9 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
         <section key={id}>
           <h2>{`${i + 1}. ${protocolNameIn(exercise.entry, exercise.whole, t).name}`}</h2>
           <Picture exercise={exercise} />
-          <p>{question}</p>
+          <p>
+            {question} {worded(inFlightIn(exercise.entry, exercise.prompts[0].past), speech.language, speech.words)}
+          </p>
           <ol type="a">
             {exercise.kind === 'process' ? null : options?.map((option) => <li key={option}>{option}</li>)}
           </ol>

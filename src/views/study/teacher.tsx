@@ -11,6 +11,7 @@ import { linkTo } from '../../study/assignment-link';
 import { textsOf, topics } from '../../study/question';
 import { Check, verbatim } from '../controls';
 import { CopyField } from '../share/copy-field';
+import { isLocal } from '../share/is-local';
 import { saveData } from './files';
 import { PrintedSheet } from './printed-sheet';
 import { KindTag } from './question-sheet';
@@ -145,6 +146,7 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
     <>
       <h2>{t('study.teacher.count', { count: assignment.tasks.length })}</h2>
       {link && <CopyField key={link} id="assignment" label={t('study.teacher.link')} text={link} />}
+      {link && isLocal(link) && <p role="note">{t('study.teacher.local')}</p>}
       <div className="study-tools">
         {Object.entries(actions).map(([name, act]) => (
           <button key={name} type="button" className="study-link" data-testid={`study-${name}`} onClick={act}>
