@@ -53,7 +53,9 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
   return {
     claim: t(prediction.input === 'process' && mine !== 'nobody' ? 'not' : 'wrong', { says, mine }),
     reason,
-    remark: say(option?.not),
+    remark:
+      say(option?.not) ||
+      speech.words({ id: 'study.youSaid', values: { answer: answerText(prediction, mine, speech) } }),
   };
 }
 
