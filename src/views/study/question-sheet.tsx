@@ -7,7 +7,6 @@ import { questionOf } from '../../study/round';
 import { PageList } from './background-view';
 import { openData, saveData } from './files';
 import {
-  askAboutRun,
   beginPractice,
   continuePractice,
   firstOf,
@@ -229,9 +228,6 @@ function Tools(): JSX.Element {
   const progress = useStudyState((state) => state.progress);
   return (
     <footer className="study-tools">
-      <button type="button" className="study-link" data-testid="study-live" onClick={() => askAboutRun(study)}>
-        {t('study.live.ask')}
-      </button>
       <button
         type="button"
         className="study-link"

@@ -1,6 +1,7 @@
 import { stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import type { AnyTrace } from '../../player/contract';
+import { foresee } from '../../player/foresee';
 import { currentTrace } from '../../player/selectors';
 import { showAlone } from '../../player/show-alone';
 import { type Answers, type Assignment, isRightFor, poseTask, taskId } from '../../study/assignment';
@@ -123,7 +124,10 @@ export function askAboutRun({ main, store, explainers }: Study): boolean {
   const { entry, step, ...run } = main.getState();
   const past = rewind(currentTrace(run), Math.max(step, lastBoot(currentTrace(run))));
   const earlier = store.getState().live?.asked ?? [];
-  const exercise = liveExercise({ entry, explainer: explainers.get(entry.protocol.id), past, earlier });
+  const about = (moment: AnyTrace) =>
+    liveExercise({ entry, explainer: explainers.get(entry.protocol.id), past: moment, earlier });
+  // After one question, the user has seen how the run ends. So the next one can begin there.
+  const exercise = about(past) ?? (earlier.length > 0 ? about(foresee(past, entry)) : null);
   const notice = { id: 'study.live.nothing', values: {}, isError: false };
   store.setState(
     exercise === null ? { notice } : { live: { exercise, given: [], asked: [...earlier, exercise] }, notice: null },

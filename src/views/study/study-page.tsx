@@ -83,7 +83,8 @@ const tabs = ['first', 'all', 'background', 'teacher'] as const;
 
 function Head(): JSX.Element {
   const t = useWords();
-  const { main, store } = useStudy();
+  const study = useStudy();
+  const { main, store } = study;
   const present = useStudyState(({ screen, live }) => (live === null ? screen.type : 'round'));
   const leave = (): void => main.getState().openDialog(null);
   return (
@@ -107,6 +108,9 @@ function Head(): JSX.Element {
       </nav>
       <button type="button" className="study-back" aria-label={t('study.end.sheet')} onClick={() => showList(store)}>
         ✕
+      </button>
+      <button type="button" className="study-live" data-testid="study-live" onClick={() => askAboutRun(study)}>
+        {t('study.live.ask')}
       </button>
       <LanguageButton />
       <button type="button" data-testid="study-leave" onClick={leave}>
