@@ -2,12 +2,15 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { languages } from '../../src/i18n/languages';
+import { createTranslator } from '../../src/i18n/translator';
+import type { Sentence } from '../../src/kernel/describe';
 import { toArray } from '../../src/kernel/vector';
 import { keyMoments, linesOf } from '../../src/pictures/key-moments';
 import { createPlayer } from '../../src/player/create-player';
 import type { PlayerStore } from '../../src/player/player';
 import { stillClock } from '../../src/player/player-fixture';
-import { currentTrace } from '../../src/player/selectors';
+import { currentTrace, worldOf } from '../../src/player/selectors';
 import { sourceOf } from '../../src/player/source-fixture';
 import { currentScene, toldRun } from '../../src/player/told-run';
 import { walkOver } from '../../src/player/walk';
@@ -29,35 +32,51 @@ function visited(player: PlayerStore, move: () => void): readonly unknown[] {
   return seen.filter((scene, i) => scene !== seen[i - 1]);
 }
 
+/** The translator leaves out a value that is missing, so that mistake is easy to overlook. */
+function textsWithGaps({ id, values }: Sentence): readonly string[] {
+  const marked = new Proxy(values, { get: (own, name: string) => (name in own ? own[name] : '⚠') });
+  return languages.map((language) => createTranslator(language)(id, marked)).filter((text) => text.includes('⚠'));
+}
+
 describe('the sentences of the shipped scenarios', () => {
   // One test, because most of its time goes into the runs.
-  it.each(scenarios)('can all be visited in $id, and its handout has every key one', ({ id }) => {
-    const player = playerOf(id);
-    const { play, pause, toStart, toEnd, nextScene, previousScene } = player.getState();
-    // This computes the run to the end of its story.
-    play();
-    pause();
-    const walk = walkOver(player, () => true);
-    const scenes = toArray(toldRun(player.getState()).telling.scenes);
-    // Positions make a short message if this fails.
-    const places = (seen: readonly unknown[]): readonly number[] => seen.map((scene) => scenes.indexOf(scene as Scene));
-    const all = places(scenes);
-    for (const [next, previous] of [
-      [nextScene, previousScene],
-      [walk.on, walk.back],
-    ] as const) {
-      toEnd();
-      expect(places(visited(player, previous))).toEqual(all.toReversed());
-      toStart();
-      expect(places(visited(player, next))).toEqual(all);
-    }
-    const trace = currentTrace(player.getState());
-    const moments = keyMoments(toldRun(player.getState()), trace, { from: 0, to: trace.steps.length - 1 });
-    const lines = linesOf({ run: toldRun(player.getState()), trace, entry: player.getState().entry, title: '' });
-    const printed = lines.map(({ says }) => says.id);
-    expect(moments.length).toBeLessThanOrEqual(6);
-    expect(printed).toEqual(
-      expect.arrayContaining(scenes.filter(({ claim }) => claim.isKey).map(({ claim }) => claim.says.id)),
-    );
-  });
+  it.each(scenarios)(
+    'have all their values and can all be visited in $id, and its handout has every key one',
+    ({ id }) => {
+      const player = playerOf(id);
+      const { play, pause, toStart, toEnd, nextScene, previousScene } = player.getState();
+      // This computes the run to the end of its story.
+      play();
+      pause();
+      const walk = walkOver(player, () => true);
+      const scenes = toArray(toldRun(player.getState()).telling.scenes);
+      // Positions make a short message if this fails.
+      const places = (seen: readonly unknown[]): readonly number[] =>
+        seen.map((scene) => scenes.indexOf(scene as Scene));
+      const all = places(scenes);
+      for (const [next, previous] of [
+        [nextScene, previousScene],
+        [walk.on, walk.back],
+      ] as const) {
+        toEnd();
+        expect(places(visited(player, previous))).toEqual(all.toReversed());
+        toStart();
+        expect(places(visited(player, next))).toEqual(all);
+      }
+      const trace = currentTrace(player.getState());
+      const tallies = scenes.flatMap(({ step }) => player.getState().entry.story.tallies(worldOf(trace, step)));
+      const sentences = [
+        ...scenes.flatMap(({ claim: { says, because, chapter } }) => [says, because, chapter]),
+        ...tallies.flatMap(({ of, note }) => [of, note]),
+      ];
+      expect(sentences.flatMap((each) => (each === null ? [] : textsWithGaps(each)))).toEqual([]);
+      const moments = keyMoments(toldRun(player.getState()), trace, { from: 0, to: trace.steps.length - 1 });
+      const lines = linesOf({ run: toldRun(player.getState()), trace, entry: player.getState().entry, title: '' });
+      const printed = lines.map(({ says }) => says.id);
+      expect(moments.length).toBeLessThanOrEqual(6);
+      expect(printed).toEqual(
+        expect.arrayContaining(scenes.filter(({ claim }) => claim.isKey).map(({ claim }) => claim.says.id)),
+      );
+    },
+  );
 });
