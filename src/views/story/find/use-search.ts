@@ -54,7 +54,9 @@ export function useSearch(registry: Registry, overviews: readonly Overview[], qu
     // Usually nothing is left, because typing takes longer.
     while (!rest.next().done);
     const byWords = withSecond(search(index, query, { protocol }), search(seconds, query, {}));
-    const found = withPhrase(byWords, query, overviews);
+    // A user who types the exact question of such an overview means that one.
+    const named = overviews.map((each) => (each.isSecond ? { ...each, phrases: [t(each.labelId)] } : each));
+    const found = withPhrase(byWords, query, named);
     const isCluster = clusterSize(query) !== null;
     const ids = [...new Set([...(isCluster ? ['build'] : []), ...found.ids])];
     const isAnswer = isCluster || found.isAnswer;
@@ -68,7 +70,7 @@ export function useSearch(registry: Registry, overviews: readonly Overview[], qu
           [],
       );
     return { hits, isAnswer };
-  }, [scenarios, overviews, index, seconds, rest, query, protocol]);
+  }, [scenarios, overviews, index, seconds, rest, query, protocol, t]);
 }
 
 /** Adds the overview with the longest phrase in the query. If the query says more, a run that answers it stays first. */
