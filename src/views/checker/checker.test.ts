@@ -22,7 +22,7 @@ import type { Job, Report } from './job';
 import { inquiryAbout, planned, subjectOf } from './plan';
 import { givenText, harmText, lengthText } from './row-words';
 import { searchAll } from './rules-table';
-import { rulesTitle, toPlay } from './words';
+import { rulesTitle, ruleText, toPlay } from './words';
 
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
 const t = createTranslator('en');
@@ -274,4 +274,12 @@ describe('the table of rules', () => {
     cancel();
     expect(log).toEqual(['long 2', 'short 2', 'told short', 'long 30', 'cancelled']);
   });
+});
+
+it('says the danger of each switch in a text that needs no values', () => {
+  const gaps = new Proxy({}, { get: () => '⚠' });
+  const texts = entries.flatMap((entry) =>
+    entry.protocol.rules.flatMap(({ id, isSwitch }) => (isSwitch ? t(`${ruleText(entry, id)}.otherwise`, gaps) : [])),
+  );
+  expect(texts.filter((text) => text.includes('⚠'))).toEqual([]);
 });

@@ -26,14 +26,14 @@ export interface FoundRun {
   readonly answer?: string;
 }
 
-export function scenarioOf({ entry, run, goal, answer }: FoundRun, title: string): ScenarioSource {
+export function scenarioOf({ entry, run, goal, answer }: FoundRun, title: string, summary = ''): ScenarioSource {
   const last = run.acts.at(-1);
   // The story says more about the answer to a request than a note could.
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
   const note = answer === undefined || isTold ? '' : `note ${JSON.stringify(answer)}\n`;
   const cut = cutPlain({ file: 'found', text: foundText(entry, run, title, goal) + note });
   assert(cut.ok, 'the page can read the scenario of a finding');
-  return { id: 'found', parts: cut.parts };
+  return { id: 'found', parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };
 }
 
 /**
@@ -48,7 +48,7 @@ export function withRulesOn(
   const { entry, run } = found;
   // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
   const read = entry.dialect.readSetup(asRead(entry.dialect.writeSetup({ ...run.setup, rulesOff: [] })));
-  const dropped = ['rules', ...(read.ok ? [] : read.problems.map(({ path }) => path[0]))];
+  const dropped = ['rules', 'summary', ...(read.ok ? [] : read.problems.map(({ path }) => path[0]))];
   const fields = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !dropped.includes(key)));
   const sourceOf = (lines: readonly string[]): ScenarioSource => ({
     id: 'found-with-rules',

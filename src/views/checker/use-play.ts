@@ -11,7 +11,7 @@ import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
-import { rulesTitle } from './words';
+import { dangerText, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
 
@@ -21,7 +21,7 @@ export function usePlay(workshop: Workshop): Play {
   const player = usePlayerStore();
   return (found, title, company) => {
     const count = found.run.setup.rulesOff.length;
-    const source = scenarioOf(found, title);
+    const source = scenarioOf(found, title, dangerText(found, t));
     endLockStep();
     player.getState().setWorkbench(false);
     player.getState().open(source);
