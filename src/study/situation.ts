@@ -2,7 +2,7 @@ import { entries } from '../kernel/agenda';
 import type { Sentence } from '../kernel/describe';
 import type { ProtocolEntry } from '../kernel/entry';
 import { type Cell, isToken } from '../kernel/story';
-import { isRunning, nameIn, processOf, sidesOf } from '../kernel/world';
+import { isRunning, nameIn, positionOf, processOf, sidesOf } from '../kernel/world';
 import type { AnyTrace } from '../player/contract';
 import { type Exercise, type Speech, sentence, worded } from './exercise';
 
@@ -57,6 +57,7 @@ export function inFlightIn(
     item.type === 'arrive' &&
     item.parcel.type === 'message' &&
     isRunning(processOf(world, item.to)) &&
+    !world.links[positionOf(world, item.from)]?.[positionOf(world, item.to)]?.cut &&
     story.tokens(item.parcel.message, world).length > 0
       ? {
           message: portrait.message(item.parcel.message, setup).name,
