@@ -1,6 +1,7 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { ProtocolEntry } from '../../kernel/entry';
+import { at } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import { worldAtPlayhead } from '../../player/selectors';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
@@ -52,6 +53,9 @@ function Question({ entry, prompt, reason, how, answer }: AskingProps): JSX.Elem
   const player = usePlayerStore();
   const measures = useStoryMeasures();
   const flying = prompt.by === undefined ? say(inFlightIn(entry, prompt.past)) : '';
+  // A question begins in the middle of a run, so it repeats what the story explains first.
+  const terms = at(useToldRun().telling.scenes, 0)?.claim.terms.slice(0, 2) ?? [];
+  const aside = flying || terms.map((term) => t(term)).join('\u2003');
   const isTapped = prompt.input === 'process';
   useEffect(() => {
     player.setState({
@@ -72,7 +76,7 @@ function Question({ entry, prompt, reason, how, answer }: AskingProps): JSX.Elem
         <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
           {t('study.skip')} <Chevron />
         </button>
-        {flying !== '' && <p className="study-caption is-aside">{flying}</p>}
+        {aside !== '' && <p className="study-caption is-aside">{aside}</p>}
       </div>
       {measures.kind === 'phone' ? null : (
         <div className="study-past">
