@@ -46,9 +46,15 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
           <p>
             {question} {worded(inFlightIn(exercise.entry, exercise.prompts[0].past), speech.language, speech.words)}
           </p>
-          <ol type="a">
-            {exercise.kind === 'process' ? null : options?.map((option) => <li key={option}>{option}</li>)}
-          </ol>
+          {exercise.kind === 'process' || options === null ? (
+            <p>____________________</p>
+          ) : (
+            <ol type="a">
+              {options.map((option) => (
+                <li key={option}>{option}</li>
+              ))}
+            </ol>
+          )}
         </section>
       ))}
       <h1>{t('study.sheet.answers')}</h1>
