@@ -2,7 +2,7 @@ import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
-import type { PlayerState } from '../../player/contract';
+import type { AnyTrace, PlayerState } from '../../player/contract';
 import { commandLines } from '../../player/scenario-text';
 import { currentTrace, runUpTo, worldAtPlayhead } from '../../player/selectors';
 import { lastStep } from '../../player/timeline';
@@ -49,11 +49,14 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
   const isSplitting = usePlayer(({ dialog }) => dialog === 'partition');
   const isSpoiled = usePlayer((state) => prompt.isSpoiled?.(currentTrace(state)) === true);
   const [hints, setHints] = useState(0);
+  // The attempt in which the user has asked for the last hint. A later one gets its own verdict.
+  const [hinted, setHinted] = useState<AnyTrace | null>(null);
+  const isHinted = usePlayer((state) => currentTrace(state) === hinted);
   const [hasFailed, setFailed] = useState(false);
   if (hasActed && (isOver || isSpoiled) && !hasFailed) setFailed(true);
   const progress = (): string => {
-    if (hints > 0 && (!hasActed || isOver || isSpoiled))
-      return t('study.goal.way', { hasActed, acts: way.slice(0, hints).join(' ') });
+    if (hints > 0 && (!hasActed || isHinted))
+      return t('study.goal.way', { hasActed, hints, all: way.length, acts: way.slice(0, hints).join(' ') });
     if (!hasActed || !scene) return t('study.how.goal');
     if (isSpoiled) return t('study.goal.spoiled');
     if (!isOver) return t(scene.claim.says);
@@ -70,6 +73,10 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
       if (prompt.accepts(commands)) answer(commands);
     });
   });
+  const showHint = (): void => {
+    setHints(Math.min(hints + 1, way.length));
+    setHinted(currentTrace(player.getState()));
+  };
   const startAgain = (): void => {
     player.getState().pause();
     while (player.getState().undoable.length > 0) player.getState().undo();
@@ -90,8 +97,8 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">
         {isNoticed ? <NoticeLine /> : <p className="study-caption">{progress()}</p>}
-        {hasFailed && hints < way.length && (
-          <button type="button" className="study-link" data-testid="study-hint" onClick={() => setHints(hints + 1)}>
+        {hasFailed && way.length > 0 && (hints < way.length || (hasActed && !isHinted)) && (
+          <button type="button" className="study-link" data-testid="study-hint" onClick={showHint}>
             {t('study.goal.hint')}
           </button>
         )}

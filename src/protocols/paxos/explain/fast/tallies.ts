@@ -71,8 +71,7 @@ function fastTally(world: World<FastPaxos>, by: ProcessId, knows: PaxosContext):
   const [first = null, ...others] = [...values].sort();
   const tally = countOf(first);
   // A proposer that waits also hears the classic ballot of another one.
-  if (ballot > quorums.ballots)
-    return { ...tally, of: say('tally.heard', { name: nameIn(world, by) }) };
+  if (ballot > quorums.ballots) return { ...tally, of: say('tally.heard', { name: nameIn(world, by) }) };
   const note = say('tally.fast', { need: quorums.fast, count: acceptors.length });
   const named = [first, ...others].flatMap((value) =>
     countOf(value).quorums.map((quorum) => ({
