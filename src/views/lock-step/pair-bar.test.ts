@@ -89,7 +89,7 @@ describe('the sentence about two runs', () => {
     expect(differenceText([log], t)).toBe('S2 has “1.2” only in run 2.');
     const open = [{ ...cell, label: '1.1', committed: false }];
     const state = between('S2', { ...saying('follows S5'), cells: open }, { ...saying('follows S5'), cells: short });
-    expect(differenceText([state], t)).toBe('Only in run 2 does S2 know that the entry “1.1” is committed.');
+    expect(differenceText([state], t)).toBe('Only in run 2 does the card of S2 show “1.1” as final.');
     const newer = between('S2', saying('follows S5'), { ...saying('follows S5'), cells: open });
     expect(differenceText([newer], t)).toBe('S2 has “1.1” only in run 2.');
     const writing = (writes: string) => ({ ...saying('follows S5'), cells: [{ ...cell, label: '1.1', writes }] });
