@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { instant } from '../../../kernel/ids';
 import { isToken } from '../../../kernel/story';
+import { toArray } from '../../../kernel/vector';
 import { handout } from '../../../pictures/handout';
 import { easel, handoutInput } from '../../../pictures/picture-fixture';
 import { installPlayer } from '../../../player/player';
@@ -114,4 +116,12 @@ it('the lanes name the ballots, so that they do not differ only by colour', () =
   const [run, trace] = [toldRun(player.getState()), currentTrace(player.getState())];
   const markup = renderToStaticMarkup(<PrintedTime {...{ run, trace }} from={instant(0)} to={endOf(trace)} title="" />);
   expect(markup).toMatch(/class="time-solid"[^>]*>1: x</);
+});
+
+it('does not say that a proposer proposes while it backs off', () => {
+  const text = readFileSync(new URL('../scenarios/paxos-back-off.txt', import.meta.url), 'utf8');
+  const { lanes } = toldRun(playerOf(text, stillClock(), entries[0]).getState()).telling;
+  const amber = lanes.flatMap(({ spans }) => toArray(spans)).filter(({ place }) => place.role === 'looking');
+  expect(amber.length).toBeGreaterThan(0);
+  expect(amber.filter(({ place }) => place.stance.some(isToken))).toEqual([]);
 });

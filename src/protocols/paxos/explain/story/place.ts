@@ -92,8 +92,10 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   if (context === null) return own;
   if (isWaiting) return { ...own, stance: [say('stance.waits')] };
   const { proposer, learned } = context;
-  const { ballot, proposal, wanted } = proposer;
+  const { ballot, wanted } = proposer;
   const phase = phaseOf(member, 'proposer');
+  // A proposer that backs off has given up its proposal.
+  const proposal = phase === 'waiting' ? null : proposer.proposal;
   if (learned !== null) {
     const era = phase === 'done' && ballot > 0 ? ballot : own.era;
     // The same value has the same colour on every card. Otherwise the cards would seem to disagree.
