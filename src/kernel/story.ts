@@ -97,7 +97,18 @@ export type Era = number | 'vacant' | 'none';
 export const eraColours = 5;
 
 export interface Place {
-  readonly role: 'leads' | 'follows' | 'looking' | 'joining' | 'proposes' | 'observes' | 'stale' | 'locked' | 'plain';
+  /** A client `holds` a lock. A process is `stale` if it only believes that it leads, or that it holds one. */
+  readonly role:
+    | 'leads'
+    | 'follows'
+    | 'looking'
+    | 'joining'
+    | 'proposes'
+    | 'observes'
+    | 'holds'
+    | 'stale'
+    | 'locked'
+    | 'plain';
   readonly era: Era;
   /** Groups stand apart: clients, observers, proposers. */
   readonly group: string;

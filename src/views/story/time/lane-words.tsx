@@ -34,7 +34,7 @@ export function LaneWords({
   );
   return (
     <g fontSize={size} fontWeight={600}>
-      {texts.map(({ lane, from, to, text, isSolid }) => {
+      {texts.map(({ lane, from, to, text, role }) => {
         const taken = marks
           .filter((mark) => mark.lane === lane)
           .map(({ x, width }) => [x - width / 2, x + width / 2] as const);
@@ -45,7 +45,7 @@ export function LaneWords({
         return (
           <text
             key={`${lane} ${from}`}
-            className={isSolid ? 'time-solid' : undefined}
+            className={role === 'leads' || role === 'proposes' ? 'time-solid' : undefined}
             x={short(start)}
             y={short(laneTop(layout, lane) + layout.bar / 2 + size * 0.34)}
           >
@@ -61,11 +61,11 @@ interface Part {
   readonly from: number;
   readonly to: number;
   readonly text: string;
-  readonly isSolid: boolean;
+  readonly role: Place['role'];
 }
 
 /** The visible parts of a lane in which its process says the same. */
-function partsOf(
+export function partsOf(
   { spans }: Lane,
   sayingOf: (place: Place) => string,
   scale: TimeScale,
@@ -83,10 +83,9 @@ function partsOf(
     ];
     const text = sayingOf(place);
     const before = parts.at(-1);
-    const isSolid = ['leads', 'proposes'].includes(place.role);
-    if (before?.text === text && before.isSolid === isSolid && before.to >= from)
-      parts[parts.length - 1] = { ...before, to };
-    else parts.push({ from, to, text, isSolid });
+    const { role } = place;
+    if (before?.text === text && before.role === role && before.to >= from) parts[parts.length - 1] = { ...before, to };
+    else parts.push({ from, to, text, role });
   }
   return parts;
 }

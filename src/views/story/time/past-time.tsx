@@ -2,6 +2,7 @@ import { type ComponentType, type JSX, memo, useMemo } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Duration } from '../../../kernel/ids';
 import type { Flight, Telling } from '../../../story/telling';
+import { eraColour, eraName } from '../era-colour';
 import { textWidth } from '../text-width';
 import { arrowPaths, arrowsOn, headOf, lineOf } from './arrows';
 import { type Bar, barPaths, barsOf, cutLines, roundedBar, short } from './lanes';
@@ -76,17 +77,17 @@ export function Lanes(props: LanesProps): JSX.Element {
 const barsIn = ({ lanes }: Telling, scale: TimeScale, layout: TimeLayout): readonly Bar[] =>
   lanes.flatMap((lane, i) => barsOf(lane, i, scale, layout.right));
 
-/** The looks of lanes whose leader is stale. */
+/** The looks of lanes whose process is stale, in each colour and without one. */
 export const HatchPatterns = (): JSX.Element => (
   <defs>
-    {[1, 2, 3, 4, 5].map((era) => (
+    {[0, 1, 2, 3, 4, 5].map((era) => (
       <pattern
         key={era}
-        id={`stale-time-${era}`}
+        id={`stale-time-${eraName(era)}`}
         {...{ width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(40)' }}
       >
         <rect width="7" height="7" fill="var(--paper)" />
-        <rect width="2" height="7" fill={`var(--e${era}-mid)`} />
+        <rect width="2" height="7" fill={eraColour(era, '-mid')} />
       </pattern>
     ))}
   </defs>

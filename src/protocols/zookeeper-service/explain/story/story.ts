@@ -99,7 +99,8 @@ function standing(process: Process<Service>, world: World<Service>, isOver: bool
     : shows === null
       ? []
       : [say(`stance.shows.${shows.key}`, shows)];
-  return { called, stance, era: isConnected(client) ? 'none' : 'vacant' };
+  const role = !program?.holds ? 'plain' : isOver ? 'stale' : 'holds';
+  return { role, called, stance, era: isConnected(client) ? 'none' : 'vacant' };
 }
 
 function tokens(message: ServiceMessage, world: World<Service>): readonly Token[] {

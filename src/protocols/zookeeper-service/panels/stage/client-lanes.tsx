@@ -1,11 +1,11 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../../i18n/use-words';
-import { isToken } from '../../../../kernel/story';
+import { isToken, type Place } from '../../../../kernel/story';
 import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
 import { currentTrace } from '../../../../player/selectors';
 import { usePlayer } from '../../../../player/use-player';
 import { textWidth } from '../../../../views/story/text-width';
+import { partsOf } from '../../../../views/story/time/lane-words';
 import { roundedBar, short } from '../../../../views/story/time/lanes';
 import type { LanesProps } from '../../../../views/story/time/past-time';
 import { laneTop } from '../../../../views/story/time/time-layout';
@@ -22,10 +22,6 @@ export function ClientLanes(props: LanesProps): JSX.Element {
   const labelSize = layout.type.duration * 0.85;
   return (
     <>
-      <pattern id="service-stale" width={7} height={7} patternUnits="userSpaceOnUse" patternTransform="rotate(40)">
-        <rect width={7} height={7} fill="var(--paper)" />
-        <rect width={2} height={7} fill="var(--hair)" />
-      </pattern>
       {props.telling.lanes.map((lane, i) =>
         trace.setup.processes[i]?.kind === 'client' ? (
           <g key={lane.id}>
@@ -73,33 +69,21 @@ type Lane = LanesProps['telling']['lanes'][number];
 function Stances({ lane, top, scale, layout }: LanesProps & { lane: Lane; top: number }): JSX.Element {
   const t = useWords();
   const size = Math.min(16, layout.bar * 0.78);
-  const changes = [...slice(lane.spans)]
-    .map(({ at, place: { stance } }) => {
-      const [part] = stance;
-      const said = part === undefined || isToken(part) ? null : part;
-      // Only what a client holds names a lock.
-      const isStale = said?.id.endsWith('.believes') === true;
-      return { at, text: said === null ? '' : t(said), isStale, isHeld: !isStale && said?.values.lock !== undefined };
-    })
-    .filter(({ text }, i, all) => text !== all[i - 1]?.text);
+  const sayingOf = ({ stance: [part] }: Place): string => (part === undefined || isToken(part) ? '' : t(part));
   return (
     <>
-      {changes.map(({ at, text, isHeld, isStale }, i) => {
-        const next = changes[i + 1];
-        const from = Math.max(layout.left, positionOf(scale, at));
-        const to = next === undefined ? layout.right : Math.min(layout.right, positionOf(scale, next.at));
-        if (text === '' || to - from < 2) return null;
-        return (
-          <g key={`${at} ${text}`} className={isHeld ? 'service-held' : 'service-stance'}>
-            {(isHeld || isStale) && <path d={roundedBar(from, top, to - from - 1, layout.bar)} />}
+      {partsOf(lane, sayingOf, scale, layout).map(({ from, to, text, role }) =>
+        text === '' || to - from < 2 ? null : (
+          <g key={from} className={role === 'holds' ? 'service-held' : 'service-stance'}>
+            {role !== 'plain' && <path d={roundedBar(from, top, to - from - 1, layout.bar)} />}
             {size >= 10 && textWidth(text, size, true) + size < to - from && (
               <text x={short(from + size / 2)} y={short(top + layout.bar / 2 + size * 0.35)} fontSize={size}>
                 {text}
               </text>
             )}
           </g>
-        );
-      })}
+        ),
+      )}
     </>
   );
 }
