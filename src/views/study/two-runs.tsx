@@ -1,18 +1,16 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { ProtocolEntry } from '../../kernel/entry';
-import type { Place } from '../../kernel/story';
 import { nameIn } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { worldAtPlayhead } from '../../player/selectors';
 import { useRun } from '../../player/use-player';
 import type { Exercise, WrongRun } from '../../study/exercise';
 import { compactMeasures, type Measures } from '../story/measures';
-import { Card } from '../story/stage/card';
-import { columnsOf } from '../story/stage/card-cells';
 import { describeCard } from '../story/stage/describe-card';
 import { sceneries } from '../story/stage/scenery';
 import { sizes as allSizes } from '../story/stage/sizes';
+import { StillCards } from '../story/stage/still-cards';
 import { useRow } from '../story/stage/use-row';
 import { useStoryMeasures } from '../story/use-story';
 import { watch } from './study-actions';
@@ -66,7 +64,6 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => entry.story.place(process, world));
   const { row } = useRow(world, places, noLanes, measures, scenery);
-  const columns = row.form === 'stacked' ? columnsOf(places, (row.boxes[0]?.width ?? 0) - 4, sizes.cell) : null;
   const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
   return (
     <section>
@@ -82,19 +79,7 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
         role="img"
         aria-label={label}
       >
-        {scenery && <scenery.Picture {...{ world, row, places, sizes, measures, trace }} now={world.now} />}
-        {(scenery ? [] : row.boxes).map((box, i) => (
-          <Card
-            key={box.id}
-            {...{ box, row, sizes, words, columns }}
-            place={places[i] as Place}
-            before={null}
-            name={nameIn(world, box.id)}
-          />
-        ))}
-        {row.lines.map(({ from, to }) => (
-          <path key={from} className="card-line" d={`M${from} ${row.line}H${to}`} />
-        ))}
+        <StillCards {...{ world, row, places, sizes, measures, trace, scenery }} now={world.now} lanes={noLanes} />
       </svg>
       <strong>{result}</strong>
     </section>

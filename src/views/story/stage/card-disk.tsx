@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { type Cell, isToken, type Token } from '../../../kernel/story';
 import { textWidth } from '../text-width';
-import { type CardProps, stepOf } from './card';
+import { type CardProps, isVeryWide, stepOf } from './card';
 import { aboveLine, type CellRow, cellsIn, cellsWithin, earlierMark } from './card-cells';
 import { type Line, lineOf } from './line-of-parts';
 import { eraClass, Mark } from './mark';
@@ -90,7 +90,7 @@ export function Disk(props: CardProps): JSX.Element {
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
   const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
   // A narrow card has no words meanwhile, and a very wide one has room before them. So the entry can move away from the name.
-  const canMove = row.form === 'narrow' || (hasTwoLines && !isStacked && box.width > 8 * sizes.name);
+  const canMove = row.form === 'narrow' || (hasTwoLines && !isStacked && isVeryWide(box, sizes));
   const aside = canMove ? Math.max(0, Math.min(2.3 * sizes.name, room - height * 0.7) - written) : 0;
   const isBetween = aside > 0 || (written > 2 * sizes.name && written < 0.4 * box.width);
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);

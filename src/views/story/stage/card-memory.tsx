@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import type { Sentence } from '../../../kernel/describe';
 import { isToken, type Place, type Token } from '../../../kernel/story';
 import { textWidth } from '../text-width';
-import type { CardProps } from './card';
+import { type CardProps, isVeryWide } from './card';
 import { type Line, lineOf } from './line-of-parts';
 import { Mark } from './mark';
 import { At, crown, Pieces, padlock, pauseBars, Sign } from './pieces';
@@ -69,7 +69,7 @@ function WideMemory({ box, row, sizes, name, place, before, words, top }: Memory
   );
   const beside = marks.pieces.length === 0 ? status : marks;
   // In a low card, the entry stands where the words are, unless it can move aside.
-  const isCovered = isWriting && (row.form === 'narrow' || (row.line - row.top < 60 && box.width <= 8 * sizes.name));
+  const isCovered = isWriting && (row.form === 'narrow' || (row.line - row.top < 60 && !isVeryWide(box, sizes)));
   return (
     <>
       <text className="card-name" x={left} y={baseline.toFixed(1)} fontSize={sizes.name}>

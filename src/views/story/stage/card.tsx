@@ -46,6 +46,9 @@ export const Card = memo(function Card(props: CardProps): JSX.Element {
 export const stepOf = ({ role, life }: Place, { step }: Sizes): number =>
   role === 'leads' && life === 'up' ? step : 0;
 
+/** An entry that is being written fits between its name and its words. */
+export const isVeryWide = ({ width }: Box, { name }: Sizes): boolean => width > 8 * name;
+
 export const cardClass = (place: Place): string =>
   isDown(place) ? 'card-down' : place.life === 'paused' ? 'card-paused' : `card-${place.role}`;
 

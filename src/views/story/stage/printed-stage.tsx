@@ -4,7 +4,7 @@ import type { ProtocolEntry } from '../../../kernel/entry';
 import type { Instant } from '../../../kernel/ids';
 import type { Tally } from '../../../kernel/story';
 import { at } from '../../../kernel/vector';
-import { hasCutLink, nameIn } from '../../../kernel/world';
+import { hasCutLink } from '../../../kernel/world';
 import type { AnyTrace, AnyWorld } from '../../../player/contract';
 import { worldOf } from '../../../player/selectors';
 import { stepAt } from '../../../player/timeline';
@@ -15,8 +15,7 @@ import { shownTally } from '../talk/places-of';
 import { QuorumMarks } from '../talk/quorum-marks';
 import { sayingSizes } from '../talk/saying';
 import { textWidth } from '../text-width';
-import { voteBefore } from './before';
-import { Card, stepOf } from './card';
+import { stepOf } from './card';
 import { type CrowdLook, crowdLabel } from './crowd';
 import { Cuts } from './cuts';
 import { type Flight, flightsIn, placeOf, textsOf } from './flights';
@@ -25,6 +24,7 @@ import { Mark } from './mark';
 import { Messages, markOf } from './messages';
 import { sceneries } from './scenery';
 import { sizes as allSizes } from './sizes';
+import { StillCards } from './still-cards';
 import { useRow } from './use-row';
 import { translateTo, waysOver } from './ways';
 
@@ -56,7 +56,6 @@ export function PrintedStage({
   title,
   hasClaim = false,
 }: PrintedStageProps): JSX.Element {
-  const words = useWords();
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = world.processes.map((process) => story.place(process, world));
@@ -89,15 +88,7 @@ export function PrintedStage({
       <Crowd flights={faint} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
       <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
       <Cuts {...{ held, losses, sky }} />
-      {scenery && <scenery.Picture {...{ world, row, places, sizes, measures, trace, now }} />}
-      {(scenery ? [] : row.boxes).map((box, i) => {
-        const place = places[i] as (typeof places)[number];
-        const before = voteBefore(run.telling.lanes[i], place, now);
-        return <Card key={box.id} {...{ box, row, sizes, place, before, words }} name={nameIn(world, box.id)} />;
-      })}
-      {row.lines.map(({ from, to }) => (
-        <path key={from} className="card-line" d={`M${from} ${row.line}H${to}`} />
-      ))}
+      <StillCards {...{ world, row, places, sizes, measures, trace, now, scenery }} lanes={run.telling.lanes} />
     </svg>
   );
 }
