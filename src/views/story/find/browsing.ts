@@ -1,2 +1,4 @@
+import { createStore } from 'zustand/vanilla';
+
 /** Whether the entrance should open with the list of all runs, and not with its questions. */
-export const browsing = { isWanted: false };
+export const browsing = createStore(() => false);

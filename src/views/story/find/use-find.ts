@@ -52,13 +52,11 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
   const { registry } = workshop;
   const player = usePlayerStore();
   const groups = useMemo(() => groupsOf(registry), [registry]);
-  const [query, setQuery] = useState(browsing.isWanted ? '' : last.query);
+  const [query, setQuery] = useState(browsing.getState() ? '' : last.query);
   const [opened, setOpened] = useState(() =>
-    browsing.isWanted ? groupNear(player.getState(), groups, registry) : last.group,
+    browsing.getState() ? groupNear(player.getState(), groups, registry) : last.group,
   );
-  useEffect(() => {
-    browsing.isWanted = false;
-  }, []);
+  useEffect(() => browsing.setState(false), []);
   const [moved, activate] = useState<number | null>(null);
   const [isRefused, setRefused] = useState(false);
   const [isEntered, setEntered] = useState(false);

@@ -21,7 +21,7 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
   const isNoticed = useIsNoticed();
   const find = (): void => player.getState().openDialog('picker');
   const browse = (): void => {
-    browsing.isWanted = true;
+    browsing.setState(true);
     find();
   };
   if (kind === 'projector') return null;
