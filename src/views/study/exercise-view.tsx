@@ -7,7 +7,6 @@ import { Answered, Decided } from './answered';
 import { Asking } from './asking';
 import { Striving } from './striving';
 import { useSpeech } from './use-study';
-import { actsIn } from './verdict';
 
 interface ExerciseProps {
   readonly exercise: Exercise;
@@ -39,8 +38,7 @@ export function ExerciseView({ exercise, given, isAssigned, answer, children }: 
     );
   const prompt = isAnswered(exercise, given) ? undefined : prompts[given.length];
   if (prompt === undefined) return <Answered {...{ exercise, given }}>{children}</Answered>;
-  if (kind === 'goal')
-    return <Striving {...{ entry, prompt, answer }} way={isAssigned ? [] : actsIn(exercise, speech)} />;
+  if (kind === 'goal') return <Striving {...{ entry, prompt, answer }} solved={isAssigned ? null : exercise} />;
   const [mine] = given;
   const reason =
     kind !== 'server' && mine ? t('study.youSaid', { answer: answerText(prompts[0], mine, speech) }) : undefined;

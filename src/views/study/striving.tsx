@@ -1,5 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
+import type { Sentence } from '../../kernel/describe';
 import { stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import type { AnyTrace, PlayerState } from '../../player/contract';
@@ -7,6 +8,7 @@ import { commandLines } from '../../player/scenario-text';
 import { currentTrace, runUpTo, worldAtPlayhead } from '../../player/selectors';
 import { lastStep } from '../../player/timeline';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
+import type { Exercise } from '../../study/exercise';
 import { firstPast } from '../../study/probe';
 import { PartitionDialog } from '../story/menu/partition-dialog';
 import { StoryStage } from '../story/stage/story-stage';
@@ -21,10 +23,20 @@ import { openPlayer } from './study-player';
 import { useKeys } from './use-keys';
 import { useOwnPlayer } from './use-run';
 import { useSay } from './use-study';
+import { actsIn } from './verdict';
 
 interface StrivingProps extends AskingProps {
-  /** One way to the goal, as sentences. Empty if the user gets no hints. */
-  readonly way: readonly string[];
+  /** It has one way to the goal. Null if the user gets no hints. */
+  readonly solved: Exercise | null;
+}
+
+/** Hints are on offer after the first failed attempt. */
+interface Hints {
+  /** One way to the goal, act by act. */
+  readonly way: readonly Sentence[];
+  readonly shown: number;
+  /** The attempt in which the user has asked for the last hint. A later one gets its own verdict. */
+  readonly attempt: AnyTrace | null;
 }
 
 /** "Make it happen": the user acts until the run meets the goal. */
@@ -36,7 +48,7 @@ export function Striving(props: StrivingProps): JSX.Element {
   );
 }
 
-function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
+function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const player = usePlayerStore();
@@ -48,15 +60,16 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
   const hasActed = usePlayer(({ undoable }) => undoable.length > 0);
   const isSplitting = usePlayer(({ dialog }) => dialog === 'partition');
   const isSpoiled = usePlayer((state) => prompt.isSpoiled?.(currentTrace(state)) === true);
-  const [hints, setHints] = useState(0);
-  // The attempt in which the user has asked for the last hint. A later one gets its own verdict.
-  const [hinted, setHinted] = useState<AnyTrace | null>(null);
-  const isHinted = usePlayer((state) => currentTrace(state) === hinted);
-  const [hasFailed, setFailed] = useState(false);
-  if (hasActed && (isOver || isSpoiled) && !hasFailed) setFailed(true);
+  const [hints, setHints] = useState<Hints | null>(null);
+  if (hints === null && solved !== null && hasActed && (isOver || isSpoiled))
+    setHints({ way: actsIn(solved), shown: 0, attempt: null });
+  const { way = [], shown = 0, attempt } = hints ?? {};
+  const isHinted = usePlayer((state) => currentTrace(state) === attempt);
   const progress = (): string => {
-    if (hints > 0 && (!hasActed || isHinted))
-      return t('study.goal.way', { hasActed, hints, all: way.length, acts: way.slice(0, hints).join(' ') });
+    if (shown > 0 && (!hasActed || isHinted)) {
+      const acts = way.slice(0, shown).map((act) => t(act));
+      return t('study.goal.way', { hasActed, hints: shown, all: way.length, acts: acts.join(' ') });
+    }
     if (!hasActed || !scene) return t('study.how.goal');
     if (isSpoiled) return t('study.goal.spoiled');
     if (!isOver) return t(scene.claim.says);
@@ -73,10 +86,8 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
       if (prompt.accepts(commands)) answer(commands);
     });
   });
-  const showHint = (): void => {
-    setHints(Math.min(hints + 1, way.length));
-    setHinted(currentTrace(player.getState()));
-  };
+  const showHint = (): void =>
+    setHints({ way, shown: Math.min(shown + 1, way.length), attempt: currentTrace(player.getState()) });
   const startAgain = (): void => {
     player.getState().pause();
     while (player.getState().undoable.length > 0) player.getState().undo();
@@ -97,7 +108,7 @@ function Goal({ entry, prompt, answer, way }: StrivingProps): JSX.Element {
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">
         {isNoticed ? <NoticeLine /> : <p className="study-caption">{progress()}</p>}
-        {hasFailed && way.length > 0 && (hints < way.length || (hasActed && !isHinted)) && (
+        {way.length > 0 && (shown < way.length || (hasActed && !isHinted)) && (
           <button type="button" className="study-link" data-testid="study-hint" onClick={showHint}>
             {t('study.goal.hint')}
           </button>

@@ -1,3 +1,4 @@
+import type { Sentence } from '../../kernel/describe';
 import { at, slice, toArray } from '../../kernel/vector';
 import { tell } from '../../story/telling';
 import { type Exercise, type Speech, type Wording, worded } from '../../study/exercise';
@@ -29,8 +30,10 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
     const remark = why && !verdicts[1] ? t('reason', { reason: answerText(why, why.answer, speech) }) : '';
     return { claim: t(remark === '' ? 'right' : 'half', { says }), reason, remark };
   }
-  if (exercise.kind === 'goal')
-    return { claim: says, reason, remark: t('commands', { commands: actsIn(exercise, speech).join(' ') }) };
+  if (exercise.kind === 'goal') {
+    const acts = actsIn(exercise).map((act) => speech.words(act));
+    return { claim: says, reason, remark: t('commands', { commands: acts.join(' ') }) };
+  }
   const isOrder = prediction.input === 'order';
   // Alone, the text of an option is no sentence.
   const isBare = prediction.options.some(({ label }) => label === exercise.says);
@@ -60,13 +63,11 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
 }
 
 /** The way to a goal, as the story tells its acts. */
-export function actsIn({ entry, whole, prompts: [{ past }] }: Exercise, { words }: Speech): readonly string[] {
+export function actsIn({ entry, whole, prompts: [{ past }] }: Exercise): readonly Sentence[] {
   const scenes = toArray(tell(whole, entry.story).scenes);
-  return [...slice(whole.interventions, past.interventions.length)]
-    .flatMap(({ step }) => {
-      const scene = scenes.find((each) => each.step === step);
-      const done = at(whole.steps, step);
-      return scene?.claim.says ?? (done === undefined ? [] : entry.portrait.narrate(whole, done).slice(0, 1));
-    })
-    .map((sentence) => words(sentence));
+  return [...slice(whole.interventions, past.interventions.length)].flatMap(({ step }) => {
+    const scene = scenes.find((each) => each.step === step);
+    const done = at(whole.steps, step);
+    return scene?.claim.says ?? (done === undefined ? [] : entry.portrait.narrate(whole, done).slice(0, 1));
+  });
 }
