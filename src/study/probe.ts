@@ -16,11 +16,24 @@ import { filled } from './values';
 export type Test = (past: AnyTrace) => boolean;
 
 /** Reads conditions with `and` between them. */
-export function readTest(course: Course, { text, place }: Line): Tried<Test> {
-  const clauses = tryEach(filled(text, course.values).split(' and '), (clause) =>
-    readClause(course, { text: clause, place }),
-  );
-  return clauses.ok ? succeed((past) => clauses.value.every((holds) => holds(past))) : clauses;
+export function readTest(course: Course, line: Line): Tried<Test> {
+  const goal = readGoal(course, line);
+  return goal.ok ? succeed(goal.value.isReached) : goal;
+}
+
+/** A goal can ban acts. After such an act, it is spoiled. */
+export function readGoal(
+  course: Course,
+  { text, place }: Line,
+): Tried<Readonly<Record<'isReached' | 'isSpoiled', Test>>> {
+  const texts = filled(text, course.values).split(' and ');
+  const clauses = tryEach(texts, (clause) => readClause(course, { text: clause, place }));
+  if (!clauses.ok) return clauses;
+  const bans = clauses.value.filter((_, i) => texts[i]?.startsWith('without '));
+  return succeed({
+    isReached: (past) => clauses.value.every((holds) => holds(past)),
+    isSpoiled: (past) => bans.some((holds) => !holds(past)),
+  });
 }
 
 const comparisons: Readonly<Record<string, (a: string, b: string) => boolean>> = {

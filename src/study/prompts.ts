@@ -6,7 +6,7 @@ import { foresee } from '../player/foresee';
 import { type Course, follow } from './course';
 import { equalTo, type Option, type Prompt, sentence, type Wording } from './exercise';
 import { fail, succeed, type Tried, tryEach } from './mistake';
-import { firstPast, pastsOf, readTest, type Test } from './probe';
+import { firstPast, pastsOf, readGoal, readTest, type Test } from './probe';
 import { type Question, textsOf } from './question';
 import type { Line, Named } from './study-file';
 import { filled, shuffled, type Values } from './values';
@@ -179,22 +179,20 @@ function messageValues({ entry }: Course, past: AnyTrace): Values {
 
 /** The commands after `ask` are one way to the goal. They prove that there is one. */
 function goalOf({ question, asked, judged }: Staged): Tried<readonly Prompt[]> {
-  const goal = readTest(asked, question.goal);
+  const goal = readGoal(asked, question.goal);
   if (!goal.ok) return goal;
   const { place, text } = question.goal;
-  if (!goal.value(judged.trace) || goal.value(foresee(asked.trace, asked.entry)))
+  const { isReached, isSpoiled } = goal.value;
+  if (!isReached(judged.trace) || isReached(foresee(asked.trace, asked.entry)))
     return fail(place, text, 'study.expected.goal');
   const answer = judged.commands.slice(asked.commands.length).join('\n');
-  const bans = text.split(' and ').filter((clause) => clause.startsWith('without '));
-  const isFair = readTest(asked, { text: bans.join(' and '), place });
-  const isSpoiled = (past: AnyTrace): boolean => isFair.ok && !isFair.value(past);
   const reasons = tryEach(question.reasons, (reason) => readTest(asked, reason));
   if (!reasons.ok) return reasons;
   const whyNot = (past: AnyTrace): Wording | null => {
     const reason = question.reasons.find((_, i) => reasons.value[i]?.(past));
     return wordingOf(question, asked.values, reason ? 'why' : 'not', reason?.name);
   };
-  const prompt = { ...goalPrompt(asked, goal.value, place), ...openingOf(question, asked.values) };
+  const prompt = { ...goalPrompt(asked, isReached, place), ...openingOf(question, asked.values) };
   return succeed([{ ...prompt, answer, isSpoiled, whyNot }]);
 }
 
