@@ -50,24 +50,27 @@ export function withRulesOn(
   const read = entry.dialect.readSetup(asRead(entry.dialect.writeSetup({ ...run.setup, rulesOff: [] })));
   const dropped = ['rules', 'summary', ...(read.ok ? [] : read.problems.map(({ path }) => path[0]))];
   const fields = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !dropped.includes(key)));
-  const sourceOf = (lines: readonly string[]): ScenarioSource => ({
+  const sourceOf = (lines: readonly string[], more = {}): ScenarioSource => ({
     id: 'found-with-rules',
-    parts: { fields: { ...fields, title }, firstLine: 1, lines },
+    parts: { fields: { ...fields, title, ...more }, firstLine: 1, lines },
   });
-  const failingLine = (lines: readonly string[]): number | undefined =>
-    openScenario(sourceOf(lines), { entries: [entry] }).problem?.place?.line;
+  const open = (lines: readonly string[]) => openScenario(sourceOf(lines), { entries: [entry] });
   const trace = repeat(entry.protocol, run);
   // A rule can make a commit later. An act that waited for it would come later too, and the timing would seem to be the cure.
   const written = writeActs(trace, entry, [], { milestones: false });
-  const acts = written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1);
-  let lines = failingLine(acts) === undefined ? acts : commandLines(trace, entry);
-  for (let line = failingLine(lines); line !== undefined && line <= lines.length; line = failingLine(lines))
-    lines = lines.toSpliced(line - 1, 1);
-  const source = sourceOf(lines);
-  const opened = openScenario(source, { entries: [entry] });
+  let lines: readonly string[] = written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1);
+  let opened = open(lines);
+  if (opened.problem?.place) {
+    lines = commandLines(trace, entry);
+    opened = open(lines);
+  }
+  while (opened.problem?.place && opened.problem.place.line <= lines.length) {
+    lines = lines.toSpliced(opened.problem.place.line - 1, 1);
+    opened = open(lines);
+  }
   // The summary says that no property is broken.
   const isSafe = opened.ok && foresee(opened.trace, entry).violations.length === 0;
-  return isSafe && summary ? { ...source, parts: { ...source.parts, fields: { ...fields, title, summary } } } : source;
+  return sourceOf(lines, isSafe && summary ? { summary } : {});
 }
 
 /** The acts of a run in plain words. */
