@@ -11,16 +11,15 @@ import { say } from './say';
 
 export const repairRules: readonly string[] = ['entry-missing', 'looks-further-back'];
 
-/**
- * The entries that a leader has asked a server about and that are different there, the newest question first. A log that is only
- * too short does not count, unless the caller wants every refusal.
- */
-export function conflictsOf(
-  { past, step }: Pick<Event, 'past' | 'step'>,
-  server: ProcessId,
-  isEvery = false,
-): readonly number[] {
-  const found: number[] = [];
+interface Refusal {
+  readonly index: number;
+  /** The server has another entry there. Otherwise its log is only too short. */
+  readonly isConflict: boolean;
+}
+
+/** The entries that a leader has asked a server about in vain, the newest question first. */
+function refusalsOf({ past, step }: Pick<Event, 'past' | 'step'>, server: ProcessId): readonly Refusal[] {
+  const found: Refusal[] = [];
   for (let index = step.index; index >= 0; index--) {
     const { occurrence, effects } = at(past.steps, index) ?? step;
     const isAnswer = occurrence.type === 'event' && occurrence.process === server;
@@ -28,12 +27,15 @@ export function conflictsOf(
       if (effect.type === 'reach' && effect.milestone === 'leaderElected') return found;
       if (!isAnswer) continue;
       if (effect.type === 'send' && effect.message.type === 'Appended') return found;
-      if (effect.type === 'because' && effect.rule === 'entry-missing' && (isEvery || effect.facts.own !== null))
-        found.push(Number(effect.facts.index));
+      if (effect.type === 'because' && effect.rule === 'entry-missing')
+        found.push({ index: Number(effect.facts.index), isConflict: effect.facts.own !== null });
     }
   }
   return found;
 }
+
+export const conflictsOf = (event: Pick<Event, 'past' | 'step'>, server: ProcessId): readonly Refusal[] =>
+  refusalsOf(event, server).filter(({ isConflict }) => isConflict);
 
 /** A server has another entry before the new ones. However often it refuses, only the first time is news. */
 export function refusedEntries(event: Event, facts: Facts): Claim | null {
@@ -50,7 +52,8 @@ export function refusedEntries(event: Event, facts: Facts): Claim | null {
 export function stepsBack(event: Event, { from, next }: Facts): Claim | null {
   const { world, actor } = event;
   const server = Number(from) as ProcessId;
-  const first = conflictsOf(event, server).length > 0 ? conflictsOf(event, server, true).at(-1) : undefined;
+  const refusals = refusalsOf(event, server);
+  const first = refusals.some(({ isConflict }) => isConflict) ? refusals.at(-1)?.index : undefined;
   const index = Number(next);
   const [own, other] = [contextOf(processOf(world, actor)), processOf(world, server)];
   if (first === undefined || index === 0 || own === null || other === undefined) return null;
