@@ -112,12 +112,12 @@ const isFirstIn =
 function rankIn(trace: AnyTrace, scenes: readonly Scene[]): (scene: Scene) => number {
   const isFirst = isFirstIn(scenes);
   return (scene) => {
-    const { tone, isKey, contest, chapter } = scene.claim;
+    const { tone, isKey, contest } = scene.claim;
     const before = scenes[scenes.indexOf(scene) - 1];
     if (tone === 'broken') return 4;
     // If a scenario gives one sentence a chapter of its own, that is a picture to keep.
     const after = scenes[scenes.indexOf(scene) + 1];
-    if (chapter?.id === 'story.plain' && after?.claim.chapter !== null) return 3.5;
+    if (scene.isTitled && after?.claim.chapter !== null) return 3.5;
     if (scene === scenes.at(-1)) return 3;
     // A second sentence about the same moment would have the same picture.
     if (isKey && isFirst(scene)) return before?.claim.isKey === true ? 1 : 3;

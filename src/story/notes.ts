@@ -42,5 +42,5 @@ function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim }: Sce
   const plain = (part: string) => ({ id: 'story.plain', values: { text: part } });
   const [because, chapter] = [rest, title.exec(whole)?.[1]].map((part) => part && plain(part));
   const own = { says: plain(first), because: because || null, chapter: chapter || claim.chapter };
-  return { step, at, claim: { ...claim, ...pointer, ...own, contest: null } };
+  return { step, at, isTitled: chapter !== undefined, claim: { ...claim, ...pointer, ...own, contest: null } };
 }
