@@ -19,7 +19,7 @@ import { withSecond } from '../story/find/use-search';
 import { assumptionsOf, type Decision, decisionTexts } from './decision';
 import { actSentences, scenarioOf, withRulesOn } from './found-run';
 import type { Job, Report } from './job';
-import { inquiryAbout, planned, subjectOf } from './plan';
+import { inquiryAbout, planned, subjectOf, whyNot } from './plan';
 import { givenText, harmText, lengthText } from './row-words';
 import { searchAll } from './rules-table';
 import { rulesTitle, ruleText, toPlay } from './words';
@@ -253,11 +253,23 @@ describe('the table of rules', () => {
   it.each([
     ['epoch-promise', null],
     ['new-leader-quorum', 'The search assumes disks that already have data'],
-    ['resign-before-rollover', 'The search assumes “initialCounter: 4294967295”, one order of messages'],
+    [
+      'resign-before-rollover',
+      'The search assumes a counter in the zxid that is about to overflow, one order of messages',
+    ],
   ])('says what the trial of %s takes for granted', (rule, given) => {
     const { subject, inquiry } = clusterOf('zookeeper', {});
     expect(givenText(planned(subject, { ...inquiry, rule }), rule, t)).toBe(given);
   });
+
+  it.each(models.map((model) => [model.protocol.id, model] as const))(
+    'has words for each setting of %s',
+    (id, model) => {
+      const { subject, inquiry } = clusterOf(id, {});
+      for (const rule of Object.keys(model.trials).filter((each) => whyNot(model, each) === null))
+        expect(givenText(planned(subject, { ...inquiry, rule }), rule, t) ?? '').not.toContain('.given.');
+    },
+  );
 
   it('postpones a long search until the short ones have ended, and starts none after it is cancelled', () => {
     const questions = ['long', 'short'].map((protocol) => ({ start: { setup: { protocol } } }) as Question);

@@ -39,20 +39,20 @@ export function lengthText({ model, hasOpening, isSettled }: Planned, { steps, r
 }
 
 /** What the trial of a rule takes for granted. Null if it is an ordinary cluster, and messages come in any order. */
-export function givenText({ model, sizes, bounds }: Planned, rule: RuleId, t: Translate): string | null {
+export function givenText({ entry, model, sizes, bounds }: Planned, rule: RuleId, t: Translate): string | null {
   const trial = model.trials[rule] ?? {};
   const { disks, ...fields } = ('fields' in trial && trial.fields) || {};
   const settings = settingsIn(Object.fromEntries(Object.entries(fields).filter(([key]) => !(key in sizes))));
   const givens = [
     ...(disks === undefined ? [] : [t('check.table.disks')]),
-    ...settings,
+    ...settings.map(([key, value]) => t(`${entry.portrait.catalogue}.given.${key}`, { value })),
     ...(bounds.detours === null ? [] : [t('check.table.order', { count: bounds.detours })]),
   ];
   return givens.length === 0 ? null : t('check.table.given', { givens });
 }
 
-/** Fields of a front matter as the user would write them, without `config`: “batch: 1”. */
-const settingsIn = (fields: object, within = ''): readonly string[] =>
+/** The values in a front matter by their paths, without `config`. */
+const settingsIn = (fields: object, within = ''): readonly (readonly [string, string | number])[] =>
   Object.entries(fields).flatMap(([key, value]) =>
-    typeof value === 'object' ? settingsIn(value, key === 'config' ? '' : `${key}.`) : `“${within}${key}: ${value}”`,
+    typeof value === 'object' ? settingsIn(value, key === 'config' ? '' : `${key}.`) : [[within + key, value] as const],
   );
