@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
+import { actorOf, worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
-import { at, toArray } from '../../../../kernel/vector';
+import { at, slice, toArray } from '../../../../kernel/vector';
 import { hasCutLink, nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about, claim, news } from '../../../shared/story';
@@ -114,15 +114,29 @@ function triedBefore({ past, step }: Event) {
 
 /** A second vote in one term. Only a rule that is off allows it. */
 export function toldSecondVote({ past, step, world, actor }: Event, candidate: ProcessId, term: number): Claim | null {
-  if (!world.setup.rulesOff.includes('one-vote-a-term')) return null;
-  const before = processOf(worldAt(past, step.index - 1), actor)?.disk.stable;
-  if (before?.term !== term || before.votedFor === null || before.votedFor === candidate) return null;
+  if (!world.setup.rulesOff.some((rule) => rule === 'one-vote-a-term' || rule === 'vote-on-disk')) return null;
+  const kept = processOf(worldAt(past, step.index - 1), actor)?.disk.stable;
+  const remembered = kept?.term === term ? kept.votedFor : null;
+  const first = remembered ?? firstVoteOf({ past, step, actor }, term);
+  if (first === null || first === candidate) return null;
   return claim(say('claim.votesAgain', { voter: nameIn(world, actor), name: nameIn(world, candidate), term }), news, {
-    ...{
-      because: say('because.votesAgain', { first: nameIn(world, before.votedFor) }),
-      about: about(actor, candidate),
-    },
+    because: say(remembered === null ? 'because.forgotVote' : 'because.votesAgain', { first: nameIn(world, first) }),
+    about: about(actor, candidate),
   });
+}
+
+/** Who has got a vote of this server in a term, even if the server no longer knows. */
+function firstVoteOf({ past, step, actor }: Omit<Event, 'world'>, term: number): ProcessId | null {
+  for (const each of slice(past.steps, 0, step.index))
+    for (const effect of actorOf(each) === actor ? each.effects : [])
+      if (
+        effect.type === 'send' &&
+        effect.message.type === 'Vote' &&
+        effect.message.granted &&
+        effect.message.term === term
+      )
+        return effect.to;
+  return null;
 }
 
 /** A vote that the candidate needs and can use. The voter has it on disk, and the candidate has not heard of it yet. */

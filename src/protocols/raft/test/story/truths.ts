@@ -91,7 +91,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
   ...{ 'claim.campaigns': campaigns, 'claim.again': campaigns, 'claim.rivals': campaigns },
   'claim.votes': campaigns,
   'claim.enoughVotes': campaigns,
-  'claim.votesAgain': (moment) => !areOn(moment, 'one-vote-a-term'),
+  'claim.votesAgain': (moment) => !areOn(moment, 'one-vote-a-term', 'vote-on-disk'),
   'claim.removed': (moment, values) =>
     campaigns(moment, values) &&
     !votersIn(moment.past.head.world).some((id) => id === named(moment.past.head.world, values.name)?.id),
