@@ -1,10 +1,9 @@
 import { assert } from '../../kernel/assert';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
-import { inFlight } from '../../kernel/intervene';
 import type { Goal } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
-import { actorOf, repeat, worldAt } from '../../kernel/run';
+import { actorOf, repeat } from '../../kernel/run';
 import type { Recipe } from '../../kernel/trace';
 import { at, slice } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
@@ -12,6 +11,7 @@ import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
 import { asRead } from '../../player/front-matter-text';
+import { messageAct } from '../../player/message-act';
 import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
@@ -88,13 +88,10 @@ export function actSentences({ entry, run }: Pick<FoundRun, 'entry' | 'run'>): r
       const message = sentJustBefore(trace, step, act.process);
       return message === undefined ? said('crash', { name }) : said('crashAfter', { name, message });
     }
-    const packet = 'message' in act && inFlight(worldAt(trace, step - 1)).find(({ id }) => id === act.message);
-    if (packet && packet.parcel.type === 'message') {
-      const ends = { from: nameIn(trace, packet.from), to: nameIn(trace, packet.to) };
-      return said(act.type, { ...ends, message: entry.portrait.message(packet.parcel.message, trace.setup).name });
-    }
     const done = at(trace.steps, step);
-    return done === undefined ? [] : entry.portrait.narrate(trace, done).slice(0, 1);
+    return (
+      messageAct(trace, step, entry) ?? (done === undefined ? [] : entry.portrait.narrate(trace, done).slice(0, 1))
+    );
   });
 }
 

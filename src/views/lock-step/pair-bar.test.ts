@@ -31,6 +31,14 @@ it('the acts that only one run has had are separate sentences, not commands', ()
   );
 });
 
+it('an act on a message names that message', () => {
+  const player = playerOf('---\nservers: 3\n---\nrun settled\nS3 create /a\ndelay PROPOSAL S3 -> S1 by 50ms\n');
+  player.getState().toEnd();
+  const state = player.getState();
+  const [, ...late] = commandsAfter(currentTrace(state), beforeFirst, state.entry);
+  expect(actsText(late, state, t)).toBe('PROPOSAL from S3 to S1 is slow.');
+});
+
 it('two runs differ in their messages if only one sends its Yes before the disk has it', () => {
   const flightsOf = (rules: string) => {
     const timing = 'timing: {latency: 2ms, disk: 1ms}';
@@ -90,6 +98,8 @@ describe('the sentence about two runs', () => {
     const open = [{ ...cell, label: '1.1', committed: false }];
     const state = between('S2', { ...saying('follows S5'), cells: open }, { ...saying('follows S5'), cells: short });
     expect(differenceText([state], t)).toBe('Only in run 2 does the card of S2 show “1.1” as final.');
+    const behind = between('S3', saying('follows S5'), { ...saying('follows S5'), cells: open });
+    expect(differenceText([state, behind], t)).toBe('S3 has “1.1” only in run 2. S2 differs too.');
     const newer = between('S2', saying('follows S5'), { ...saying('follows S5'), cells: open });
     expect(differenceText([newer], t)).toBe('S2 has “1.1” only in run 2.');
     const writing = (writes: string) => ({ ...saying('follows S5'), cells: [{ ...cell, label: '1.1', writes }] });

@@ -6,8 +6,10 @@ import { sentenceOfAct } from '../../player/command-text';
 import type { PlayerState } from '../../player/contract';
 import { type Difference, isSameNetwork, type Two } from '../../player/differences';
 import { declineOffer, endLockStep, setMirrored, takeOffer } from '../../player/lock-step';
+import { messageAct } from '../../player/message-act';
 import { isAboutBoth } from '../../player/opening';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
+import { currentTrace } from '../../player/selectors';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
@@ -161,7 +163,11 @@ export function differenceText(
     return t(`lock-step.${id}`, { ...values, name, others: listed(others), count: others.length });
   };
   if (clearest !== undefined) return say('differs', clearest.name, { first: clearest.first, second: clearest.second });
-  return diskText(differences, t, say) ?? t('lock-step.differ', { names: listed(names), count: names.length });
+  return (
+    diskText(differences, t, say) ??
+    finalText(differences, t, say) ??
+    t('lock-step.differ', { names: listed(names), count: names.length })
+  );
 }
 
 type Say = (id: string, name: string, values: Parameters<Translate>[1]) => string;
@@ -174,7 +180,9 @@ const listed = (names: readonly string[]): readonly string[] =>
 
 /** The first of these acts of a run, in sentences. */
 export function actsText(acts: Acts, state: PlayerState, t: Translate): string {
-  const says = acts.slice(0, mostActs).flatMap(({ step }) => sentenceOfAct(state, step) ?? []);
+  const says = acts
+    .slice(0, mostActs)
+    .flatMap(({ step }) => messageAct(currentTrace(state), step, state.entry) ?? sentenceOfAct(state, step) ?? []);
   const [first = '', ...others] = says.map(({ id, values }) => t(id, values));
   const and = (before: string, next: string): string =>
     t('lock-step.acts.and', { before: before.replace(/[.。]$/, ''), next });
@@ -182,8 +190,8 @@ export function actsText(acts: Acts, state: PlayerState, t: Translate): string {
 }
 
 /**
- * What one process has on disk in only one of the runs, or what it has there instead. If it has the same in both, what it knows to
- * be committed. A doubt about a write would contradict a headline that calls it committed. Null if all disks are the same.
+ * What one process has on disk in only one of the runs, or what it has there instead.
+ * A doubt about a write would contradict a headline that calls it committed. Null if all disks are the same.
  */
 function diskText(differences: readonly Difference[], t: Translate, say: Say): string | null {
   for (const { name, places } of differences) {
@@ -195,6 +203,13 @@ function diskText(differences: readonly Difference[], t: Translate, say: Say): s
     if (first.length > 0 && second.length > 0) return say('differs', name, { first, second });
     if (first.length + second.length > 0)
       return say('only', name, { parts: [...first, ...second], number: first.length > 0 ? 1 : 2 });
+  }
+  return null;
+}
+
+/** An entry that a process knows to be committed in only one of the runs. */
+function finalText(differences: readonly Difference[], t: Translate, say: Say): string | null {
+  for (const { name, places } of differences) {
     const [known = [], alsoKnown = []] = places.map(({ cells }) => cells.filter(({ committed }) => committed));
     const [number, more] = known.length > alsoKnown.length ? [1, known] : [2, alsoKnown];
     const { called, label = '' } = more.at(-1) ?? {};
