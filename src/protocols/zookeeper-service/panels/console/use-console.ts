@@ -3,7 +3,7 @@ import { useWords } from '../../../../i18n/use-words';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { ProtocolTypes } from '../../../../kernel/protocol';
 import { rewind } from '../../../../kernel/run';
-import type { Screen, Shell } from '../../../../kernel/shell';
+import type { Printed, Screen, Shell } from '../../../../kernel/shell';
 import { last } from '../../../../kernel/vector';
 import { nameIn } from '../../../../kernel/world';
 import type { AnyTrace, PlayerState } from '../../../../player/contract';
@@ -27,7 +27,7 @@ import { serviceTrace } from '../service-run';
 /** The player does not know the types of the protocol. The console opens only for its runs. */
 const shell = zkCli as unknown as Shell<ProtocolTypes>;
 
-/** What the console says by itself. It is no part of the run, so the next line replaces it. */
+/** A complaint, or a help with typing. The next line replaces it. */
 export interface Aside {
   readonly text: string;
   readonly isError: boolean;
@@ -63,10 +63,12 @@ export function useConsole(): Console {
     ...noMemory,
     history: screen.printed.flatMap(({ process, prompt, text }) => (process === user && prompt !== null ? text : [])),
   }));
-  const printed = useMemo(
-    () => withFaults(shownOf(screen.printed, memory), trace, player.getState().entry, user),
-    [screen, memory, trace, player, user],
-  );
+  /** What the console has answered by itself, which is no part of the run. */
+  const [own, setOwn] = useState<readonly Printed[]>([]);
+  const printed = useMemo(() => {
+    const ofRun = withFaults(shownOf(screen.printed, memory), trace, player.getState().entry, user);
+    return [...ofRun, ...own.filter((each) => each.step <= step)].toSorted((a, b) => a.step - b.step);
+  }, [screen, memory, trace, player, user, own, step]);
   const [aside, setAside] = useState<Aside | null>(null);
   const say = (lines: readonly string[]): void => setAside({ text: lines.join('\n'), isError: false });
 
@@ -92,6 +94,12 @@ export function useConsole(): Console {
   const enter = (line: string, isSlow: boolean): boolean => {
     const { entry, openDialog } = player.getState();
     const read = readShellLine(line, { shell, entry, trace, user, memory });
+    const answer = (lines: readonly string[]): void =>
+      setOwn([
+        ...own,
+        { step, process: user, prompt: screen.prompt, text: line },
+        { step, process: user, prompt: null, text: lines.join('\n') },
+      ]);
     setAside(null);
     if (read.type === 'command' && !run(read.command, isSlow)) return false;
     if (read.type === 'user') choose(read.user);
@@ -100,9 +108,9 @@ export function useConsole(): Console {
       run(shell.commandFor('close', trace.head.world, user), isSlow);
       openDialog(null);
     }
-    if (read.type === 'says' && read.lines.length > 0) say(read.lines);
+    if (read.type === 'says' && read.lines.length > 0) answer(read.lines);
     if (read.type === 'help')
-      say([
+      answer([
         ...entry.dialect.requests.map(({ form }) => form),
         '',
         t('zookeeper.service.panel.console.names', {

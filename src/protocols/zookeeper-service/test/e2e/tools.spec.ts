@@ -67,6 +67,9 @@ test.describe('on the story page', () => {
     const [log, help] = [dialog.getByRole('log'), dialog.locator('pre').last()];
     const topOf = async (part: typeof log): Promise<number> => (await part.boundingBox())?.y ?? 0;
     await expect.poll(async () => (await topOf(help)) - (await topOf(log))).toBeGreaterThanOrEqual(0);
+    await dialog.getByRole('textbox').fill('ls /');
+    await page.keyboard.press('Enter');
+    await expect(log).toContainText(/help.*setAcl.*ls \//s);
   });
 });
 
