@@ -57,6 +57,11 @@ it('the stage shows the changed znode of a large tree, and counts the others', (
   expect(words).toContain(`and ${10_000 - shown.length} more`);
 });
 
+it('in a full tree, znodes that were deleted earlier make room for those that exist', () => {
+  const deletions = ['0', '1', '2'].map((number) => `A delete /q/n-000000000${number}\nrun settled`);
+  expect(wordsOf('{/q: {children: 100}}', deletions.join('\n')).match(/deleted by A/g)).toHaveLength(1);
+});
+
 it('the countdown of a silent client ends when its session expires', () => {
   const trace = runOf('{}', 'pause A').trace as Trace<Service>;
   const expiry = trace.milestones.tail.find(({ milestone }) => milestone === 'sessionExpired');

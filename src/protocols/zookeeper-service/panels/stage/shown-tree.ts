@@ -42,7 +42,10 @@ const isOwn = (path: string): boolean => !`${path}/`.startsWith('/zookeeper/');
 const isBelow = (path: string, above: string): boolean =>
   path !== above && (above === '/' || path.startsWith(`${above}/`));
 
-/** At most `room` znodes: first those that have just changed, then the watched ones. The work does not grow with the tree. */
+/**
+ * At most `room` znodes: first those that have just changed, then the watched ones, and last those that an earlier transaction has
+ * deleted. The work does not grow with the tree.
+ */
 export function shownTree(world: World<Service>, teller: ServerContext, room: number): ShownTree {
   const { tree, applied, stable } = teller;
   const servers = world.processes.flatMap((process) => serverOf(process) ?? []);
@@ -63,7 +66,13 @@ export function shownTree(world: World<Service>, teller: ServerContext, room: nu
   while (root !== '/' && !(all.some((path) => isBelow(path, root)) && all.every((path) => !isBeside(path, root))))
     root = parentPath(root);
   const above = root === '/' ? 0 : root.split('/').length - 1;
-  const others = all.filter((path) => isBelow(path, root));
+  const isLongGone = (path: string): boolean =>
+    findNode(tree, path) === null &&
+    changes.find((change) => change.path === path)?.txn !== changes[0]?.txn &&
+    !watched.includes(path);
+  const others = all
+    .filter((path) => isBelow(path, root))
+    .toSorted((a, b) => Number(isLongGone(a)) - Number(isLongGone(b)));
   const count = tree.count - emptyTree.count - above;
   const isFull = others.length > room || count > room;
   const paths = others.slice(0, isFull ? room - 1 : room).toSorted(inTreeOrder);
