@@ -83,16 +83,17 @@ test('after an act, a click on the process stops time and shows its verbs again'
   await expect(undo(page)).toContainText('write to S5');
 });
 
-test('a request says which field is missing', async ({ page }) => {
+test('a request begins with an example, and a wrong one says what is expected and is not lost', async ({ page }) => {
   await openStory(page);
   await page.locator('[data-process="S5"]').click();
   await page.locator('[data-verb="more"]').click();
-  const form = page.getByTestId('request-form');
-  await form.getByRole('button').click();
-  const path = form.getByLabel('Path');
-  await expect(path).toBeFocused();
-  expect(await path.evaluate((field: HTMLInputElement) => field.validationMessage)).toContain('Path');
-  await path.fill('/mine');
+  const field = page.getByTestId('request-form').getByRole('textbox');
+  await expect(field).toHaveValue('/a "x"');
+  await field.fill('/a x y');
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('notice')).toContainText('Expected');
+  await expect(field).toHaveValue('/a x y');
+  await field.fill('/mine');
   await page.keyboard.press('Enter');
   await expect(claim(page)).toContainText('create /mine');
 });

@@ -2,7 +2,6 @@ import { type FormEvent, type JSX, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { VerbHelp } from '../../../kernel/dialect';
 import { verbatim } from '../../controls';
-import { fieldsOf, requestLine, verbOf } from './request-line';
 
 interface RequestFormProps {
   readonly process: string;
@@ -10,56 +9,44 @@ interface RequestFormProps {
   send(line: string): void;
 }
 
-/** Builds any request that the protocol knows. If a field is missing, the browser says which one. */
+/** The verb of a request, and all that follows it. */
+const partsOf = (request: string): readonly string[] => request.split(/ (.*)/);
+
+/** Sends any request that the protocol knows. The field begins with an example, and the form of the request is below it. */
 export function RequestForm({ process, verbs, send }: RequestFormProps): JSX.Element | null {
   const t = useWords();
   const [chosen, setChosen] = useState(0);
-  const [texts, setTexts] = useState<Readonly<Record<string, string>>>({});
+  const [typed, setTyped] = useState<Readonly<Record<number, string>>>({});
   const help = verbs[chosen];
   if (help === undefined) return null;
-  const line = requestLine(process, help, texts);
+  const [verb, pattern] = partsOf(help.form);
+  const rest = typed[chosen] ?? partsOf(help.example)[1] ?? '';
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (line !== null) send(line);
+    send(`${process} ${verb} ${rest}`.trim());
   };
   return (
     <form className="acts-request" onSubmit={submit} data-testid="request-form">
       <select aria-label={t('menu.verb')} value={chosen} onChange={({ target }) => setChosen(Number(target.value))}>
-        {verbs.map((verb, i) => (
-          <option key={verb.form} value={i}>
-            {verbOf(verb)}
+        {verbs.map(({ form }, i) => (
+          <option key={form} value={i}>
+            {partsOf(form)[0]}
           </option>
         ))}
       </select>
-      {fieldsOf(help).map(({ name, isOptional, isQuoted, example }) => (
+      {pattern !== undefined && (
         <input
-          key={name}
           type="text"
-          aria-label={fieldName(t, name)}
-          placeholder={`${fieldName(t, name)}: ${example}`}
-          value={texts[name] ?? ''}
-          required={!isOptional && !isQuoted}
+          aria-label={pattern}
+          value={rest}
           {...verbatim}
-          onInvalid={({ currentTarget }) =>
-            currentTarget.setCustomValidity(t('menu.missing', { field: fieldName(t, name), example }))
-          }
-          onChange={({ target }) => {
-            target.setCustomValidity('');
-            setTexts({ ...texts, [name]: target.value });
-          }}
+          onChange={({ target }) => setTyped({ ...typed, [chosen]: target.value })}
         />
-      ))}
+      )}
       <button type="submit">
         {t('menu.send')}
-        <code aria-hidden="true">{line ?? `${process} ${help.form}`}</code>
+        <code aria-hidden="true">{help.form}</code>
       </button>
     </form>
   );
-}
-
-/** Common fields have a translated name. Others keep the name from the protocol's help. */
-function fieldName(t: (id: string) => string, name: string): string {
-  const id = `menu.field.${name.toLowerCase()}`;
-  const text = t(id);
-  return text === id ? name : text;
 }

@@ -55,8 +55,10 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
     return () => document.removeEventListener('click', leaveElsewhere);
   });
   const act = (...deed: Parameters<typeof perform>): void => {
+    // After a wrong request, the menu stays, so that the user can mend it.
+    if (!perform(...deed)) return;
     setAnchor(null);
-    if (perform(...deed)) setActed(true);
+    setActed(true);
   };
   return (
     <div className="verbs" style={barAt(middleOf(box), barTop(measures, row), measures)} data-testid="verbs">
