@@ -36,7 +36,7 @@ export function Disk(props: CardProps): JSX.Element {
   const textRoom = isStacked ? box.width - (box.width < widths.margin ? 1 : 8) : room;
   // The indexes above the log take the room of one row.
   const mostRows = isNumbered ? 1 : 2;
-  const isTextOnly = hasTwoLines && !isStacked && place.cells.length + marks.width === 0;
+  const isTextOnly = hasTwoLines && !isStacked && place.cells.length + place.earlier + marks.width === 0;
   const lineWith = (count: number, smallest = 0) => {
     const shown = sentences.slice(0, count);
     const said = shown.reduce((all, next) => (all === '' ? next : words('story.stage.kept', { all, next })), '');
