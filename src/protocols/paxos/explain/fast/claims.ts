@@ -126,7 +126,12 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
 function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | null {
   const chosen = chosenIn(past);
   if (chosen?.step === reached.step)
-    return claimOf('chosen', reached.process, { ...values, have: chosen.by.length }, { about: about(...chosen.by) });
+    return claimOf(
+      'chosen',
+      reached.process,
+      { ...values, have: chosen.by.length, quorums: 'fast' },
+      { about: about(...chosen.by) },
+    );
   return collision(past, reached);
 }
 

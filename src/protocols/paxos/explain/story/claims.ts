@@ -119,7 +119,12 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
     case 'accepted': {
       const chosen = chosenIn(past);
       if (chosen?.step !== step) return null;
-      return claimOf('chosen', process, { ...values, have: chosen.by.length }, { about: about(...chosen.by) });
+      return claimOf(
+        'chosen',
+        process,
+        { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
+        { about: about(...chosen.by) },
+      );
     }
     case 'learned': {
       const next = another(past, process);
