@@ -4,7 +4,7 @@ import { textWidth } from '../text-width';
 import { type CardProps, isVeryWide, stepOf } from './card';
 import { aboveLine, type CellRow, cellsIn, cellsWithin, earlierMark } from './card-cells';
 import { type Line, lineOf } from './line-of-parts';
-import { eraClass, Mark } from './mark';
+import { columnMark, eraClass, fitsColumn, Mark } from './mark';
 import { At, Pieces } from './pieces';
 import { middleOf } from './row';
 
@@ -199,8 +199,15 @@ const entryOf = ({ label, era, committed, where }: Cell): Pick<Token, 'form' | '
   ...{ form: where === 'missing' ? 'truncate' : 'entry', label, era, final: committed },
 });
 
-/** A column shows only the newest entry that is not committed yet, without text. */
+/** A column shows only its newest entry. Without room for text, it shows only one that is not committed yet. */
 function ColumnCells({ box, row, place }: CardProps): JSX.Element | null {
+  const newest = place.cells.findLast(({ where }) => where === 'disk');
+  if (newest !== undefined && fitsColumn(entryOf(newest), box))
+    return (
+      <At x={middleOf(box)} y={row.bottom - 20}>
+        <Mark {...entryOf(newest)} height={columnMark} />
+      </At>
+    );
   const open = place.cells.findLast(({ committed }) => !committed);
   if (open === undefined) return null;
   const width = box.width * 0.55;

@@ -4,7 +4,7 @@ import { isToken, type Place, type Token } from '../../../kernel/story';
 import { textWidth } from '../text-width';
 import { type CardProps, isVeryWide } from './card';
 import { type Line, lineOf } from './line-of-parts';
-import { Mark } from './mark';
+import { columnMark, fitsColumn, Mark } from './mark';
 import { At, crown, Pieces, padlock, pauseBars, Sign } from './pieces';
 import { middleOf } from './row';
 
@@ -132,7 +132,7 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
   );
 }
 
-/** In a large group: the number of the process, and the colour of its vote. */
+/** In a large group: the number of the process, and its vote, or at least the colour of that. */
 function ColumnMemory({ box, row, sizes, name, place, top }: MemoryProps): JSX.Element {
   // Processes of different kinds have the same numbers, so the letter stays while it has room.
   const number = box.width > 2 * sizes.name ? name : name.replace(/^\D+(?=\d)/, '');
@@ -145,7 +145,12 @@ function ColumnMemory({ box, row, sizes, name, place, top }: MemoryProps): JSX.E
       </text>
       {ballot !== undefined && (
         <At x={middleOf(box)} y={row.line - 16}>
-          <Mark {...ballot} label="" height={Math.min(16, box.width * 0.6)} />
+          <Mark
+            {...ballot}
+            {...(fitsColumn(ballot, box)
+              ? { height: columnMark }
+              : { label: '', height: Math.min(16, box.width * 0.6) })}
+          />
         </At>
       )}
     </>

@@ -69,3 +69,8 @@ export const Mark = memo(function Mark(props: MarkProps): JSX.Element {
 
 export const tick = 'M-5 .5l3.5 3.5L5 -3.5';
 const cross = 'M-4 -4l8 8M4 -4l-8 8';
+
+/** The height of a mark with text on the card of a large group. */
+export const columnMark = 26;
+export const fitsColumn = (token: Pick<Token, 'form' | 'label'>, { width }: { readonly width: number }): boolean =>
+  width > Math.max(2 * columnMark, markWidth(token, columnMark));

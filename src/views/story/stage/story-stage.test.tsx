@@ -55,6 +55,12 @@ describe('the stage', () => {
     }
   });
 
+  it('shows the newest entry of each card in a large group, if its text has room', () => {
+    const script = '---\nservers: 15\n---\nrun settled\nS1 create /a\nrun settled\n';
+    expect(stageOf(script, measure({ width: 1440, height: 900 }, false)).match(/>1\.1</g)).toHaveLength(15);
+    expect(stageOf(script, phone)).not.toContain('>1.1<');
+  });
+
   it('frames the whole card of the leader, which stands higher than the others', () => {
     const player = playerOf('---\nservers: 3\n---\nrun settled\n');
     player.getState().toEnd();
