@@ -128,7 +128,8 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
   const study = useStudy();
   const text = JSON.stringify(assignment);
   const [link, setLink] = useState<string | null>(null);
-  const [isPrinting, setPrinting] = useState(false);
+  /** The text of the assignment that the user wants on paper. */
+  const [printing, setPrinting] = useState<string | null>(null);
   useEffect(() => {
     let isCurrent = true;
     void linkTo(JSON.parse(text), `${location.origin}${location.pathname}`).then((made) => isCurrent && setLink(made));
@@ -138,7 +139,7 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
   }, [text]);
   const actions = {
     try: () => beginAssignment(study, assignment),
-    print: () => setPrinting(true),
+    print: () => setPrinting(text),
     save: () => saveData('assignment', assignment),
     mix,
   };
@@ -154,11 +155,11 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
           </button>
         ))}
       </div>
+      {printing === text && <PrintedSheet assignment={assignment} done={() => setPrinting(null)} />}
       <p className="study-how">
         {t('study.teacher.grade')}{' '}
         <code>npm run --silent ensemble -- grade ensemble-assignment.json answers/*.json</code>
       </p>
-      {isPrinting && <PrintedSheet assignment={assignment} done={() => setPrinting(false)} />}
     </>
   );
 }
