@@ -139,6 +139,27 @@ function firstVoteOf({ past, step, actor }: Omit<Event, 'world'>, term: number):
   return null;
 }
 
+/** A server refuses a second vote although it has crashed since the first. */
+export function keptVote({ past, step, world, actor }: Event, { from, votedFor }: Facts): Claim | null {
+  const start = toArray(past.interventions).findLast(
+    (each) => each.step < step.index && each.act.type === 'start' && each.act.process === actor,
+  );
+  const [kept, now] = [start && worldAt(past, start.step), world].map(
+    (each) => each && processOf(each, actor)?.disk.stable,
+  );
+  if (!kept || kept.term !== now?.term || kept.votedFor !== votedFor || votedFor === actor) return null;
+  const [candidate, first] = [Number(from) as ProcessId, Number(votedFor) as ProcessId];
+  const values = {
+    voter: nameIn(world, actor),
+    name: nameIn(world, candidate),
+    first: nameIn(world, first),
+    asks: 'now',
+  };
+  return claim(say('claim.refuses', values), news, {
+    ...{ because: say('because.keptVote', values), about: about(actor, candidate) },
+  });
+}
+
 /** A vote that the candidate needs and can use. The voter has it on disk, and the candidate has not heard of it yet. */
 export function toldVote({ world, actor }: Event, candidate: ProcessId, term: number): Claim | null {
   const server = processOf(world, candidate);

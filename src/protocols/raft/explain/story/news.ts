@@ -12,6 +12,7 @@ import { actClaim } from './act-claim';
 import { caughtUp, sendsLate, toldMissing } from './catch-up-claims';
 import {
   hasFirstEntry,
+  keptVote,
   refusedVote,
   toldCampaign,
   toldLeader,
@@ -59,7 +60,7 @@ export function latestNews(past: Past<Raft>): News | null {
 }
 
 const notable: ReadonlySet<string> = new Set([
-  ...['reach', 'reply', 'vote-refused', 'leader-protected', 'leader-silent', 'newer-term'],
+  ...['reach', 'reply', 'vote-refused', 'vote-given', 'leader-protected', 'leader-silent', 'newer-term'],
   ...newcomerRules,
   ...repairRules,
 ]);
@@ -135,6 +136,7 @@ function because(event: Event, rule: string, facts: Facts): Claim | null {
   const name = nameIn(world, actor);
   if (newcomerRules.includes(rule)) return toldNewcomers(event, rule, facts);
   if (rule === 'vote-refused') return refusedVote(event, facts);
+  if (rule === 'vote-given') return keptVote(event, facts);
   if (rule === 'entry-missing') return refusedEntries(event, facts);
   if (rule === 'looks-further-back') return stepsBack(event, facts);
   if (rule === 'newer-term') return givesUp(event, Number(facts.term));

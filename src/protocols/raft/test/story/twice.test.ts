@@ -13,15 +13,18 @@ it('tells the second vote that a rule which is off allows', () => {
   expect(toArray(scenes).map(({ claim }) => claim.says.id)).toContain('raft.story.claim.votesAgain');
 });
 
-it('tells the second vote of a server that has lost its first one in a crash', () => {
-  const setup = ['---', 'protocol: raft', 'servers: 3', 'rules: {vote-on-disk: off}', '---'];
+it.each([
+  ['off', 'forgotVote'],
+  ['on', 'keptVote'],
+])('tells what a crash does to a vote if the rule about the disk is %s', (rule, reason) => {
+  const setup = ['---', 'protocol: raft', 'servers: 3', `rules: {vote-on-disk: ${rule}}`, '---'];
   const commands = [
-    ...['run 1ms', 'cut S1 S2', 'slow disk S3 100x', 'timer S1 electionTimeout in 0ms', 'run until S1 leader'],
-    ...['isolate S1', 'restart S3', 'timer S2 electionTimeout in 0ms', 'run until S2 leader'],
+    ...['run 1ms', 'cut S1 S2', 'slow disk S3 20x', 'timer S1 electionTimeout in 0ms', 'run until S1 leader'],
+    ...['isolate S1', 'restart S3', 'timer S2 electionTimeout in 0ms', 'run 50ms'],
   ];
   const script = scriptOf([...setup, ...commands].join('\n'), entries);
   const { scenes } = tell(perform(script).trace, script.entry.story);
-  expect(toArray(scenes).map(({ claim }) => claim.because?.id)).toContain('raft.story.because.forgotVote');
+  expect(toArray(scenes).map(({ claim }) => claim.because?.id)).toContain(`raft.story.because.${reason}`);
 });
 
 it('tells a death only once, even if too few servers are left until the new members arrive', () => {
