@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { toArray } from '../../../../kernel/vector';
+import { finish } from '../../../../player/finish';
 import { perform } from '../../../../scenario/play';
 import { tell } from '../../../../story/telling';
 import { scriptOf } from '../../../shared/test/script';
@@ -25,6 +26,16 @@ it.each([
   const script = scriptOf([...setup, ...commands].join('\n'), entries);
   const { scenes } = tell(perform(script).trace, script.entry.story);
   expect(toArray(scenes).map(({ claim }) => claim.because?.id)).toContain(`raft.story.because.${reason}`);
+});
+
+it('lets a timeout of the user end before the page adds a write, which would make its log too old', () => {
+  const commands = ['run 1ms', 'timer S1 electionTimeout in 0ms', 'run settled', 'timer S2 electionTimeout in 0ms'];
+  const script = scriptOf(['---', 'protocol: raft', 'servers: 3', '---', ...commands].join('\n'), entries);
+  const { milestones } = finish(perform(script).trace, script.entry);
+  expect(toArray(milestones).findLast(({ milestone }) => milestone === 'leaderElected')).toMatchObject({
+    process: 2,
+    facts: { term: 2 },
+  });
 });
 
 it('tells a death only once, even if too few servers are left until the new members arrive', () => {
