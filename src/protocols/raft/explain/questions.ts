@@ -181,7 +181,11 @@ function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number):
   const isOld = own !== null && own < term;
   const claim = finding(isOld ? 'rule.commits-own-term' : 'answer.tooFewCopies', {}, false);
   const terms = isOld ? [finding('story.because.oldEntry', { term: own, now: term })] : [];
-  return [claim, ...terms, ...copies.flatMap((tally) => counted(tally, world))];
+  // The leader counts only for the first entry that is not committed.
+  const before = copies.flatMap(({ slot, of }) =>
+    (slot ?? index) + 1 < index && !isOld ? [finding('answer.waitsBehind', of.values)] : [],
+  );
+  return [claim, ...terms, ...before, ...copies.flatMap((tally) => counted(tally, world))];
 }
 
 function whyNoAnswer(world: World<Raft>, request: ClientRequest<Raft>): readonly Finding[] {

@@ -19,6 +19,15 @@ it.each([
     ],
   ],
   [
+    'partition S1 S2 S3 S4 S5 / S6 S7\nS7 set x 1\nS7 set x 2\nrun 100ms',
+    { type: 'entry', process: 7, key: '3' },
+    [
+      'It is not committed, because too few have confirmed it.',
+      'It waits behind x = 1, because entries are committed in order.',
+      'The cut stops S1, S2, S3, S4, S5 from answering.',
+    ],
+  ],
+  [
     'partition S1 S2 S3 S4 S5 / S6 S7\ncrash S1\nS7 set x 1\nrun 100ms',
     { type: 'entry', process: 7, key: '2' },
     [
