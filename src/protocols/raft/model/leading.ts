@@ -108,7 +108,7 @@ export function noteAppended(turn: Turn, { from, message }: Arrival<'Appended'>)
     heard: Math.max(heard, message.round),
   });
   // A server that was behind gets the next batch now, not with the next heartbeat.
-  if (peerOf(turn.context, from).next <= lastIndex(turn.context.stable.log)) sendEntries(turn, from);
+  if (peerOf(turn.context, from).next <= lastIndex(turn.context.stable.log)) sendMore(turn, from);
   advance(turn);
 }
 
@@ -129,7 +129,12 @@ export function noteRefused(turn: Turn, { from, message }: Arrival<'Refused'>): 
   because(turn, 'looks-further-back', { from, refused: previous, next: shared });
   // Only an empty disk makes `match` smaller. Without that, the leader would repeat the same question endlessly.
   knowPeer(turn, from, { match: Math.min(match, shared), next: shared + 1, isProbed: true });
-  sendEntries(turn, from);
+  sendMore(turn, from);
+}
+
+/** An answer can come from a server that has been removed meanwhile. That one gets no more entries. */
+function sendMore(turn: Turn, to: ProcessId): void {
+  if (others(turn.context).includes(to)) sendEntries(turn, to);
 }
 
 /**

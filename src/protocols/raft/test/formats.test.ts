@@ -47,7 +47,7 @@ it('the log of a server says which entries it has confirmed', () => {
 it('the log names an entry by its index and its term', () => {
   const [server] = trace.head.world.processes;
   const { log } = raftEntry.portrait.process(server as NonNullable<typeof server>, trace.head.world);
-  expect(log.slice(0, 2).map(({ label }) => label)).toEqual(['4, term 4', '5, term 4']);
+  expect(log.slice(0, 2).map(({ label }) => label)).toEqual(['3, term 2', '4, term 4']);
 });
 
 describe('the facts of Raft', () => {

@@ -138,7 +138,7 @@ it('does not speak of split votes in a term that others have left', () => {
   const change =
     'S1 joint remove S1 remove S2 remove S3 remove S4\nrun 3ms\nS1 set x 1\nrun 12ms\ncrash S6 S7\nrun 600ms\nstart S7\nrun 700ms';
   const all = said(
-    `timing: {latency: 5ms, disk: 1ms}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n${change}`,
+    `seed: 9\ntiming: {latency: 5ms, disk: 1ms}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\n${change}`,
   );
-  expect(all.join()).toContain('S1 tries again in term 8.');
+  expect(all.join()).toContain('S2 tries again in term 6.');
 });
