@@ -74,7 +74,7 @@ it('has one row of text on a phone if the indexes stand above the log', () => {
 it('labels the card of a removed server, because a majority no longer counts it', () => {
   const text =
     '---\nprotocol: raft\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\nS1 remove S4\nrun settled';
-  expect(cardsOf(text, { width: 1440, height: 900 }).match(/>No vote</g)).toHaveLength(1);
+  expect(cardsOf(text, { width: 1440, height: 900 }).match(/>Outside</g)).toHaveLength(1);
 });
 
 it('leaves out the caption of a message on a phone while the network is split', () => {

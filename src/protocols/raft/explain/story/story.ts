@@ -1,8 +1,10 @@
 import type { Story } from '../../../../kernel/story';
 import { last, toArray } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
+import { isRunning, nameIn, type World } from '../../../../kernel/world';
 import { writeIn } from '../../model/commands';
+import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
+import { stateOf } from '../cluster';
 import { claims } from './claims';
 import { canCommit, overviewOf, reachesMajority } from './overview';
 import { place } from './place';
@@ -35,6 +37,21 @@ export const story: Story<Raft> = {
     const { leader } = overviewOf(world);
     const target = to ?? leader?.id ?? null;
     return target === null ? null : `${nameIn(world, target)} set x ${newValue(world)}`;
+  },
+  /** Only a leader takes a write. A follower can start an election, and a spare server can join. */
+  verb(server, world) {
+    const { members, leader } = overviewOf(world);
+    const name = nameIn(world, server.id);
+    const verb = (id: string, command: string) => ({
+      says: say(`verb.${id}`),
+      did: say(`did.${id}`, { name }),
+      command,
+    });
+    if (stateOf(server) === 'leader') return null;
+    if (!isVoter(members, server.id)) return leader && verb('join', `${nameIn(world, leader.id)} add ${name}`);
+    return isRunning(server) && server.timers.electionTimeout
+      ? verb('timeOut', `timer ${name} electionTimeout in 0ms`)
+      : null;
   },
 };
 
