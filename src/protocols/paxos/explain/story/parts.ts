@@ -138,7 +138,19 @@ export function latestClaim<P extends ProtocolTypes>(
   const isAboutLinks = ['partition', 'cut', 'heal'].includes(type);
   return isAboutLinks
     ? { ...act, because: say(`because.${type === 'heal' ? 'heal' : 'cut'}`, act.says.values) }
-    : tellAct(act);
+    : { ...tellAct(act), ...refusalOf(past, done.step) };
+}
+
+const refusals = ['NOTAPROPOSER', 'NOTALEARNER', 'NOTAPARTICIPANT'];
+
+/** A request can go to a process that has the wrong role for it. Then nothing else would happen on the stage. */
+function refusalOf<P extends ProtocolTypes>(past: Past<P>, step: StepIndex): Partial<Claim> {
+  const { outcome, target } = last(past.head.world.requests) ?? {};
+  if (outcome?.type !== 'answered' || outcome.step !== step || target === undefined) return {};
+  const { error } = outcome.result as { readonly error: string | null };
+  if (error === null || !refusals.includes(error)) return {};
+  const values = { name: nameIn(past, target), error };
+  return { says: say('claim.cannotTake', values), because: say('because.cannotTake', values) };
 }
 
 interface Count<P extends ProtocolTypes> {

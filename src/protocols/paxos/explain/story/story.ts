@@ -1,5 +1,6 @@
+import type { ProcessId } from '../../../../kernel/ids';
 import type { Story, Token } from '../../../../kernel/story';
-import { nameIn } from '../../../../kernel/world';
+import { nameIn, type World } from '../../../../kernel/world';
 import type { Paxos, PaxosMessage } from '../../model/state';
 import { contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
@@ -35,12 +36,19 @@ export const plainStory: Story<Paxos> = {
   write(world, to) {
     const { proposers } = world.setup.config;
     const id = to !== null && proposers.includes(to) ? to : proposers[0];
-    return id === undefined ? null : `${nameIn(world, id)} propose ${values[world.requests.length % values.length]}`;
+    return id === undefined ? null : proposalOf(world, id);
+  },
+  verb({ id }, world) {
+    if (!world.setup.config.proposers.includes(id)) return null;
+    const did = say('did.propose', { name: nameIn(world, id) });
+    return { says: say('verb.propose'), did, command: proposalOf(world, id) };
   },
 };
 /** Tells runs of Paxos. */
 export const story = withBallotColours({ ...plainStory, offer }, ({ setup }) => setup.config.proposers.length);
 const values = ['x', 'y', 'z'];
+const proposalOf = (world: World<Paxos>, id: ProcessId): string =>
+  `${nameIn(world, id)} propose ${values[world.requests.length % values.length]}`;
 
 function tokens(message: PaxosMessage): readonly Token[] {
   switch (message.type) {

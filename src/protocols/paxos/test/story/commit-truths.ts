@@ -116,6 +116,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
   'claim.tooLateNow': (past) => lastResult(past)?.error === 'TOOLATE',
   'claim.cannotBegin': (past) => lastResult(past)?.error === 'NOTPAYER',
   'claim.tooPoor': (past) => lastResult(past)?.error === 'FUNDS',
+  'claim.cannotTake': (past) => lastResult(past)?.error === 'NOTAPARTICIPANT',
   'claim.willRefuse': (past, { name }) => knownBy(past, name)?.refuses === true,
   'claim.stillBlocked': (past, { to, count }) => isBlocked(past, { name: to ?? '', count: count ?? 0 }),
   'claim.blocked': (past, values) => isBlocked(past, values),
