@@ -44,11 +44,11 @@ export interface Row {
 }
 
 const mostWide = 5;
-const mostNarrow = 9;
-const mostOnLaptop = 12;
+/** In other windows, nine. */
+const mostNarrow: Partial<Record<Measures['kind'], number>> = { laptop: 12, projector: 10 };
 
 export function formOf(count: number, { kind }: Measures): CardForm {
-  if (count > (kind === 'laptop' ? mostOnLaptop : mostNarrow)) return 'column';
+  if (count > (mostNarrow[kind] ?? 9)) return 'column';
   if (kind === 'phone') return 'stacked';
   return count > mostWide ? 'narrow' : 'wide';
 }
