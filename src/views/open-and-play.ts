@@ -1,7 +1,9 @@
+import { at } from '../kernel/vector';
 import { beginStory } from '../player/beginning';
 import type { ScenarioSource } from '../player/contract';
 import type { PlayerStore } from '../player/player';
 import { presenting } from '../player/presenting';
+import { currentTrace } from '../player/selectors';
 import { prefersCalm } from './reduced-motion';
 
 /** Whether a new run waits: for a speaker, or for users who prefer less motion. */
@@ -14,6 +16,15 @@ export function openAndPlay(player: PlayerStore, scenario: ScenarioSource): void
   open(scenario);
   if (!isWorkbench) beginStory(player);
   // A new cluster has no commands. Only playing computes its story, so it must begin to play even if it then waits.
-  if (!isStartByHand() || scenario.parts.lines.length === 0) play();
+  const isNew = scenario.parts.lines.length === 0;
+  if (!isStartByHand() || isNew) play();
+  if (isNew && !isWorkbench) skipBoots(player);
   if (isStartByHand()) pause();
+}
+
+/** The first sentence takes seconds. Processes that start one after the other during it would look dead. */
+function skipBoots(player: PlayerStore): void {
+  const { steps, setup } = currentTrace(player.getState());
+  const last = at(steps, setup.processes.length - 1);
+  if (last?.occurrence.type === 'boot') player.getState().seek(last.at);
 }
