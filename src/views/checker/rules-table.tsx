@@ -3,6 +3,7 @@ import type { Question } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
 import type { RuleId } from '../../kernel/protocol';
 import { lastInquiry, openCheck } from '../../player/checking';
+import type { ScenarioSource } from '../../player/contract';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Chevron } from '../story/talk/chevron';
 import { type Checker, glance, patience, type Report, type StartJob } from './job';
@@ -21,6 +22,9 @@ interface TableProps {
   readonly bug?: KnownBug | undefined;
 }
 
+/** The last choice of the user, and the run in which they made it. The way back from a counterexample returns there. */
+let left: { readonly scenario: ScenarioSource; readonly chosen: string } | null = null;
+
 /** What each safety rule is for. The checker turns each one off and searches, so the table has no typed results. */
 export function RulesTable({ checker, bug }: TableProps): JSX.Element {
   const t = useWords();
@@ -29,7 +33,12 @@ export function RulesTable({ checker, bug }: TableProps): JSX.Element {
     const last = lastInquiry.getState();
     return last?.scenarios.includes(scenario) ? last.inquiry.protocol : entry.protocol.id;
   });
-  const [chosen, choose] = useState(bug?.protocol ?? current);
+  const scenario = usePlayer((state) => state.scenario);
+  const [chosen, setChosen] = useState(bug?.protocol ?? (left?.scenario === scenario ? left.chosen : current));
+  const choose = (protocol: string): void => {
+    left = { scenario, chosen: protocol };
+    setChosen(protocol);
+  };
   const { entries } = checker.registry;
   const entry = entries.find(({ protocol }) => protocol.id === chosen);
   const subject = useMemo(() => subjectOf(checker, chosen), [checker, chosen]);
