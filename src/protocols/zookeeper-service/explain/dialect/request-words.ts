@@ -39,7 +39,7 @@ export const requestVerbs: readonly VerbHelp[] = [
   form('config [-c] [-s] [-w]', 'config'),
   form('reconfig [-v VERSION] -add SERVERS | -remove SERVERS | -members SERVERS', 'reconfig -remove 3'),
   form('close', 'close'),
-  form('connect [SERVERS] [-session ID [-wrongPassword]]', 'connect S1'),
+  form('connect [SERVERS] [-session ID [-wrongPassword]]', 'connect'),
   form('reconnect [SERVER]', 'reconnect S2'),
   form('updateServerList SERVERS', 'updateServerList S1,S2'),
   help('srvr', 'srvr', 'cli.words'),
