@@ -57,7 +57,9 @@ function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
   const isAtEnd = usePlayer((state) => !state.isPlaying && state.step === lastStep(currentTrace(state)));
   const isOver = useIsOver() || isAtEnd;
   const isNoticed = useIsNoticed();
-  const hasActed = usePlayer(({ undoable }) => undoable.length > 0);
+  const asked = stepIndex(prompt.past.steps.length - 1);
+  // Watching the run to its end is an attempt too.
+  const hasActed = usePlayer(({ undoable, step }) => undoable.length > 0 || (isOver && step > asked));
   const isSplitting = usePlayer(({ dialog }) => dialog === 'partition');
   const isSpoiled = usePlayer((state) => prompt.isSpoiled?.(currentTrace(state)) === true);
   const [hints, setHints] = useState<Hints | null>(null);
@@ -77,7 +79,6 @@ function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
   };
   useKeys();
   useEffect(() => {
-    const asked = stepIndex(prompt.past.steps.length - 1);
     return player.subscribe((state, before) => {
       // An act before the question would change what was asked.
       if (state.step < asked) return state.seekStep(asked);
@@ -91,6 +92,7 @@ function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
   const startAgain = (): void => {
     player.getState().pause();
     while (player.getState().undoable.length > 0) player.getState().undo();
+    player.getState().seekStep(asked);
     player.getState().dismissNotice();
   };
   const skipAhead = (): void => {
