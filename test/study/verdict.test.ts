@@ -26,3 +26,10 @@ it('a goal says why an attempt has failed', () => {
     { en: expect.stringMatching(/^The other two must/) },
   ]);
 });
+
+it('a verdict does not make the right option look like the wrong one', () => {
+  const exercise = exerciseOf('child-of-a-secret/1');
+  const [{ options, answer }] = exercise.prompts;
+  const mine = options.find(({ name }) => name !== answer)?.name ?? null;
+  expect(verdictOf(exercise, [mine], speechIn('en')).claim).toMatch(/^No\. The answer: /);
+});

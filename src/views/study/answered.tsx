@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, useMemo } from 'react';
+import { type JSX, type ReactNode, useMemo, useReducer } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { AnyTrace } from '../../player/contract';
@@ -43,7 +43,12 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
   return (
     <>
       {wrong === null && (
-        <Proof {...{ entry, trace, steps, remark }} title={say(exercise.title)} asked={first.past.steps.length} />
+        <Proof
+          {...{ entry, trace, steps, remark }}
+          title={say(exercise.title)}
+          question={`${say(first.asks)} ${say(first.hint)}`}
+          asked={first.past.steps.length}
+        />
       )}
       <Headline claim={claim} reason={reason} />
       {wrong !== null && (
@@ -62,6 +67,8 @@ interface ProofProps {
   readonly asked: number;
   readonly title: string;
   readonly remark: string;
+  /** The user can read it again, to find their mistake. */
+  readonly question: string;
 }
 
 /** The sentences flash by, but the user can open the run and read them. */
@@ -75,10 +82,11 @@ function Proof(props: ProofProps): JSX.Element {
   );
 }
 
-function Playing({ trace, asked, title, remark }: ProofProps): JSX.Element {
+function Playing({ trace, asked, title, remark, question }: ProofProps): JSX.Element {
   const t = useWords();
   const study = useStudy();
   const scene = useScene();
+  const [isAsked, toggle] = useReducer((is) => !is, false);
   useKeys();
   return (
     <>
@@ -86,9 +94,12 @@ function Playing({ trace, asked, title, remark }: ProofProps): JSX.Element {
         <StoryStage />
       </div>
       <div className="study-row">
-        <p className="study-caption" data-testid="study-remark" data-remark={remark !== '' || undefined}>
-          {remark || (scene && t('study.replay', { says: t(scene.claim.says) }))}
+        <p className="study-caption" data-testid="study-remark" data-remark={(remark !== '' && !isAsked) || undefined}>
+          {isAsked ? question : remark || (scene && t('study.replay', { says: t(scene.claim.says) }))}
         </p>
+        <button type="button" className="study-link" aria-pressed={isAsked} onClick={toggle}>
+          {t('study.questionAgain')}
+        </button>
         <button
           type="button"
           className="study-link"

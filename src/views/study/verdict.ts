@@ -54,7 +54,10 @@ export function verdictOf(exercise: Exercise, given: Given, speech: Speech): Ver
   }
   const option = prediction.options.find(({ name }) => name === mine);
   return {
-    claim: t(prediction.input === 'process' && mine !== 'nobody' ? 'not' : 'wrong', { says, mine }),
+    claim: t(prediction.input === 'process' && mine !== 'nobody' ? 'not' : isBare ? 'instead' : 'wrong', {
+      says,
+      mine,
+    }),
     reason,
     remark:
       say(option?.not) ||
