@@ -28,7 +28,7 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   expect([await stepNumber(page), await leaders(page).count(), new URL(page.url()).hash]).toEqual([asked, 0, '']);
   expect(await violationsIn(page)).toEqual([]);
   await server(page, 'S4').click();
-  await page.getByRole('button', { name: /no id is larger/ }).click();
+  await page.getByRole('button', { name: /Largest live id/ }).click();
   await expect(headline(page)).toHaveText('Not S4. S3 leads.');
   await expect(page.getByTestId('study-two')).toContainText(
     /By your rule.*was committed, but S4 was elected without it/,
