@@ -10,7 +10,7 @@ import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf } from '../group';
 import { inVain } from '../in-vain';
-import { opening, refusals, whyAgain } from '../story/claims';
+import { answeredAtOnce, opening, refusals, whyAgain } from '../story/claims';
 import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say } from '../story/parts';
 
 type FastPast = Past<FastPaxos>;
@@ -176,7 +176,7 @@ function collision(past: FastPast, reached: Milestone): Claim | null {
 function tellAct(past: FastPast, act: Claim): Claim {
   const done = last(past.interventions);
   if (done?.act.type === 'crash' || done?.act.type === 'die') return fewer(past, act, done.act.process);
-  if (done?.act.type !== 'request' || done.act.request.type !== 'propose') return act;
+  if (done?.act.type !== 'request' || done.act.request.type !== 'propose') return answeredAtOnce(past) ?? act;
   const { process, request } = done.act;
   const values = { name: nameIn(past, process), value: request.value };
   const chapter = say('chapter.proposer', { name: values.name });
@@ -192,9 +192,7 @@ function tellAct(past: FastPast, act: Claim): Claim {
     const next = another(past, request.value);
     return claimOf(isRival ? 'offersToo' : 'offers', process, values, { because, chapter, next });
   }
-  const learned = contextOf(processOf(past.head.world, process))?.learned ?? null;
-  const isLate = learned !== null && learned !== request.value;
-  return isLate ? claimOf('tooLate', process, { ...values, learned }) : act;
+  return answeredAtOnce(past) ?? act;
 }
 
 /** Whether another client has asked for another value. */

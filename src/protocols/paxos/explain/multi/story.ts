@@ -222,10 +222,12 @@ function refused(past: MultiPast, act: Claim): Claim {
   const leader = past.setup.config.prepares === 'once' ? leaderOf(world) : null;
   if (leader !== null && (done?.act.type === 'crash' || done?.act.type === 'die') && !reachesQuorum(world, leader))
     return { ...act, because: say('because.leadsAlone', { name: nameIn(past, leader) }) };
-  if (asked !== null && reachedBy(world, asked).length > 0 && !reachesQuorum(world, asked))
-    return { ...act, because: say('because.cutOff') };
+  if (asked === null) return act;
   const outcome = last(world.requests)?.outcome;
-  if (asked === null || outcome?.type !== 'answered' || outcome.result.error !== 'NOTLEADER') return act;
+  if (outcome?.type !== 'answered' || outcome.result.error !== 'NOTLEADER')
+    return reachedBy(world, asked).length > 0 && !reachesQuorum(world, asked)
+      ? { ...act, because: say('because.cutOff') }
+      : act;
   const { value } = outcome.result;
   return {
     ...act,

@@ -6,6 +6,7 @@ import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf } from '../../model/ballots';
+import type { FastPaxos } from '../../model/fast/state';
 import { needed } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
@@ -88,6 +89,8 @@ const rolesIn = ({ processes }: PaxosPast['setup']) =>
 function tellAct(past: PaxosPast, act: Claim): Claim {
   const done = last(past.interventions);
   const { main } = past.setup.config;
+  const answer = answeredAtOnce(past);
+  if (answer !== null) return answer;
   if (done?.act.type === 'request' && done.act.request.type === 'propose' && main !== null && isAsked(past, main)) {
     const { process, request } = done.act;
     const values = { name: nameIn(past, process), value: request.value, main: nameIn(past, main) };
@@ -102,11 +105,37 @@ function tellAct(past: PaxosPast, act: Claim): Claim {
     : act;
 }
 
+/** A process that knows the value needs no ballot to answer a client. */
+export function answeredAtOnce<P extends Paxos | FastPaxos>(past: Past<P>): Claim | null {
+  const { target, request, outcome } = last(past.head.world.requests) ?? {};
+  if (target === undefined || outcome?.type !== 'answered' || outcome.step !== last(past.interventions)?.step)
+    return null;
+  const [name, { error, value: learned }] = [nameIn(past, target), outcome.result];
+  if (error !== null) return null;
+  if (learned === null) return claimOf('knowsNothing', target, { name });
+  return request?.type === 'propose' && request.value !== learned
+    ? claimOf('tooLate', target, { name, learned, value: request.value })
+    : claimOf('answers', target, { name, learned });
+}
+
 /** Whether the last act made a proposer send its value to the main one. */
 const isAsked = (past: PaxosPast, main: ProcessId): boolean =>
   at(past.steps, last(past.interventions)?.step ?? -1)?.effects.some(
     (effect) => effect.type === 'send' && effect.to === main && effect.message.type === 'Propose',
   ) ?? false;
+
+/** An acceptor has accepted a ballot that was too old when it arrived. Only a rule that is off allows it. */
+function brokenPromise(past: PaxosPast, { process, facts: { ballot = 0 }, step }: Milestone): Claim | null {
+  if (!past.setup.rulesOff.includes('keeps-promise')) return null;
+  const arrival = [...slice(past.steps, 0, step + 1)].findLast(({ occurrence: each }) => {
+    const event = each.type === 'event' && each.process === process ? each.event : null;
+    return event?.kind === 'message' && event.message.type === 'Accept' && event.message.ballot === ballot;
+  });
+  const promised = (arrival && contextOf(processOf(worldAt(past, arrival.index - 1), process))?.stable.promised) ?? 0;
+  return promised > Number(ballot)
+    ? claimOf('breaksPromise', process, { name: nameIn(past, process), ballot, promised })
+    : null;
+}
 
 function tell(past: PaxosPast, reached: Milestone): Claim | null {
   const { process, milestone, facts, step } = reached;
@@ -118,12 +147,13 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
       return proposes(past, reached, values);
     case 'accepted': {
       const chosen = chosenIn(past);
-      if (chosen?.step !== step) return null;
+      const broken = brokenPromise(past, reached);
+      if (chosen?.step !== step) return broken;
       return claimOf(
         'chosen',
         process,
         { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
-        { about: about(...chosen.by) },
+        { about: about(...chosen.by), ...(broken && { because: broken.says }) },
       );
     }
     case 'learned': {

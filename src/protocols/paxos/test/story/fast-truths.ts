@@ -60,6 +60,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
   'claim.opened': isAbout('opened'),
   'claim.offers': sendsValue,
   'claim.offersToo': sendsValue,
+  'claim.answers': (past, { learned }) => isChosen(past, learned),
   'claim.tooLate': (past, { learned }) => isChosen(past, learned),
   'claim.classic': (past, values) =>
     isAbout('prepared')(past, values) && Number(values.ballot) > past.setup.config.quorums.ballots,

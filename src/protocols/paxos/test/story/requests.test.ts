@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { createTranslator } from '../../../../i18n/translator';
+import { last, toArray } from '../../../../kernel/vector';
+import { perform } from '../../../../scenario/play';
+import { tell } from '../../../../story/telling';
+import { scriptOf } from '../../../shared/test/script';
+import { entries } from '../../entries';
+
+const t = createTranslator('en');
+
+it.each([
+  ['paxos', 'A1 propose x', 'Only a proposer can propose a value.'],
+  ['fast-paxos', 'A1 propose x', 'Only a proposer can propose a value.'],
+  ['paxos-commit', 'C transfer 10', 'Clients talk to the participants, such as P1.'],
+])('%s says why nothing follows from %s', (protocol, request, reason) => {
+  const script = scriptOf(`---\nprotocol: ${protocol}\n---\nrun 100ms\n${request}\n`, entries);
+  const because = last(tell(perform(script).trace, script.entry.story).scenes)?.claim.because;
+  expect(because && t(because)).toBe(reason);
+});
+
+it.each([
+  ['paxos', 'L1 read', 'L1 answers the client: x is chosen.'],
+  ['fast-paxos', 'L1 read', 'L1 answers the client: x is chosen.'],
+  ['paxos', 'P1 propose y', 'P1 wants y, but x is already chosen.'],
+  ['multi-paxos', 'isolate S2\nS2 propose y', 'S2 does not lead, so it refuses the client.'],
+])('%s tells the answer to %s after a value is chosen', (protocol, request, says) => {
+  const first = `${protocol === 'multi-paxos' ? 'leader' : 'P1'} propose x`;
+  const script = scriptOf(`---\nprotocol: ${protocol}\n---\nrun settled\n${first}\nrun settled\n${request}\n`, entries);
+  const claim = last(tell(perform(script).trace, script.entry.story).scenes)?.claim;
+  expect(claim && t(claim.says)).toBe(says);
+});
+
+it('tells the vote that breaks a promise, if that rule is off', () => {
+  const commands = [
+    ...[
+      'run 1ms',
+      'P1 propose x',
+      'run until P1 sends Accept',
+      'delay Accept P1 -> A2 by 20ms',
+      'delay Accept P1 -> A3 by 20ms',
+    ],
+    ...['P2 propose y', 'run 50ms'],
+  ];
+  const script = scriptOf(
+    ['---', 'protocol: paxos', 'rules: {keeps-promise: off}', '---', ...commands].join('\n'),
+    entries,
+  );
+  const { scenes } = tell(perform(script).trace, script.entry.story);
+  expect(
+    toArray(scenes).flatMap(({ claim }) => [claim.says, claim.because ?? claim.says].map((each) => t(each))),
+  ).toContainEqual(expect.stringMatching(/accepts ballot 1, but has promised 2/));
+});
