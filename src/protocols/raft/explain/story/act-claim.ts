@@ -6,12 +6,12 @@ import { rewind, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { slice } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { majority } from '../../../shared/quorum';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
-import { leaders } from '../cluster';
+import { contextOf, leaders } from '../cluster';
 import { isNewsTimer } from './election-claims';
 import { shortRequest } from './entry-name';
 import { areEnough, isUp, overviewOf, reachesMajority } from './overview';
@@ -70,7 +70,12 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Sentence | 
     ({ target, outcome }) => target === id && outcome?.type === 'lost' && outcome.step === index,
   );
   if (lost.length > 0) return say('because.lostClient', { count: lost.length });
-  const { members, voters, leader } = overviewOf(before());
+  const earlier = before();
+  const { stable, durable } = contextOf(processOf(earlier, id)) ?? {};
+  const isSent = world.setup.rulesOff.includes('vote-on-disk') && !isRunning(processOf(world, id));
+  if (isSent && stable?.votedFor != null && stable.votedFor !== id && stable.votedFor !== durable?.votedFor)
+    return say('because.unsavedVote', { candidate: nameIn(world, stable.votedFor) });
+  const { members, voters, leader } = overviewOf(earlier);
   const up = voters.filter((each) => isUp(processOf(world, each)));
   if (up.length === 0) return null;
   const isSimple = members.outgoing.length === 0 && voters.includes(id);

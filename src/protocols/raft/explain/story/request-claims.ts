@@ -4,12 +4,13 @@ import type { Effect } from '../../../../kernel/protocol';
 import type { Claim } from '../../../../kernel/story';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
+import { everyone } from '../../model/members';
 import type { Raft, RaftRequest } from '../../model/state';
 import { contextOf, membersOf, newcomersOf, stateOf } from '../cluster';
 import { answered, toldMembers } from './entry-claims';
 import { type Event, unlessOff } from './event';
 import { copyFirst } from './newcomer-claims';
-import { canCommit, isUp } from './overview';
+import { areLinked, canCommit, isUp, overviewOf } from './overview';
 import { say } from './say';
 import { whyNumbered } from './session-claims';
 
@@ -35,6 +36,13 @@ export function requestClaim(
   if (request.type === 'transfer') return handsOver(world, actor, request.to);
   if (answer?.type === 'reply' && request.type === 'get')
     return answered({ past, world, actor }, answer.request, answer.result) ?? {};
+  if (
+    request.type === 'get' &&
+    reads.length > 0 &&
+    stateOf(server) !== 'leader' &&
+    !everyone(overviewOf(world).members).includes(actor)
+  )
+    return { because: say('because.noMember') };
   if (request.type === 'get' && reads.length > 0)
     return stateOf(server) === 'leader'
       ? { because: unlessOff(world, 'confirms', { name }) }
@@ -66,8 +74,10 @@ const named = (world: World<Raft>, leader: ProcessId | null): Sentence =>
 function handsOver(world: World<Raft>, actor: ProcessId, to: ProcessId): Partial<Claim> {
   const role = contextOf(processOf(world, actor))?.role;
   const values = { name: nameIn(world, actor), to: nameIn(world, to) };
-  if (role?.type === 'leader' && role.heir === to)
-    return { says: say('claim.handsOver', values), because: say('because.handsOver', values), about: about(actor, to) };
+  if (role?.type === 'leader' && role.heir === to) {
+    const because = say(areLinked(world, actor, to) ? 'because.handsOver' : 'because.noHeir', values);
+    return { says: say('claim.handsOver', values), because, about: about(actor, to) };
+  }
   return {
     says: say('claim.keepsLeading', values),
     because: say(to === actor ? 'because.leadsAlready' : 'because.noVote', values),

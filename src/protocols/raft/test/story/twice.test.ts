@@ -15,9 +15,10 @@ it('tells the second vote that a rule which is off allows', () => {
 });
 
 it.each([
+  ['off', 'unsavedVote'],
   ['off', 'forgotVote'],
   ['on', 'keptVote'],
-])('tells what a crash does to a vote if the rule about the disk is %s', (rule, reason) => {
+])('tells what a crash does to a vote if the rule about the disk is %s: %s', (rule, reason) => {
   const setup = ['---', 'protocol: raft', 'servers: 3', `rules: {vote-on-disk: ${rule}}`, '---'];
   const commands = [
     ...['run 1ms', 'cut S1 S2', 'slow disk S3 20x', 'timer S1 electionTimeout in 0ms', 'run until S1 leader'],

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { perform } from '../../../../scenario/play';
-import { scriptOf } from '../../../shared/test/script';
-import { entries } from '../../entries';
+import { last } from '../../../../kernel/vector';
+import { tell } from '../../../../story/telling';
+import { story } from '../../explain/story/story';
+import { played } from '../played';
 
 const elected = [
   '---',
@@ -12,14 +13,22 @@ const elected = [
   'run 1ms',
   'timer S1 electionTimeout in 0ms',
 ];
-const runOf = () => perform(scriptOf([...elected, 'run settled'].join('\n'), entries)).trace;
+const runOf = (...commands: string[]) => played([...elected, 'run settled', ...commands].join('\n'));
 
 it('offers a write to the leader, a timeout to a follower, and membership to a spare server', () => {
   const { world } = runOf().head;
-  expect(world.processes.map((server) => entries[0]?.story.verb?.(server, world)?.command)).toEqual([
+  expect(world.processes.map((server) => story.verb?.(server, world)?.command)).toEqual([
     undefined,
     'timer S2 electionTimeout in 0ms',
     'timer S3 electionTimeout in 0ms',
     'S1 add S4',
   ]);
+});
+
+it.each([
+  ['crash S2\nS1 transfer S2', 'noHeir'],
+  ['S1 remove S3\nrun settled\nS3 get x', 'noMember'],
+])('says why nothing follows from %j', (commands, reason) => {
+  const scene = last(tell(runOf(commands), story).scenes);
+  expect(scene?.claim.because?.id).toBe(`raft.story.because.${reason}`);
 });
