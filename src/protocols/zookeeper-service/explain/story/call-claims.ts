@@ -108,7 +108,8 @@ export function answerClaim(event: Event, id: RequestId, { error, value }: Servi
   const isClient = clientIn(event) !== null;
   if (isClient ? error === null : isWord(verb)) return null;
   if (error === null) return told(event, 'direct', { value: shortValue(value) || 'OK' });
-  const because = isClient && verb === 'release' ? say('because.notHeld') : failure(error);
+  const own = verb === 'release' ? 'notHeld' : error === 'UNIMPLEMENTED' ? 'noCommand' : null;
+  const because = isClient && own !== null ? say(`because.${own}`) : failure(error);
   return told(event, 'failed', { call: 'other', verb: clipped(verb, 13) }, { because });
 }
 
