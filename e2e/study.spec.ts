@@ -94,6 +94,6 @@ test('the page asks about the run of the user, and a teacher prints a sheet', as
   await page.getByLabel('How does ZooKeeper elect a leader?').uncheck();
   await page.getByText(/^Raft \(/).click();
   await page.getByLabel('How does a Raft server decide whether to vote?').check();
-  await page.getByTestId('study-print').click();
-  await expect(page.getByRole('alert')).toContainText('All these tasks need the page.');
+  await expect(page.getByText('You cannot print')).toBeVisible();
+  await expect(page.getByTestId('study-print')).toBeHidden();
 });

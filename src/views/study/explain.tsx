@@ -64,7 +64,7 @@ export function Explain({
       </section>
       <aside className="study-further" ref={reveal}>
         {followUp && (
-          <details>
+          <details onToggle={({ currentTarget }) => reveal(currentTarget.parentElement)}>
             <summary>{t('study.explain.next', { question: say(followUp.asks) })}</summary>
             <p>{say(followUp.reply)}</p>
           </details>

@@ -21,9 +21,7 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
     const posed = poseTask(task, study, '');
     return posed.ok && fitsOnPaper(posed.value) ? [{ exercise: posed.value, ...sheetItem(posed.value, speech) }] : [];
   });
-  const isEmpty = exercises.length === 0;
   useEffect(() => {
-    if (isEmpty) return;
     // Paper is white.
     const { dataset } = document.documentElement;
     const { theme = 'light' } = dataset;
@@ -36,8 +34,7 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
       clearTimeout(timer);
       window.removeEventListener('afterprint', done);
     };
-  }, [done, isEmpty]);
-  if (isEmpty) return <p role="alert">{t('study.teacher.noPaper')}</p>;
+  }, [done]);
   return createPortal(
     <div className="study-printed" data-testid="study-printed">
       <h1>{assignment.title || t('study.sheet.questions')}</h1>

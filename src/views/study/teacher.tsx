@@ -9,6 +9,7 @@ import { problemText } from '../../scenario/transcript';
 import { type Assignment, poseGoal, type Task, taskId } from '../../study/assignment';
 import { linkTo } from '../../study/assignment-link';
 import { textsOf, topics } from '../../study/question';
+import { fitsOnPaper } from '../../study/sheet';
 import { Check, verbatim } from '../controls';
 import { CopyField } from '../share/copy-field';
 import { isLocal } from '../share/is-local';
@@ -127,9 +128,10 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
   const t = useWords();
   const study = useStudy();
   const text = JSON.stringify(assignment);
+  const chosen = useStudyState(({ draft }) => draft.questions);
+  const onPaper = study.questions.filter((each) => chosen.includes(each.id) && fitsOnPaper(each)).length;
   const [link, setLink] = useState<string | null>(null);
-  /** The text of the assignment that the user wants on paper. */
-  const [printing, setPrinting] = useState<string | null>(null);
+  const [isPrinting, setPrinting] = useState(false);
   useEffect(() => {
     let isCurrent = true;
     void linkTo(JSON.parse(text), `${location.origin}${location.pathname}`).then((made) => isCurrent && setLink(made));
@@ -139,7 +141,7 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
   }, [text]);
   const actions = {
     try: () => beginAssignment(study, assignment),
-    print: () => setPrinting(text),
+    ...(onPaper > 0 && { print: () => setPrinting(true) }),
     save: () => saveData('assignment', assignment),
     mix,
   };
@@ -151,11 +153,12 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
       <div className="study-tools">
         {Object.entries(actions).map(([name, act]) => (
           <button key={name} type="button" className="study-link" data-testid={`study-${name}`} onClick={act}>
-            {t(`study.teacher.${name}`)}
+            {t(`study.teacher.${name}`, { count: onPaper })}
           </button>
         ))}
       </div>
-      {printing === text && <PrintedSheet assignment={assignment} done={() => setPrinting(null)} />}
+      {onPaper < assignment.tasks.length && <p className="study-how">{t('study.teacher.noPaper')}</p>}
+      {isPrinting && <PrintedSheet assignment={assignment} done={() => setPrinting(false)} />}
       <p className="study-how">
         {t('study.teacher.grade')}{' '}
         <code>npm run --silent ensemble -- grade ensemble-assignment.json answers/*.json</code>
