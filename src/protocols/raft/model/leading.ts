@@ -204,7 +204,10 @@ export function tellHeir(turn: Turn): void {
   knowLead(turn, { hasToldHeir: true });
 }
 /** The heir did not take over in time. Without this, the leader would refuse its clients forever (section 3.10). */
-export const keepLeading = (turn: Turn): void => knowLead(turn, { heir: null });
+export function keepLeading(turn: Turn): void {
+  because(turn, 'transfer-ends', {});
+  knowLead(turn, { heir: null });
+}
 
 export const noteAlone = (turn: Turn): void =>
   because(turn, 'majority-silent', { round: leadOf(turn.context).round, answered: confirmedRound(turn.context) });

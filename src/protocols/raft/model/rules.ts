@@ -35,6 +35,7 @@ const decisions = {
   'older-term': 'section 3.3: a request from an older term is refused',
   'leader-silent': 'section 3.4: the election timeout',
   'majority-voted': 'section 3.4',
+  'transfer-ends': 'section 3.10: the leader aborts a transfer that takes about an election timeout',
   'majority-silent': 'section 6.2: a leader without a majority steps down',
   'entry-missing': 'section 3.5',
   'entries-taken': 'section 3.5',

@@ -120,7 +120,7 @@ it.each([
   ],
   [
     'S1 add S4\nS1 add S5\nrun settled\nexpect request 1 ok\nexpect request 2 error BUSY',
-    ['S4 first needs the whole log.', 'S1 refuses this request for now.', 'S1 now counts four voters.'],
+    ['S4 first needs the whole log.', 'S1 refuses this request.', 'S1 now counts four voters.'],
   ],
   [
     'S1 joint add S4 add S5\nrun settled\nexpect request 1 ok',

@@ -44,6 +44,9 @@ function isSettled(trace: Trace<Raft>): boolean {
   const leader = leaders(world).find((id) => hasMajority(id) && termIn(world, id) === newest?.context.stable.term);
   if (leader === undefined) return !canAnyWin(world) && !isStillLed(world) && isTold(trace);
   if (world.processes.some((server) => isNewlyAlone(world, server, termIn(world, leader) ?? 0))) return false;
+  const { role } = contextOf(processOf(world, leader)) ?? {};
+  // It refuses its clients until the handover has succeeded, or until it gives up.
+  if (role?.type === 'leader' && role.heir !== null) return false;
   // A leader still copies the log to a new voter, or waits for its answer.
   if (newcomersOf(world, leader).length > 0) return false;
   const last = committedIndex(world);

@@ -61,6 +61,7 @@ export function latestNews(past: Past<Raft>): News | null {
 
 const notable: ReadonlySet<string> = new Set([
   ...['reach', 'reply', 'vote-refused', 'vote-given', 'leader-protected', 'leader-silent', 'newer-term'],
+  'transfer-ends',
   ...newcomerRules,
   ...repairRules,
 ]);
@@ -137,6 +138,8 @@ function because(event: Event, rule: string, facts: Facts): Claim | null {
   if (newcomerRules.includes(rule)) return toldNewcomers(event, rule, facts);
   if (rule === 'vote-refused') return refusedVote(event, facts);
   if (rule === 'vote-given') return keptVote(event, facts);
+  if (rule === 'transfer-ends')
+    return claim(say('claim.noHandover', { name }), news, { because: say('because.noHandover'), about: about(actor) });
   if (rule === 'entry-missing') return refusedEntries(event, facts);
   if (rule === 'looks-further-back') return stepsBack(event, facts);
   if (rule === 'newer-term') return givesUp(event, Number(facts.term));

@@ -3,6 +3,7 @@ import { inWorld, milestones, type Truth } from './truths';
 
 /** What must be true when the page begins to tell an election that changes nothing. */
 export const futileTruths: Readonly<Record<string, Truth>> = {
+  'raft.story.claim.noHandover': inWorld((world, { name }) => stateOf(world, name) === 'leader'),
   'raft.story.claim.winsLate': inWorld(
     (world, { name, term }) =>
       stateOf(world, name) === 'leader' && contextOf(world, name)?.stable.term === term && !leads(world, name),

@@ -32,3 +32,8 @@ it.each([
   const scene = last(tell(runOf(commands), story).scenes);
   expect(scene?.claim.because?.id).toBe(`raft.story.because.${reason}`);
 });
+
+it('plays a handover to a dead server until the leader gives up', () => {
+  const { scenes } = tell(runOf('crash S2', 'S1 transfer S2', 'run settled'), story);
+  expect(last(scenes)?.claim.says.id).toBe('raft.story.claim.noHandover');
+});
