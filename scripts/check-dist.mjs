@@ -9,10 +9,10 @@ import { contentSecurityPolicy } from './content-security-policy.mjs';
 /**
  * The most bytes, gzipped, that a visit in one language may load: in total, and before the first interaction. React DOM takes
  * 62,000 of both, XState and ZooKeeper 43,000. Raft and Paxos take 95,000 of the total, and ZooKeeper's service 115,000. The study
- * mode takes 180,000, mostly for its texts. The checker takes 130,000, because its worker has its own copy of the protocols.
+ * mode takes 180,000, mostly for its texts. The checker takes 115,000, because its worker has its own copy of the protocols.
  * A new protocol may raise the total. The limit for the start may only be lowered.
  */
-export const largest = { whole: 1_045_000, first: 200_000 };
+export const largest = { whole: 1_030_000, first: 200_000 };
 
 /** Chunks with texts: the protocol, the language, and whether the first picture needs them. */
 const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later|all)-[\w-]{8}\.js$/;
