@@ -198,12 +198,21 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
 }
 
 /** Votes can wait for a candidate, for example during a pause. Then it wins a term that is over. */
-export function toldWin({ world, actor }: Event, term: number): Claim {
+export function toldWin({ step, world, actor }: Event, term: number): Claim {
   const newest = Math.max(...world.processes.map(termOf));
-  if (newest <= term || overviewOf(world).leader?.id === actor) return toldLeader(world, actor);
+  if (newest <= term || overviewOf(world).leader?.id === actor)
+    return { ...toldLeader(world, actor), ...byOldVote(world, step, term) };
   return claim(say('claim.winsLate', { name: nameIn(world, actor), term }), news, {
     ...{ because: say('because.winsLate', { newest }), about: about(actor) },
   });
+}
+
+/** Only a rule that is off lets a vote of an older term decide. */
+function byOldVote(world: World<Raft>, { occurrence }: Event['step'], term: number): Partial<Claim> {
+  const event = occurrence.type === 'event' ? occurrence.event : null;
+  return event?.kind === 'message' && event.message.type === 'Vote' && event.message.term < term
+    ? { because: say('because.oldVote', { voter: nameIn(world, event.from), old: event.message.term }) }
+    : {};
 }
 
 export function toldLeader(world: World<Raft>, id: ProcessId): Claim {

@@ -88,8 +88,10 @@ function together(world: World<Raft>, rivals: readonly Tally[], most: number): T
     quorums.map((quorum) => ({ ...quorum, name: say('quorum.for', of.values) })),
   );
   const isFirst = asksFirst(askerIn(world, first));
+  // Without this note, its voter would seem to vote twice.
+  const oldVote = shown.find((each) => each.note?.id === say('tally.oldVote').id)?.note ?? null;
   const of = say('tally.rivals', { term: isFirst ? 'next' : terms.size > 1 ? 'several' : Math.max(...terms) });
-  return { ...first, of, by: 'nobody', quorums, note };
+  return { ...first, of, by: 'nobody', quorums, note: note ?? oldVote };
 }
 
 const votes = oncePer((world: World<Raft>): readonly Tally[] => {
@@ -106,11 +108,17 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
     const coming = sendersTo(world, server.id, (message) =>
       isFirst ? message.type === 'PreVoteReply' && message.granted : willCount(context, message),
     );
+    const [old] = sendersTo(
+      world,
+      server.id,
+      (message) => !isFirst && willCount(context, message) && message.term < stable.term,
+    );
+    const oldVote = old === undefined ? null : say('tally.oldVote', { name: nameIn(world, old) });
     const of = say(isFirst ? 'tally.asksFirst' : 'tally.votes', { name: nameIn(world, server.id) });
     return [
       {
         ...{ of, by: server.id, slot: null, value: null },
-        ...{ era: 'vacant', note: isWriting ? say('tally.writing', of.values) : null },
+        ...{ era: 'vacant', note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null) },
         ...counted(context.stable.log.memberships.at(-1)?.members, { have, coming }, (id) => {
           const voter = processOf(world, id);
           if (role.votes[id] === false) return finding('why.refused', { name: nameIn(world, id) });

@@ -5,6 +5,8 @@ import { perform } from '../../../../scenario/play';
 import { tell } from '../../../../story/telling';
 import { scriptOf } from '../../../shared/test/script';
 import { entries } from '../../entries';
+import { story } from '../../explain/story/story';
+import { played } from '../played';
 
 it('tells the second vote that a rule which is off allows', () => {
   const setup = ['---', 'protocol: raft', 'servers: 3', 'rules: {one-vote-a-term: off}', '---'];
@@ -48,4 +50,15 @@ it('tells a death only once, even if too few servers are left until the new memb
   const { scenes } = tell(perform(script).trace, script.entry.story);
   const said = toArray(scenes).map(({ claim }) => claim.says.id.split('.').at(-1));
   expect(said.slice(said.indexOf('tooFew'), said.indexOf('tooFew') + 2)).toEqual(['tooFew', 'vacant']);
+});
+
+it('names the vote of an older term that a candidate counts, on its way and when it decides', () => {
+  const setup = '---\nprotocol: raft\nservers: 3\nrules: {votes-of-this-term: off}\n---\nrun 1ms\ncut S1 S3\n';
+  const late = 'timer S1 electionTimeout in 0ms\nrun until S2 sends Vote\ndelay Vote S2 -> S1 by 50ms\ncut S1 -> S2\n';
+  const again = `${setup}${late}timer S1 electionTimeout in 0ms\ntimer S2 electionTimeout in 0ms\nrun 2ms\n`;
+  const [tally] = story.tallies(played(again).head.world);
+  expect([tally?.of.id, tally?.note?.id]).toEqual(['raft.story.tally.rivals', 'raft.story.tally.oldVote']);
+  expect(story.claims(played(again)).map(({ because }) => because?.id)).not.toContain('raft.story.because.vain');
+  const [said] = story.claims(played(`${setup}${late}timer S1 electionTimeout in 0ms\nrun until S1 leader`));
+  expect(said?.because).toEqual({ id: 'raft.story.because.oldVote', values: { voter: 'S2', old: 1 } });
 });
