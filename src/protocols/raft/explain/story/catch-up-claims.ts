@@ -64,7 +64,10 @@ export function caughtUp({ past, step, world, actor }: Event): Claim | null {
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader.id) };
   const told = (why: string): Claim =>
     claim(say('claim.caughtUp', values), news, { about: about(actor), because: say(`because.${why}`, values) });
-  if (isLate(message)) return told('caughtUp');
+  // Without a fault, a voter that has entries of this leader is only one message behind.
+  const isSmooth = toArray(past.interventions).every(({ act }) => act.type === 'request' || act.type === 'timer');
+  const isInStep = isSmooth && message.previous.term === message.term && overviewOf(world).voters.includes(actor);
+  if (isLate(message)) return isInStep ? null : told('caughtUp');
   // After a restart it may lack nothing, but it does not know what is committed.
   const { log } = leader.context.stable;
   const lackedNothing = [server, server?.earlier].every(

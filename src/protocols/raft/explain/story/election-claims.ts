@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
 import { actorOf, worldAt } from '../../../../kernel/run';
@@ -7,7 +8,7 @@ import { hasCutLink, nameIn, processOf, type World } from '../../../../kernel/wo
 import { majority } from '../../../shared/quorum';
 import { about, claim, news } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
-import { everyone, isVoter } from '../../model/members';
+import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, stableOf, stateOf, termOf } from '../cluster';
 import { type Event, unlessOff } from './event';
@@ -64,10 +65,21 @@ export function toldCampaign(event: Event, term: number): Claim {
   return claim(say(last === undefined ? 'claim.campaigns' : 'claim.again', values), news, {
     ...{ ...more, chapter: say('chapter.campaign') },
     because:
-      vain ?? unprotected ?? (isHurried(event) ? say('because.hurried') : unlessOff(world, 'campaigns', { first })),
+      vain ??
+      unprotected ??
+      ownList(world, actor) ??
+      (isHurried(event) ? say('because.hurried') : unlessOff(world, 'campaigns', { first })),
     next: vain && remedy(world),
     terms: [say('term.roles')],
   });
+}
+
+/** The page counts other voters than this candidate, which could be one that was removed. */
+function ownList(world: World<Raft>, id: ProcessId): Sentence | null {
+  const own = votersOf(membersOf(world, id));
+  const differs = (voters: readonly ProcessId[]): boolean => voters.join() !== own.join();
+  const hasOther = world.processes.some((each) => differs(votersOf(membersOf(world, each.id))));
+  return hasOther && differs(overviewOf(world).voters) ? say('because.ownList', { count: own.length }) : null;
 }
 
 /** A server that has missed an election can ask for a term that others have begun before it. */

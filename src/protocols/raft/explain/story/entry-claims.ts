@@ -9,7 +9,7 @@ import { majority } from '../../../shared/quorum';
 import { about, claim, news } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
 import { entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
-import { votersOf } from '../../model/members';
+import { everyone, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, shortened, shortRequest } from './entry-name';
@@ -85,9 +85,13 @@ export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   const members = membersOf(world, id);
   const voters = votersOf(members);
   const isJoint = members.outgoing.length > 0;
+  const before = contextOf(processOf(world, id))?.stable.log.memberships.at(-2)?.members ?? members;
+  const [gone, ...others] = everyone(before).filter((each) => !everyone(members).includes(each));
   const values = { name: nameIn(world, id), count: voters.length, learners: members.learners.length, isJoint };
   return claim(say('claim.members', values), news, {
-    because: say(isJoint ? 'because.joint' : 'because.changes'),
+    because: isJoint
+      ? say('because.joint')
+      : say('because.changes', { gone: gone === undefined || others.length > 0 ? 'none' : nameIn(world, gone) }),
     ...{ about: about(...voters), chapter: say('chapter.members') },
   });
 }

@@ -48,8 +48,17 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
     return own !== null && termAt(own.stable.log, own.commitIndex) !== own.stable.term;
   }),
   'raft.story.because.mustWait.already-joint': inWorld((world) => membersNow(world).outgoing.length > 0),
-  'raft.story.because.changes': inWorld(({ processes }) =>
-    processes.some((each) => knownBy(each).log.memberships.some(({ index }) => index > 0)),
+  'raft.story.because.changes': inWorld(
+    (world, { name, gone }) =>
+      world.processes.some((each) => knownBy(each).log.memberships.some(({ index }) => index > 0)) &&
+      !votersIn(world, named(world, name)?.id).some((id) => id === named(world, gone)?.id),
+  ),
+  'raft.story.because.ownList': inWorld((world, { name, count }) => {
+    const own = votersIn(world, named(world, name)?.id);
+    return own.length === count && world.processes.some(({ id }) => `${votersIn(world, id)}` !== `${own}`);
+  }),
+  'raft.story.because.oldVote': inWorld(
+    ({ setup }, { old, term }) => setup.rulesOff.includes('votes-of-this-term') && Number(old) < Number(term),
   ),
   'raft.story.claim.membersCommitted': inWorld((world) => !isChanging(world)),
   'raft.story.because.committedJoint': inWorld((world) =>

@@ -84,7 +84,9 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
   const all = toArray(scenes).map(({ claim: { says, because } }) =>
     [says, because].map((each) => each && t(each.id, each.values)).join(' '),
   );
-  expect(all).toContain('S4 now counts four voters. The change counts for a server as soon as it is in its log.');
+  expect(all).toContain(
+    'S4 now counts four voters. S5 is out. The change counts for a server as soon as it is in its log.',
+  );
   // S5 needs three of five votes, whatever S4 has written.
   const votes = all.filter((each) => each.includes('for S5.'));
   expect(votes.map((each) => each.replace(/.*for S5\. /, ''))).toEqual([
