@@ -17,7 +17,9 @@ export const story: Story<Raft> = {
   ...{ claims, place, tokens, tallies: tallySheet },
   period(world) {
     const { leader } = overviewOf(world);
-    return leader !== null && canCommit(world, leader.id)
+    const role = leader?.context.role;
+    // During a handover, the leader takes no writes.
+    return leader !== null && role?.type === 'leader' && role.heir === null && canCommit(world, leader.id)
       ? say('period.term', { term: leader.context.stable.term, name: nameIn(world, leader.id) })
       : say('period.vacant');
   },

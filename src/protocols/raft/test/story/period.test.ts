@@ -19,3 +19,9 @@ it.each(['isolate leader', 'crash leader'])(
     expect(periods[2]?.at).toBe(lost?.at);
   },
 );
+
+it('cannot write during a handover', () => {
+  const trace = played('---\nprotocol: raft\n---\nrun settled\ncrash S4\nS5 transfer S4\nrun 500ms');
+  const names = toArray(tell(trace, story).periods).map(({ name }) => t(name));
+  expect(names).toEqual(['cannot write', 'term 1 (S5)', 'cannot write', 'term 1 (S5)']);
+});
