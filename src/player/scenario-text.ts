@@ -29,7 +29,7 @@ export function commandLines(trace: AnyTrace, entry: ProtocolEntry, after: StepI
     runTo(when);
     const command = commandOfAct(trace, { act, step }, entry);
     const isAdded = act.type === 'request' && act.isAdded === true;
-    lines.push(isAdded ? `${command}  # The page added this, to test the new leader.` : command);
+    lines.push(isAdded ? `${command}  # The page added this, to test the leader.` : command);
     clock = Math.max(clock, instantOf(trace, step));
   }
   runTo(endOf(trace));

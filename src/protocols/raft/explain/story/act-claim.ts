@@ -28,8 +28,10 @@ export function actClaim(
   if (plain === undefined || occurrence.type !== 'act') return null;
   const { act } = occurrence;
   if (act.type === 'timer' && !isNewsTimer(world, act)) return null;
-  if (act.type === 'request')
-    return { ...plain, ...requestClaim({ past, world, actor: act.process }, act.request, effects) };
+  if (act.type === 'request') {
+    const says = act.isAdded ? say('claim.trial', plain.says.values) : plain.says;
+    return { ...plain, says, ...requestClaim({ past, world, actor: act.process }, act.request, effects) };
+  }
   return { ...plain, ...meaningOf({ before: () => worldAt(past, index - 1), world, index }, act, plain) };
 }
 

@@ -45,8 +45,8 @@ describe('the story of a Raft run', () => {
     const checked = [lastingTruths, firstTruths, erasedTruths, futileTruths, sessionTruths, newcomerTruths].flatMap(
       (truths) => Object.keys(truths),
     );
-    // The last one says only what the user did.
-    expect([...checked, 'raft.story.claim.timer']).toEqual(expect.arrayContaining(claims.map((id) => `raft.${id}`)));
+    const acts = ['raft.story.claim.timer', 'raft.story.claim.trial'];
+    expect([...checked, ...acts]).toEqual(expect.arrayContaining(claims.map((id) => `raft.${id}`)));
   });
 
   it('goes on after the death of a leader, until the next one has committed a write', () => {

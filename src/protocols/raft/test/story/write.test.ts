@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../../i18n/translator';
+import { processId } from '../../../../kernel/ids';
+import { intervene } from '../../../../kernel/run';
 import { perform } from '../../../../scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { raftEntry } from '../../entries';
@@ -46,4 +48,11 @@ it('the page says which block a committed write is, because blocks show only the
 it('the page speaks of a single voter in the singular', () => {
   const run = 'run settled\nS1 set x 1\nrun settled\ncrash S2';
   expect(toldRun(played(`---\nprotocol: raft\nservers: 1\nlearners: 1\n---\n${run}`)).problems).toEqual([]);
+});
+
+it('the page says that its own write is only a test', () => {
+  const act = { type: 'request', process: processId(5), request: { type: 'set', key: 'x', value: '1' } } as const;
+  const done = intervene(played('---\nprotocol: raft\n---\nrun settled'), { ...act, isAdded: true });
+  const [said] = done.ok ? story.claims(done.trace) : [];
+  expect(said && createTranslator('en')(said.says)).toBe('As a test, a client asks S5: set x 1');
 });
