@@ -5,7 +5,7 @@ import type { Claim, Past, WhatIf } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
-import { newestOf } from '../../model/ballots';
+import { newestOf, textOf } from '../../model/ballots';
 import type { FastPaxos } from '../../model/fast/state';
 import { needed } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
@@ -137,6 +137,16 @@ function brokenPromise(past: PaxosPast, { process, facts: { ballot = 0 }, step }
     : null;
 }
 
+/** An acceptor has replaced its vote by an older one, because accepting was no promise. */
+function goesBack(past: PaxosPast, { process, step }: Milestone): Claim | null {
+  if (!past.setup.rulesOff.includes('accepting-promises')) return null;
+  const { accepted, earlier } = processOf(worldAt(past, step), process)?.disk.stable ?? {};
+  const newer = earlier?.at(-1);
+  return accepted && newer && newer.ballot > accepted.ballot
+    ? claimOf('goesBack', process, { name: nameIn(past, process), newer: textOf(newer), older: textOf(accepted) })
+    : null;
+}
+
 function tell(past: PaxosPast, reached: Milestone): Claim | null {
   const { process, milestone, facts, step } = reached;
   const values = { ...facts, name: nameIn(past, process) };
@@ -147,7 +157,7 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
       return proposes(past, reached, values);
     case 'accepted': {
       const chosen = chosenIn(past);
-      const broken = brokenPromise(past, reached);
+      const broken = brokenPromise(past, reached) ?? goesBack(past, reached);
       if (chosen?.step !== step) return broken;
       return claimOf(
         'chosen',

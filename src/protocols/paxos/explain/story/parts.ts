@@ -40,8 +40,8 @@ export const keptPromise = (ballot: number): Sentence =>
 
 /** A lane shows the ballot of its process, with the value if it has one in this ballot. */
 export function laneOf(ballot: number, proposal: Proposal | null): Pick<Place, 'onLane'> {
-  const text = proposal?.ballot === ballot ? textOf(proposal) : String(ballot);
-  return ballot === 0 ? {} : { onLane: { id: 'story.plain', values: { text } } };
+  const text = proposal !== null && proposal.ballot >= ballot ? textOf(proposal) : String(ballot);
+  return text === '0' ? {} : { onLane: { id: 'story.plain', values: { text } } };
 }
 
 /** A claim about a milestone, with its reason. */

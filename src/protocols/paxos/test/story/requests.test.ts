@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../../i18n/translator';
 import { last, toArray } from '../../../../kernel/vector';
+import { nameIn } from '../../../../kernel/world';
 import { perform } from '../../../../scenario/play';
 import { tell } from '../../../../story/telling';
 import { scriptOf } from '../../../shared/test/script';
@@ -49,4 +50,20 @@ it('tells the vote that breaks a promise, if that rule is off', () => {
   expect(
     toArray(scenes).flatMap(({ claim }) => [claim.says, claim.because ?? claim.says].map((each) => t(each))),
   ).toContainEqual(expect.stringMatching(/accepts ballot 1, but has promised 2/));
+});
+
+it('shows a vote above the promise, and tells when an older one replaces it', () => {
+  const missed = (name: string) => `run until ${name} sends Prepare\ndrop Prepare ${name} -> A3\n`;
+  const first = `P1 propose x\n${missed('P1')}run until P1 proposing\ndelay Accept P1 -> A3 by 200ms\n`;
+  const told = (rest: string) => {
+    const setup = '---\nprotocol: paxos\nconfig: {timeout: 10000}\nrules: {accepting-promises: off}\n---\nrun 1ms\n';
+    const script = scriptOf(`${setup}${first}P2 propose y\n${missed('P2')}${rest}`, entries);
+    const { story } = script.entry;
+    const { trace } = perform(script);
+    const { world } = trace.head;
+    const [lane] = world.processes.flatMap((each) => (nameIn(world, each.id) === 'A3' ? story.place(each, world) : []));
+    return [lane?.onLane, last(tell(trace, story).scenes)?.claim.says].map((each) => each && t(each));
+  };
+  expect(told('run 100ms')[0]).toBe('2: x');
+  expect(told('run 300ms')).toEqual(['1: x', 'A3 replaces “2: x” by the older “1: x”.']);
 });
