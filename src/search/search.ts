@@ -162,7 +162,7 @@ function spelledOut(index: SearchIndex, typed: string): string {
 const asksMeaning = /\bwhat( i|'|’)?s\b|stands? for|full name|是?什么(意思|是)?|全称|的过程/i;
 
 const comparing =
-  /\b(vs|versus|against|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|关系|[不异]同|对比|比较/i;
+  /\b(vs|versus|against|beside|compare|compared|comparison|differences?|differ|different|similarities)\b|区别|关系|[不异]同|对比|比较/i;
 const isComparison = (question: string): boolean => comparing.test(question) || /\bthan\b/.test(question);
 const mostComparisons = 3;
 

@@ -19,6 +19,7 @@ describeSearch([
   ['nextIndex', 'raft-log-repair'],
   ["Raft: the leader's log wins", 'raft-log-repair'],
   ['compare zookeeper and raft', 'raft-same-crash'],
+  ['Raft beside ZAB', 'raft-same-crash'],
   ['ZooKeeper vs Raft', 'raft-same-crash'],
   ['ZooKeeper 和 Raft', 'raft-same-crash'],
   ['Raft 和 ZooKeeper 的区别', 'raft-same-crash'],
