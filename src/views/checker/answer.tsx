@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, useMemo, useState } from 'react';
+import { type JSX, type PropsWithChildren, type ReactNode, useMemo, useState } from 'react';
 import type { Finding, Question } from '../../checker/check';
 import type { Progress } from '../../checker/search';
 import { useWords } from '../../i18n/use-words';
@@ -22,8 +22,8 @@ interface AnswerProps {
   readonly checker: Checker;
 }
 
-/** The answer, or how far the search has come. A search that will hardly end waits for a click. */
-export function Answer({ plan, checker }: AnswerProps): JSX.Element {
+/** The answer, or how far the search has come. A search that will hardly end waits for a click. The children follow a doubt. */
+export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProps>): JSX.Element {
   const t = useWords();
   const { question, isLarge, setup } = plan;
   const [choice, choose] = useState<{ readonly question: Question | null; readonly isOn: boolean } | null>(null);
@@ -57,7 +57,7 @@ export function Answer({ plan, checker }: AnswerProps): JSX.Element {
       return [
         finding.type,
         t(verdictSentences(finding, plan.isRule)[0]),
-        <Unchecked key="rest" {...{ plan, finding }} />,
+        <Unchecked key="rest" {...{ plan, finding, children }} />,
       ];
     const about = (text: ReactNode, button: string): JSX.Element => (
       <>
@@ -88,7 +88,11 @@ function SoFar({ progress, goal }: { readonly progress: Progress | null; readonl
   return stoppedBy === null ? seen : `${seen} ${t('check.walking', { walks })}`;
 }
 
-function Unchecked({ plan, finding }: { readonly plan: Planned; readonly finding: Finding }): JSX.Element {
+function Unchecked({
+  plan,
+  finding,
+  children,
+}: PropsWithChildren<{ readonly plan: Planned; readonly finding: Finding }>): JSX.Element {
   const t = useWords();
   const [, ...why] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
@@ -100,7 +104,9 @@ function Unchecked({ plan, finding }: { readonly plan: Planned; readonly finding
     <>
       {finding.type === 'never' && hasArgument && <p>{t(`check.holds.${goal}`)}</p>}
       {doubtSentences(plan.setup?.rulesOff ?? [], plan.isRule).map((each) => (
-        <p key={each.id}>{t(each)}</p>
+        <p key={each.id}>
+          {t(each)} {children}
+        </p>
       ))}
       <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
       <h3>{t('check.unchecked')}</h3>

@@ -88,7 +88,9 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       ) : (
         <>
           <BoundsText {...{ plan, inquiry, change }} />
-          <Answer {...{ plan, checker }} />
+          <Answer {...{ plan, checker }}>
+            <Link id="check.to.rule" act={() => setInquiry({ protocol, goal: null, own, rule: off[0] ?? null })} />
+          </Answer>
         </>
       )}
     </>
