@@ -21,6 +21,6 @@ it('a link that only names a run does not claim to contain it', () => {
 
 it('a link that only this computer can open comes with another way to share the run', () => {
   const t = createTranslator('en');
-  for (const name of ['export.title', 'export.scenario'])
+  for (const name of ['find.export', 'export.scenario'])
     expect(shown('http://localhost:4173/', false)).toContain(`“${t(name)}”`);
 });
