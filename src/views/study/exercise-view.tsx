@@ -6,7 +6,7 @@ import { answerText } from '../../study/sheet';
 import { Answered, Decided } from './answered';
 import { Asking } from './asking';
 import { Striving } from './striving';
-import { useSpeech } from './use-study';
+import { useSay, useSpeech } from './use-study';
 
 interface ExerciseProps {
   readonly exercise: Exercise;
@@ -21,6 +21,7 @@ interface ExerciseProps {
 /** One exercise: its prompts, one after another, and then the answer. */
 export function ExerciseView({ exercise, given, isAssigned, answer, children }: ExerciseProps): JSX.Element {
   const t = useWords();
+  const say = useSay();
   const speech = useSpeech();
   const { entry, kind, prompts } = exercise;
   /** The number of decisions whose grade the user has read. */
@@ -41,7 +42,9 @@ export function ExerciseView({ exercise, given, isAssigned, answer, children }: 
   if (kind === 'goal') return <Striving {...{ entry, prompt, answer }} solved={isAssigned ? null : exercise} />;
   const [mine] = given;
   const reason =
-    kind !== 'server' && mine ? t('study.youSaid', { answer: answerText(prompts[0], mine, speech) }) : undefined;
+    kind !== 'server' && mine
+      ? `${say(prompts[0].asks)} ${t('study.youSaid', { answer: answerText(prompts[0], mine, speech) })}`
+      : undefined;
   const how = kind === 'server' ? t('study.how.server', { number: given.length + 1, all: prompts.length }) : undefined;
   return <Asking key={given.length} {...{ entry, prompt, reason, how, answer }} />;
 }
