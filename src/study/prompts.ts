@@ -89,20 +89,17 @@ const optionsOf = ({ question, asked, judged }: Staged, named: readonly Named[],
   }));
 
 function predictionOf(staged: Staged, input: Prompt['input'], answer: string): Prompt {
-  const { question, seed, asked } = staged;
-  const mixed =
-    input === 'process' ? processesLike(answer, asked) : shuffled(optionsOf(staged, question.options), seed, 'options');
-  const isSolved = input === 'order' && mixed.map(({ name }) => name).join(' ') === answer;
-  return {
-    ...{
-      input,
-      past: asked.trace,
-      options: isSolved ? mixed.toReversed() : mixed,
-      answer,
-    },
-    ...openingOf(question, asked.values),
-    accepts: equalTo(answer),
-  };
+  const { question, asked } = staged;
+  const options = input === 'process' ? processesLike(answer, asked) : mixed(staged, input === 'order' ? answer : '');
+  return { input, past: asked.trace, options, answer, ...openingOf(question, asked.values), accepts: equalTo(answer) };
+}
+
+/** All tasks of an assignment have one seed, but each needs its own order. At most one event may be in its right place. */
+function mixed(staged: Staged, solution: string, attempt = 0): readonly Option[] {
+  const { question, seed } = staged;
+  const options = shuffled(optionsOf(staged, question.options), seed, `${question.id} ${attempt}`);
+  const inPlace = solution.split(' ').filter((name, i) => name === options[i]?.name);
+  return inPlace.length > 1 ? mixed(staged, solution, attempt + 1) : options;
 }
 
 /** A server cannot be the answer to a question about clients. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { brokenInvariants } from '../../src/scenario/check-expected';
 import { equalTo } from '../../src/study/exercise';
 import { drawn, filled } from '../../src/study/values';
-import { exerciseOf, must, poseText, problemOf } from './fixture';
+import { exerciseOf, library, must, poseText, problemOf } from './fixture';
 
 const documented = /```question\n([\s\S]*?)```/.exec(readFileSync('docs/questions.md', 'utf8'))?.[1] ?? '';
 const changed = (from: string, to: string): string => documented.replace(from, to);
@@ -85,4 +85,12 @@ describe('a typed answer', () => {
     expect(equalTo('2.1')(typed)).toBe(true),
   );
   it.each(['2.10', '21', '0x2', ''])('is wrong as %j', (typed) => expect(equalTo('2.1')(typed)).toBe(false));
+});
+
+it('leaves at most one event of an order in its right place', () => {
+  for (const { id } of library.questions.filter(({ kind }) => kind === 'order').slice(0, 2))
+    for (let seed = 0; seed < 12; seed++) {
+      const [{ options, answer }] = exerciseOf(`${id}/${seed}`).prompts;
+      expect(answer.split(' ').filter((name, i) => name === options[i]?.name).length).toBeLessThan(2);
+    }
 });
