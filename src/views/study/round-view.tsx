@@ -63,7 +63,7 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
     <>
       <RoundLine exercise={exercise} right={<Return item={item} round={round} />}>
         <span>{t('study.position', { number: position + 1, all: items.length })}</span>
-        <Dots items={items} position={position} />
+        {items.length <= mostDots && <Dots items={items} position={position} />}
       </RoundLine>
       <ExerciseView {...{ exercise, given, isAssigned }} answer={(text) => answer(study, name, exercise, text)}>
         <Explain
@@ -135,15 +135,14 @@ function RoundLine({ exercise: { entry, prompts }, right, children }: RoundLineP
   );
 }
 
-/** More dots than this do not fit on a phone. */
-const mostDots = 8;
+/** A round of practice with all its repeats. More dots do not fit on a phone. */
+const mostDots = 10;
 
 function Dots({ items, position }: Pick<Round, 'items' | 'position'>): JSX.Element {
-  const from = Math.max(0, Math.min(position - mostDots / 2, items.length - mostDots));
   return (
     <span className="study-dots" aria-hidden="true">
-      {items.slice(from, from + mostDots).map(({ id, result }, i) => (
-        <i key={id} data-right={result?.isRight} data-present={from + i === position || undefined}>
+      {items.map(({ id, result }, i) => (
+        <i key={id} data-right={result?.isRight} data-present={i === position || undefined}>
           {result === null ? '' : result.isRight ? '✓' : '✕'}
         </i>
       ))}
