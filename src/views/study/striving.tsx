@@ -109,7 +109,13 @@ function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
       </div>
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">
-        {isNoticed ? <NoticeLine /> : <p className="study-caption">{progress()}</p>}
+        {isNoticed ? (
+          <NoticeLine />
+        ) : (
+          <p className="study-caption" data-remark={(hasActed && (isOver || isSpoiled)) || undefined}>
+            {progress()}
+          </p>
+        )}
         {way.length > 0 && (shown < way.length || (hasActed && !isHinted)) && (
           <button type="button" className="study-link" data-testid="study-hint" onClick={showHint}>
             {t('study.goal.hint')}
