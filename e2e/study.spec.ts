@@ -33,6 +33,10 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   await expect(page.getByTestId('study-two')).toContainText(
     /By your rule.*was committed, but S4 was elected without it/,
   );
+  await page.getByTestId('study-turn').click();
+  await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
+  await expect(leaders(page)).toHaveCount(0);
+  await page.getByTestId('study-turn').click();
   await page.getByTestId('study-points').click();
   await page.getByRole('checkbox').nth(1).check();
   await page.reload();

@@ -26,6 +26,7 @@ interface AnsweredProps {
 
 /** What is true and why, and the run that proves it. After a wrong answer, the run by the user's rule stands next to it. */
 export function Answered({ exercise, given, children }: AnsweredProps): JSX.Element {
+  const t = useWords();
   const say = useSay();
   const { claim, reason, remark } = verdictOf(exercise, given, useSpeech());
   const { entry, kind, prompts } = exercise;
@@ -40,19 +41,26 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
   const trace = own ?? exercise.whole;
   // The user has just watched their own run, and each decision.
   const steps = own?.steps.length ?? (prompts.at(-1) ?? first).past.steps.length;
+  const [isAsked, toggle] = useReducer((is) => !is, false);
+  const turn = (
+    <button type="button" className="study-link study-turn" data-testid="study-turn" onClick={toggle}>
+      {t(isAsked ? 'study.answerAgain' : 'study.questionAgain')}
+    </button>
+  );
+  const asked = first.past.steps.length;
   return (
     <>
-      {wrong === null && (
-        <Proof
-          {...{ entry, trace, steps, remark }}
-          title={say(exercise.title)}
-          question={`${say(first.asks)} ${say(first.hint)}`}
-          asked={first.past.steps.length}
-        />
+      {isAsked ? (
+        <Asked entry={entry} prompt={first} turn={turn} />
+      ) : (
+        wrong === null && <Proof {...{ entry, trace, steps, asked, remark, turn }} title={say(exercise.title)} />
       )}
-      <Headline claim={claim} reason={reason} />
-      {wrong !== null && (
-        <TwoRuns exercise={exercise} wrong={wrong} isYours={(given[1] ?? wrong.name) === wrong.name} />
+      <Headline {...(isAsked ? { claim: say(first.asks), reason: say(first.hint) } : { claim, reason })} />
+      {wrong !== null && !isAsked && (
+        <>
+          <TwoRuns exercise={exercise} wrong={wrong} isYours={(given[1] ?? wrong.name) === wrong.name} />
+          <div className="study-row">{turn}</div>
+        </>
       )}
       <div className="study-band">{children}</div>
     </>
@@ -67,8 +75,24 @@ interface ProofProps {
   readonly asked: number;
   readonly title: string;
   readonly remark: string;
-  /** The user can read it again, to find their mistake. */
-  readonly question: string;
+  /** The button that leads to the question, and back. */
+  readonly turn: ReactNode;
+}
+
+/** The picture of the question, in which the user can look for their mistake. */
+function Asked({
+  entry,
+  prompt: { past },
+  turn,
+}: Pick<ProofProps, 'entry' | 'turn'> & { readonly prompt: Prompt }): JSX.Element {
+  return (
+    <PlayerContext value={usePlayed(entry, past, past.steps.length, seconds)}>
+      <div className="study-stage">
+        <StoryStage />
+      </div>
+      <div className="study-row">{turn}</div>
+    </PlayerContext>
+  );
 }
 
 /** The sentences flash by, but the user can open the run and read them. */
@@ -82,11 +106,10 @@ function Proof(props: ProofProps): JSX.Element {
   );
 }
 
-function Playing({ trace, asked, title, remark, question }: ProofProps): JSX.Element {
+function Playing({ trace, asked, title, remark, turn }: ProofProps): JSX.Element {
   const t = useWords();
   const study = useStudy();
   const scene = useScene();
-  const [isAsked, toggle] = useReducer((is) => !is, false);
   useKeys();
   return (
     <>
@@ -94,12 +117,10 @@ function Playing({ trace, asked, title, remark, question }: ProofProps): JSX.Ele
         <StoryStage />
       </div>
       <div className="study-row">
-        <p className="study-caption" data-testid="study-remark" data-remark={(remark !== '' && !isAsked) || undefined}>
-          {isAsked ? question : remark || (scene && t('study.replay', { says: t(scene.claim.says) }))}
+        <p className="study-caption" data-testid="study-remark" data-remark={remark !== '' || undefined}>
+          {remark || (scene && t('study.replay', { says: t(scene.claim.says) }))}
         </p>
-        <button type="button" className="study-link" aria-pressed={isAsked} onClick={toggle}>
-          {t('study.questionAgain')}
-        </button>
+        {turn}
         <button
           type="button"
           className="study-link"
