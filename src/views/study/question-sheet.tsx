@@ -28,16 +28,22 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const progress = useStudyState((state) => state.progress);
   const open = useStudyState((state) => state.rounds[practice]);
   const filter = useStudyState((state) => state.filter);
+  const topic = useStudyState((state) => (isAll ? state.topic : null));
   const found = isAll && filter.trim() !== '' ? foundBy(filter, study) : null;
   const questions = isAll
-    ? topics.flatMap((topic) => inStudyOrder(study.questions).filter((question) => question.topic === topic))
+    ? (topic ? [topic] : topics).flatMap((each) =>
+        inStudyOrder(study.questions).filter((question) => question.topic === each),
+      )
     : firstOf(study.questions);
   const standings = questions.map(({ id }) => standingOf(progress, id));
   const due = standings.filter(({ dueAt }) => dueAt !== null && dueAt <= study.now()).length;
   const isNew = standings.every(({ mark }) => mark === 'unseen');
   const round = nextRound(study, questions);
   const isOpen =
-    open !== undefined && open.position < open.items.length && open.items.some(({ result }) => result !== null);
+    open !== undefined &&
+    open.position < open.items.length &&
+    open.items.some(({ result }) => result !== null) &&
+    (topic === null || open.items.every((item) => questions.some(({ id }) => id === questionOf(item))));
   const last = open?.items[Math.min(open.position, open.items.length - 1)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the user returns to the long list
   useEffect(() => {
@@ -76,7 +82,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
           aria-label={t('study.sheet.filter')}
           placeholder={t('study.sheet.filter')}
           value={filter}
-          onChange={({ target }) => study.store.setState({ filter: target.value })}
+          onChange={({ target }) => study.store.setState({ filter: target.value, topic: null })}
         />
       )}
       {isAll && found === null && <Topics />}
@@ -97,15 +103,21 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   );
 }
 
-/** The list is long, and most people need only a few of its topics. */
+/** The list is long, and most people need only a few of its topics. A round stays in the chosen one. */
 function Topics(): JSX.Element {
   const t = useWords();
-  const scrollTo = (topic: string): void =>
-    document.querySelector(`.study-entry[data-topic="${topic}"]`)?.scrollIntoView();
+  const { store } = useStudy();
+  const chosen = useStudyState((state) => state.topic);
   return (
     <p className="study-topics">
       {topics.map((topic) => (
-        <button key={topic} type="button" className="study-link" onClick={() => scrollTo(topic)}>
+        <button
+          key={topic}
+          type="button"
+          className="study-link"
+          aria-pressed={topic === chosen}
+          onClick={() => store.setState({ topic: topic === chosen ? null : topic })}
+        >
           {t(`study.topic.${topic}`)}
         </button>
       ))}

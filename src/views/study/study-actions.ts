@@ -21,9 +21,15 @@ export const inStudyOrder = (questions: readonly Question[]): readonly Question[
 export const firstOf = (questions: readonly Question[]): readonly Question[] =>
   inStudyOrder(questions).filter(({ first }) => first !== null);
 
+/** The questions that the user has chosen: the short list, a topic, or all. */
+export function chosenOf({ store, questions }: Pick<Study, 'store' | 'questions'>): readonly Question[] {
+  const { list, topic } = store.getState();
+  return list === 'first' ? firstOf(questions) : questions.filter((each) => each.topic === (topic ?? each.topic));
+}
+
 /**
- * What follows a round. A user of the short list finishes that first, and then hears that it is done. The questions of this round
- * wait while there are others.
+ * What follows a round. The user finishes the chosen questions first, and hears when the short list is done. The questions of this
+ * round wait while there are others.
  */
 export function sequelOf(study: Pick<Study, 'store' | 'now' | 'questions'>) {
   const { list, rounds } = study.store.getState();
@@ -35,7 +41,7 @@ export function sequelOf(study: Pick<Study, 'store' | 'now' | 'questions'>) {
     );
     return others.length > 0 ? others : nextRound(study, questions);
   };
-  const left = list === 'first' ? roundFrom(firstOf(study.questions)) : [];
+  const left = roundFrom(chosenOf(study));
   return { next: left.length > 0 ? left : roundFrom(study.questions), isBeyond: list === 'first' && left.length === 0 };
 }
 
@@ -55,9 +61,10 @@ export function beginPractice({ store, seed }: Pick<Study, 'store' | 'seed'>, qu
   show(store, { type: 'round', key: practice });
 }
 
-/** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. */
+/** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. A topic begins anew. */
 export function practiseOne(study: Pick<Study, 'store' | 'seed'>, question: string): void {
-  const items = study.store.getState().rounds[practice]?.items ?? [];
+  const { rounds, list, topic } = study.store.getState();
+  const items = list === 'all' && topic !== null ? [] : (rounds[practice]?.items ?? []);
   const done = items.filter(({ result }) => result !== null);
   const open = items.filter((item) => item.result === null && !item.isPicked && questionOf(item) !== question);
   if (done.length === 0 || open.length === 0) return beginPractice(study, [question]);

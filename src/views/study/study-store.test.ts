@@ -70,6 +70,17 @@ describe('the study mode', () => {
     expect([round?.items.map(questionOf), round?.position]).toEqual([['a', 'c', 'b'], 1]);
   });
 
+  it('stays in the chosen topic, also if a round of another one is open', () => {
+    const store = createStudyStore(memoryWith());
+    const questions = Object.entries({ a: 'election', b: 'raft', c: 'raft' }).map(([id, topic]) => ({ id, topic }));
+    const items = [{ ...itemFor('d/1'), result: {} as never }, itemFor('a/1')];
+    changeRound(store, practice, { assignment: null, items, position: 1 });
+    store.setState({ list: 'all', topic: 'raft' });
+    practiseOne({ store, seed: () => 1 }, 'b');
+    expect(store.getState().rounds[practice]?.items.map(questionOf)).toEqual(['b']);
+    expect(sequelOf({ store, questions: questions as Question[], now: () => 2 }).next).toEqual(['c']);
+  });
+
   it('looks for the last question only on the way back to a list', () => {
     const store = createStudyStore(memoryWith());
     showList(store);

@@ -5,6 +5,7 @@ import type { Memory } from '../../player/memory';
 import type { Exercise } from '../../study/exercise';
 import type { LiveExercise } from '../../study/live';
 import { joined, noProgress, type Progress, progressSchema } from '../../study/progress';
+import type { Topic } from '../../study/question';
 import { readData } from '../../study/read-json';
 import { type Given, type Round, roundSchema } from '../../study/round';
 
@@ -33,9 +34,10 @@ export interface StudyState extends Desk {
   readonly progress: Progress;
   /** A question about the user's own run. It covers the screen, and is not saved. */
   readonly live: { readonly exercise: Exercise; readonly given: Given; readonly asked: readonly LiveExercise[] } | null;
-  /** The list to which a round returns, and the words that filter it. */
+  /** The list to which a round returns, and the words or the topic that filter it. */
   readonly list: 'first' | 'all';
   readonly filter: string;
+  readonly topic: Topic | null;
   /** Whether the user has come back to that list from a round, and not through its tab. */
   readonly hasReturned: boolean;
   readonly notice: (Sentence & { readonly isError: boolean }) | null;
@@ -55,7 +57,16 @@ export function createStudyStore(memory: Memory): StudyStore {
   const stored = (): Progress => recall(memory, 'progress', progressSchema) ?? noProgress;
   const store = createStore<StudyState>()(() => ({
     ...(recall(memory, 'study', deskSchema) ?? emptyDesk),
-    ...{ progress: stored(), live: null, notice: null, list: 'first', filter: '', hasReturned: false },
+    ...{
+      progress: stored(),
+      live: null,
+      notice: null,
+      list: 'first',
+      filter: '',
+      topic: null,
+
+      hasReturned: false,
+    },
   }));
   store.subscribe(({ progress, screen, rounds, draft }, before) => {
     if (screen !== before.screen || rounds !== before.rounds || draft !== before.draft)
