@@ -59,7 +59,9 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   await expect(entry).toContainText('understood');
 });
 
-test('a student reaches the hidden goal of an assignment, and saves the commands', async ({ page }) => {
+test('a student reaches the hidden goal of an assignment, and the teacher grades the saved commands', async ({
+  page,
+}) => {
   const scenario = '---\nquestion: Make S2 lead.\nservers: 3\n---\nrun settled\nexpect leader S2\n';
   const assignment: Assignment = { format: 'ensemble-assignment', title: 'Week 3', tasks: [{ id: 'goal', scenario }] };
   await page.goto((await linkTo(assignment, '/')) ?? '');
@@ -72,11 +74,20 @@ test('a student reaches the hidden goal of an assignment, and saves the commands
   await toEnd(page);
   await expect(headline(page)).toHaveText('Right. You have reached the goal.');
   await page.getByTestId('study-next').click();
-  const answers = JSON.parse(readFileSync(await saved(page, 'study-save-answers'), 'utf8'));
-  expect(answers).toMatchObject({
+  const answers = readFileSync(await saved(page, 'study-save-answers'), 'utf8');
+  expect(JSON.parse(answers)).toMatchObject({
     name: 'Ann',
     answers: [{ id: 'goal', answer: [expect.stringContaining('crash S3')] }],
   });
+  await page.getByTestId('study-tab-teacher').click();
+  const open = (...texts: string[]) =>
+    page
+      .getByTestId('study-open')
+      .setInputFiles(texts.map((text, i) => ({ name: `${i}.json`, mimeType: '', buffer: Buffer.from(text) })));
+  await open(answers);
+  await expect(page.getByTestId('study-notice')).toContainText('Open the file of the assignment');
+  await open(answers, answers.replace('Ann', 'Bob').replace('crash S3', 'crash S2'), JSON.stringify(assignment));
+  await expect(page.getByTestId('study-grades')).toContainText(/1 of 2 right.*Ann: 1 of 1\s+Bob: 0 of 1/s);
 });
 
 test('the page asks about the run of the user, and a teacher prints a sheet', async ({ page }) => {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type LanguageTag, languages } from '../i18n/languages';
+import { languages } from '../i18n/languages';
 import { createTranslator } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
 import {
@@ -8,16 +8,13 @@ import {
   answerListSchema,
   answersSchema,
   assignmentSchema,
-  gradedPrompts,
-  isRightFor,
   poseTask,
   sheetSchema,
 } from '../study/assignment';
 import { assignmentInLink, linkKey } from '../study/assignment-link';
-import { type Exercise, type Prompt, worded } from '../study/exercise';
+import { gradesOf, reportOf } from '../study/grades';
 import { tryEach } from '../study/mistake';
 import { type ReadData, readData } from '../study/read-json';
-import { answersFrom, answerText } from '../study/sheet';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { speechIn } from './ask';
@@ -49,47 +46,10 @@ export async function grade({ assignment: name, answers: files, language }: Grad
     if (stray) return refuse(language, 'cli.strayAnswer', { file, id: stray.id });
     sheets.push({ ...read.value, name: read.value.name || file });
   }
-  const rows = exercises.value.map((exercise, i) => {
-    const marks = sheets.map(({ answers }) =>
-      markOf(exercise, answers.find(({ id }) => id === tasks[i]?.id)?.answer ?? null),
-    );
-    return { exercise, marks };
-  });
-  const lines = rows.map(({ exercise, marks }, i) => `${i + 1}. ${reportOn(exercise, marks, language)}`);
-  const totals = sheets.map(({ name }, i) => {
-    const right = rows.filter(({ marks }) => marks[i]?.isRight).length;
-    return words('cli.grade.total', { name, right, all: tasks.length });
-  });
-  const isPerfect = rows.every(({ marks }) => marks.every((mark) => mark?.isRight));
-  return { status: isPerfect ? 0 : 1, output: [...lines, ...totals].map((line) => `${line}\n`), errors: [] };
-}
-
-/** Null without an answer. */
-type Mark = { readonly isRight: boolean; readonly answers: readonly string[] } | null;
-
-function markOf(exercise: Exercise, written: Answers['answers'][number]['answer']): Mark {
-  const answers = answersFrom(exercise, [written ?? []].flat().map(String), languages.map(speechIn));
-  return written === null ? null : { isRight: isRightFor(exercise, answers), answers };
-}
-
-/** One student's mark for a task, or how many of a class were right. */
-function reportOn(exercise: Exercise, marks: readonly Mark[], language: LanguageTag): string {
-  const [words, speech] = [createTranslator(language), speechIn(language)];
-  const title = worded(exercise.title, language, words);
-  const right = marks.filter((mark) => mark?.isRight).length;
-  const [mark] = marks;
-  if (marks.length > 1) return words('cli.grade.class', { title, right, all: marks.length });
-  if (!mark || mark.isRight) return words(mark ? 'cli.grade.right' : 'cli.grade.missing', { title });
-  if (exercise.kind === 'goal') return words('cli.grade.unreached', { title });
-  const textOf = (answerTo: (prompt: Prompt, i: number) => string): string =>
-    gradedPrompts(exercise)
-      .map((prompt, i) => answerText(prompt, answerTo(prompt, i), speech))
-      .join(' / ');
-  return words('cli.grade.wrong', {
-    title,
-    mine: textOf((_, i) => mark.answers[i] ?? ''),
-    answer: textOf(({ answer }) => answer),
-  });
+  const grades = gradesOf(tasks, exercises.value, sheets, languages.map(speechIn));
+  const isPerfect = grades.rows.every(({ marks }) => marks.every((mark) => mark?.isRight));
+  const output = reportOf(grades, speechIn(language)).map((line) => `${line}\n`);
+  return { status: isPerfect ? 0 : 1, output, errors: [] };
 }
 
 function readText(file: string): ReadData<string> {

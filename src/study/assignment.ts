@@ -89,12 +89,3 @@ export function poseGoal(text: string, entries: readonly ProtocolEntry[], file: 
     ...{ says: sentence('goal.reached'), because: [], points: [], followUp: null, notes: null, wrongRun: () => null },
   });
 }
-
-/** The prompts that a grade counts. The reason for a prediction is only for practice. */
-export const gradedPrompts = ({ kind, prompts }: Exercise) => (kind === 'server' ? prompts : prompts.slice(0, 1));
-
-export const isRightFor = (exercise: Exercise, answers: readonly (string | null)[]): boolean =>
-  gradedPrompts(exercise).every(({ accepts }, i) => {
-    const answer = answers[i];
-    return typeof answer === 'string' && accepts(answer);
-  });

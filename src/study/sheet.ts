@@ -1,4 +1,4 @@
-import { gradedPrompts, type Library, taskId } from './assignment';
+import { type Library, taskId } from './assignment';
 import { type Exercise, type Prompt, type Speech, sentence, type Wording, worded } from './exercise';
 import { type Tried, tryEach } from './mistake';
 import { poseNear } from './pose';
@@ -78,7 +78,9 @@ export function answersFrom(
   written: readonly string[],
   speeches: readonly Speech[],
 ): readonly string[] {
-  return gradedPrompts(exercise).map((prompt, i) => {
+  // Paper does not ask for the reason of a prediction, so a reason counts only if there is one.
+  const { kind, prompts } = exercise;
+  return prompts.slice(0, kind === 'server' || written.length > 1 ? undefined : 1).map((prompt, i) => {
     const choices = speeches.flatMap((speech) =>
       choicesOf(prompt, speech).map((choice, place) => ({ ...choice, place })),
     );

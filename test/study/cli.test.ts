@@ -106,6 +106,13 @@ describe('ensemble grade', () => {
     });
   });
 
+  it('counts the reason for a prediction if the student has given one', async () => {
+    const answers = (reason: string) => file('mine.json', [{ id: 'who-leads/1', answer: ['S3', reason] }]);
+    const task = file('task.json', [{ id: 'who-leads/1' }]);
+    expect((await ensemble('grade', task, answers('log'))).status).toBe(0);
+    expect((await ensemble('grade', task, answers('id'))).output).toMatch(/^1\. Wrong: .*“S3 \/ Largest live id/);
+  });
+
   it('shows what a class has understood', async () => {
     const { output } = await ensemble(
       'grade',
@@ -113,7 +120,7 @@ describe('ensemble grade', () => {
       sheet('Ann', 'S3', solution),
       sheet('Bob', 's3', 'crash S3'),
     );
-    expect(output).toMatch(/^1\. 2 of 2 right: .*\n2\. 1 of 2 right: .*\nAnn: 2 of 2\nBob: 1 of 2\n$/);
+    expect(output).toMatch(/^1\. .*\(2 of 2 right\)\n2\. .*\(1 of 2 right\)\nAnn: 2 of 2\nBob: 1 of 2\n$/);
   });
 
   it('takes a scenario with hidden expectations, and plain commands', async () => {

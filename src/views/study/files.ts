@@ -1,28 +1,69 @@
-import { assignmentSchema } from '../../study/assignment';
-import { joined, progressSchema } from '../../study/progress';
+import {
+  type Answers,
+  type Assignment,
+  answersSchema,
+  assignmentSchema,
+  mostTasks,
+  poseTask,
+  type Task,
+} from '../../study/assignment';
+import { gradesOf } from '../../study/grades';
+import { tryEach } from '../../study/mistake';
+import { joined, type Progress, progressSchema } from '../../study/progress';
 import { readData } from '../../study/read-json';
 import { saveFile } from '../export/save-file';
 import { beginAssignment } from './study-actions';
+import { show } from './study-store';
 import type { Study } from './use-study';
 
-export const saveData = (name: 'progress' | 'assignment' | 'answers', data: object): void =>
-  saveFile(`ensemble-${name}.json`, new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }));
+/** The name of a student keeps the files of a class apart. */
+export const saveData = (kind: keyof typeof schemas, data: object, student = ''): void =>
+  saveFile(
+    `${['ensemble', kind, ...(student.match(/[\p{L}\d]+/gu) ?? [])].join('-')}.json`,
+    new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }),
+  );
 
 /** In bytes. Ten years of daily practice take less. */
 const largestFile = 10_000_000;
 
-/** Opens an assignment, or adds the progress of another device to that of this one. */
-export async function openData(study: Study, file: File): Promise<void> {
-  const { store } = study;
+const schemas = { progress: progressSchema, assignment: assignmentSchema, answers: answersSchema };
+
+/** A file says what it is. If it does not, the message names what the user wanted to open. */
+async function readFile(file: File, wanted: keyof typeof schemas) {
   const text = file.size > largestFile ? '' : await file.text();
-  const read = text.includes('"ensemble-assignment"')
-    ? readData(text, assignmentSchema, 'assignment')
-    : readData(text, progressSchema, 'progress');
-  if (!read.ok) return store.setState({ notice: { ...read.problem, isError: true } });
-  const { value } = read;
-  if (value.format === 'ensemble-assignment') return beginAssignment(study, value);
-  const before = store.getState().progress;
-  const progress = joined(value, before);
+  const kind = (['progress', 'assignment', 'answers'] as const).find((each) => text.includes(`"ensemble-${each}"`));
+  return readData<Progress | Assignment | Answers>(text, schemas[kind ?? wanted], kind ?? wanted);
+}
+
+/** Grades the answers of a class, opens an assignment, or adds the progress of other devices to that of this one. */
+export async function openData(study: Study, files: readonly File[]): Promise<void> {
+  const { store } = study;
+  const { progress: before, screen } = store.getState();
+  const sheets: Answers[] = [];
+  let [progress, assignment] = [before, null as Assignment | null];
+  for (const file of files) {
+    const read = await readFile(file, screen.type === 'teacher' ? 'answers' : 'progress');
+    if (!read.ok) return store.setState({ notice: { ...read.problem, isError: true, file: file.name } });
+    const { value } = read;
+    if (value.format === 'ensemble-answers') sheets.push({ ...value, name: value.name || file.name });
+    else if (value.format === 'ensemble-assignment') assignment = value;
+    else progress = joined(value, progress);
+  }
+  if (sheets.length > 0) return grade(study, sheets, assignment?.tasks);
+  if (assignment !== null) return beginAssignment(study, assignment);
   const count = progress.attempts.length - before.attempts.length;
   store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count }, isError: false } });
+}
+
+/** The answers name their questions. Only a goal of the teacher needs the file of the assignment. */
+function grade(study: Study, sheets: readonly Answers[], known: readonly Task[] = []): void {
+  const ids = new Set([...known, ...sheets.flatMap(({ answers }) => answers)].map(({ id }) => id));
+  const tasks = [...ids].slice(0, mostTasks).map((id) => known.find((task) => task.id === id) ?? { id });
+  const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
+  show(study.store, { type: 'teacher' });
+  study.store.setState(
+    posed.ok
+      ? { grades: gradesOf(tasks, posed.value, sheets) }
+      : { grades: null, notice: { id: 'study.grade.unknown', values: { id: posed.problem.found }, isError: true } },
+  );
 }

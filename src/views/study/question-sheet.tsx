@@ -5,7 +5,8 @@ import { day, type Standing, standingOf } from '../../study/progress';
 import { type Question, textsOf, topics } from '../../study/question';
 import { questionOf } from '../../study/round';
 import { PageList } from './background-view';
-import { openData, saveData } from './files';
+import { saveData } from './files';
+import { OpenFiles } from './open-files';
 import {
   beginPractice,
   continuePractice,
@@ -236,7 +237,6 @@ function Interview({ open }: { readonly open: number }): JSX.Element {
 
 function Tools(): JSX.Element {
   const t = useWords();
-  const study = useStudy();
   const progress = useStudyState((state) => state.progress);
   return (
     <footer className="study-tools">
@@ -248,18 +248,7 @@ function Tools(): JSX.Element {
       >
         {t('study.sheet.save')}
       </button>
-      <label className="study-link">
-        {t('study.sheet.open')}
-        <input
-          type="file"
-          className="visually-hidden"
-          data-testid="study-open"
-          onChange={({ target }) => {
-            const [file] = target.files ?? [];
-            if (file) void openData(study, file).then(() => Object.assign(target, { value: '' }));
-          }}
-        />
-      </label>
+      <OpenFiles label={t('study.sheet.open')} />
     </footer>
   );
 }

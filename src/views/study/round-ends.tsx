@@ -106,7 +106,7 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
             type="button"
             className="study-main"
             data-testid="study-save-answers"
-            onClick={() => saveData('answers', answersOf(round))}
+            onClick={() => saveData('answers', answersOf(round), assignment.student)}
           >
             {t('study.assignment.save')}
           </button>

@@ -4,7 +4,7 @@ import type { AnyTrace } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { currentTrace } from '../../player/selectors';
 import { showAlone } from '../../player/show-alone';
-import { type Answers, type Assignment, isRightFor, poseTask, taskId } from '../../study/assignment';
+import { type Answers, type Assignment, poseTask, taskId } from '../../study/assignment';
 import type { Exercise } from '../../study/exercise';
 import { liveExercise } from '../../study/live';
 import { type Attempt, roundOf, withAttempt } from '../../study/progress';
@@ -104,7 +104,7 @@ export function answer(study: Study, key: string, exercise: Exercise, text: stri
   const item = round?.items[round.position];
   if (round === undefined || item === undefined || item.result !== null) return;
   const given = [...item.given, text];
-  const isRight = round.assignment === null ? verdictsOf(exercise, given).every(Boolean) : isRightFor(exercise, given);
+  const isRight = verdictsOf(exercise, given).every(Boolean);
   const result = isAnswered(exercise, given) ? { at: now(), isRight } : null;
   const changed = { ...round, items: round.items.with(round.position, { ...item, given, result }) };
   changeRound(store, key, result?.isRight === false ? withRepeat(changed, otherSeed(study, exercise)) : changed);

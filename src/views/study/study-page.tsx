@@ -33,7 +33,7 @@ export function StudyPage({ study }: { readonly study: Study }): JSX.Element {
   useEffect(() => {
     if (wish === null) return;
     studyWish.setState({ wish: null });
-    if (wish.type === 'file') return void openData(study, wish.file);
+    if (wish.type === 'file') return void openData(study, [wish.file]);
     if (wish.type === 'list') return leavePart(store);
     if (wish.type === 'live') {
       if (askAboutRun(study)) return;
@@ -127,6 +127,7 @@ function Notice(): JSX.Element | null {
   return (
     notice && (
       <div className="study-notice" role={notice.isError ? 'alert' : 'status'} data-testid="study-notice">
+        {notice.file && `${notice.file}: `}
         {t(notice)}
         <button type="button" aria-label={t('app.close')} onClick={() => store.setState({ notice: null })}>
           ✕

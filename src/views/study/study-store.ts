@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Sentence } from '../../kernel/describe';
 import type { Memory } from '../../player/memory';
 import type { Exercise } from '../../study/exercise';
+import type { Grades } from '../../study/grades';
 import type { LiveExercise } from '../../study/live';
 import { joined, noProgress, type Progress, progressSchema } from '../../study/progress';
 import type { Topic } from '../../study/question';
@@ -40,7 +41,9 @@ export interface StudyState extends Desk {
   readonly topic: Topic | null;
   /** Whether the user has come back to that list from a round, and not through its tab. */
   readonly hasReturned: boolean;
-  readonly notice: (Sentence & { readonly isError: boolean }) | null;
+  /** The answers of a class that the teacher has opened. */
+  readonly grades: Grades | null;
+  readonly notice: (Sentence & { readonly isError: boolean; readonly file?: string }) | null;
 }
 export type StudyStore = StoreApi<StudyState>;
 
@@ -64,7 +67,7 @@ export function createStudyStore(memory: Memory): StudyStore {
       list: 'first',
       filter: '',
       topic: null,
-
+      grades: null,
       hasReturned: false,
     },
   }));

@@ -8,17 +8,19 @@ import { currentTrace } from '../../player/selectors';
 import { problemText } from '../../scenario/transcript';
 import { type Assignment, poseGoal, type Task, taskId } from '../../study/assignment';
 import { linkTo } from '../../study/assignment-link';
+import { reportOf } from '../../study/grades';
 import { textsOf, topics } from '../../study/question';
 import { fitsOnPaper } from '../../study/sheet';
 import { Check, verbatim } from '../controls';
 import { CopyField } from '../share/copy-field';
 import { isLocal } from '../share/is-local';
 import { saveData } from './files';
+import { OpenFiles } from './open-files';
 import { PrintedSheet } from './printed-sheet';
 import { KindTag } from './question-sheet';
 import { beginAssignment } from './study-actions';
 import type { StudyState } from './study-store';
-import { useSay, useStudy, useStudyState } from './use-study';
+import { useSay, useSpeech, useStudy, useStudyState } from './use-study';
 
 type Draft = StudyState['draft'];
 
@@ -36,6 +38,7 @@ export function Teacher(): JSX.Element {
     <div className="study-paper study-teacher">
       <h1>{t('study.teacher.title')}</h1>
       <p className="study-lead">{t('study.teacher.about')}</p>
+      <Grading />
       <Choice chosen={draft.questions} choose={(questions) => change({ questions })} />
       <div>
         <label className="study-field">
@@ -75,6 +78,17 @@ export function Teacher(): JSX.Element {
         )}
       </div>
     </div>
+  );
+}
+
+function Grading(): JSX.Element {
+  const speech = useSpeech();
+  const grades = useStudyState((state) => state.grades);
+  return (
+    <p className="study-grades" data-testid="study-grades">
+      <OpenFiles label={useWords()('study.teacher.grade')} />
+      <output>{grades && reportOf(grades, speech).join('\n')}</output>
+    </p>
   );
 }
 
@@ -159,10 +173,6 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
       </div>
       {onPaper < assignment.tasks.length && <p className="study-how">{t('study.teacher.noPaper')}</p>}
       {isPrinting && <PrintedSheet assignment={assignment} done={() => setPrinting(false)} />}
-      <p className="study-how">
-        {t('study.teacher.grade')}{' '}
-        <code>npm run --silent ensemble -- grade ensemble-assignment.json answers/*.json</code>
-      </p>
     </>
   );
 }
