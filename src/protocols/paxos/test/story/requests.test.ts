@@ -65,5 +65,5 @@ it('shows a vote above the promise, and tells when an older one replaces it', ()
     return [lane?.onLane, last(tell(trace, story).scenes)?.claim.says].map((each) => each && t(each));
   };
   expect(told('run 100ms')[0]).toBe('2: x');
-  expect(told('run 300ms')).toEqual(['1: x', 'A3 replaces “2: x” by the older “1: x”.']);
+  expect(told('run 300ms')).toEqual(['1: x', 'A3 replaces “2: x” with the older “1: x”.']);
 });

@@ -100,7 +100,9 @@ export function whyCutOff(world: World<Raft>, id: ProcessId): Sentence {
 /** Why the election of a server fails, or any election. Null if it can win. */
 export function whyVain(world: World<Raft>, id: ProcessId | null): Sentence | null {
   // Without this rule, a vote from before the cut can still decide.
-  if (world.setup.rulesOff.includes('votes-of-this-term')) return null;
+  const isVoteDue = (server: Server): boolean =>
+    sendersTo(world, server.id, (message) => message.type === 'Vote' && message.granted).length > 0;
+  if (world.setup.rulesOff.includes('votes-of-this-term') && world.processes.some(isVoteDue)) return null;
   if (!canAnyWin(world)) return say('because.vain', { who: 'nobody' });
   return id === null || reachesMajority(world, id) ? null : say('because.vain', { who: 'it' });
 }

@@ -14,7 +14,7 @@ const saidAfter = (commands: string): readonly string[] =>
 
 it('names the server that is removed, and no follower that is just a message behind', () => {
   const said = saidAfter('run settled\nS5 set x 1\nrun until committed\nS5 remove S1\nrun settled');
-  expect(said).toContainEqual(expect.stringMatching(/^S1 is out\./));
+  expect(said).toContainEqual(expect.stringMatching(/^Its list no longer has S1\./));
   expect(said).not.toContainEqual(expect.stringContaining('caught up'));
 });
 

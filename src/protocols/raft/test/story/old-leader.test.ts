@@ -85,7 +85,7 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
     [says, because].map((each) => each && t(each.id, each.values)).join(' '),
   );
   expect(all).toContain(
-    'S4 now counts four voters. S5 is out. The change counts for a server as soon as it is in its log.',
+    'S4 now counts four voters. Its list no longer has S5. A server uses a new list as soon as it is in its log.',
   );
   // S5 needs three of five votes, whatever S4 has written.
   const votes = all.filter((each) => each.includes('for S5.'));
