@@ -26,8 +26,11 @@ const sentTwice = anywhere({ type: 'session' }, numbered, numbered);
 const growth = (terms: number, heartbeats = 0) => ({ growth: { terms, heartbeats } });
 const returns = { crashes: 1, restarts: 1 };
 
+/** The disk of a leader whose only entry nobody has got. */
+const led = (name: string, term: number) => ({ votedFor: name, log: [term] });
+
 /** S1 has led term 1 with the vote of S2, and nobody has got its entry. */
-const leftover = { disks: { S1: { votedFor: 'S1', log: [1] }, S2: { term: 1, votedFor: 'S1' }, S3: { term: 1 } } };
+const leftover = { disks: { S1: led('S1', 1), S2: { term: 1, votedFor: 'S1' }, S3: { term: 1 } } };
 
 const shared = goalsOf<Raft>({
   leads: ({ value }) => value === 'leader',
@@ -64,7 +67,7 @@ export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
   'entries-on-disk': { isSettled: true, bounds: { ...returns, detours: 1 } },
   // S1 has led term 1 and S2 term 2, both with the vote of S3.
   'previous-entry-matches': {
-    fields: { disks: { S1: { log: [1] }, S2: { log: [2] }, S3: { term: 2, votedFor: 'S2' } } },
+    fields: { disks: { S1: led('S1', 1), S2: led('S2', 2), S3: { term: 2, votedFor: 'S2' } } },
     requests: none,
   },
   'cuts-only-conflicts': { isSettled: true, bounds: { cuts: 1, detours: 1, ...growth(1, 1) } },
@@ -73,7 +76,7 @@ export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
   'commit-what-was-sent': { fields: leftover, requests: none, bounds: { losses: 1, ...growth(1, 1) } },
   // Figure 3.7 with three servers: S1 and S3 each have an entry that nobody else has.
   'commits-own-term': {
-    fields: { disks: { S1: { log: [1] }, S2: { term: 2, votedFor: 'S3' }, S3: { log: [2] } }, config: { batch: 1 } },
+    fields: { disks: { S1: led('S1', 1), S2: { term: 2, votedFor: 'S3' }, S3: led('S3', 2) }, config: { batch: 1 } },
     requests: none,
     bounds: { detours: 2, ...growth(2) },
   },
