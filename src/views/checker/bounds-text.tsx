@@ -15,6 +15,7 @@ import {
 import type { Inquiry } from '../../player/checking';
 import { actSentences } from './found-run';
 import type { Planned } from './plan';
+import { preparedIn } from './row-words';
 import { protocolName, ruleText } from './words';
 
 interface BoundsProps {
@@ -97,7 +98,8 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
 
 function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const t = useWords();
-  const { entry, setup, sizes, isOwn, isOwnLarge, isPrepared } = plan;
+  const { entry, setup, sizes, isOwn, isOwnLarge } = plan;
+  const givens = preparedIn(plan, t);
   const { own, rule } = inquiry;
   const variant = setup && entry.portrait.variant(setup);
   const name = t(variant?.name ?? protocolName(entry));
@@ -114,7 +116,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
     />
   ));
   const notes = [
-    ...(isPrepared ? [t('check.cluster.prepared')] : []),
+    ...(givens.length > 0 ? [t('check.cluster.prepared', { givens })] : []),
     ...(setup === null ? [] : [t(requestsSentence(plan, t))]),
   ];
   return (

@@ -259,7 +259,7 @@ describe('the table of rules', () => {
     ],
   ])('says what the trial of %s takes for granted', (rule, given) => {
     const { subject, inquiry } = clusterOf('zookeeper', {});
-    expect(givenText(planned(subject, { ...inquiry, rule }), rule, t)).toBe(given);
+    expect(givenText(planned(subject, { ...inquiry, rule }), t)).toBe(given);
   });
 
   it.each(models.map((model) => [model.protocol.id, model] as const))(
@@ -267,7 +267,7 @@ describe('the table of rules', () => {
     (id, model) => {
       const { subject, inquiry } = clusterOf(id, {});
       for (const rule of Object.keys(model.trials).filter((each) => whyNot(model, each) === null))
-        expect(givenText(planned(subject, { ...inquiry, rule }), rule, t) ?? '').not.toContain('.given.');
+        expect(givenText(planned(subject, { ...inquiry, rule }), t) ?? '').not.toContain('.given.');
     },
   );
 

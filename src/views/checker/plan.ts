@@ -73,8 +73,8 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     isRule: rule !== null && goal === null,
     hasOpening: opening.length > 0,
     isLarge: setup !== null && setup.processes.length > reach,
-    /** Whether the small cluster has settings or disks that were chosen for this rule. */
-    isPrepared: !isOwn && Object.keys(usual.fields ?? {}).some((key) => !(key in sizes)),
+    /** The settings and disks that were chosen for this rule. */
+    prepared: Object.fromEntries(Object.entries(usual.fields ?? {}).filter(([key]) => !isOwn && !(key in sizes))),
   };
 }
 

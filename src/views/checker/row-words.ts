@@ -1,6 +1,5 @@
 import type { Finding } from '../../checker/check';
 import type { Translate } from '../../i18n/translator';
-import type { RuleId } from '../../kernel/protocol';
 import { repeat } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { type Fault, faultPhrase } from '../../player/check-words';
@@ -39,17 +38,16 @@ export function lengthText({ model, hasOpening, isSettled }: Planned, { steps, r
 }
 
 /** What the trial of a rule takes for granted. Null if it is an ordinary cluster, and messages come in any order. */
-export function givenText({ entry, model, sizes, bounds }: Planned, rule: RuleId, t: Translate): string | null {
-  const trial = model.trials[rule] ?? {};
-  const { disks, ...fields } = ('fields' in trial && trial.fields) || {};
-  const settings = settingsIn(Object.fromEntries(Object.entries(fields).filter(([key]) => !(key in sizes))));
-  const givens = [
-    ...(disks === undefined ? [] : [t('check.table.disks')]),
-    ...settings.map(([key, value]) => t(`${entry.portrait.catalogue}.given.${key}`, { value })),
-    ...(bounds.detours === null ? [] : [t('check.table.order', { count: bounds.detours })]),
-  ];
+export function givenText(plan: Planned, t: Translate): string | null {
+  const count = plan.bounds.detours;
+  const givens = [...preparedIn(plan, t), ...(count === null ? [] : [t('check.table.order', { count })])];
   return givens.length === 0 ? null : t('check.table.given', { givens });
 }
+
+export const preparedIn = ({ entry, prepared: { disks, ...fields } }: Planned, t: Translate): readonly string[] => [
+  ...(disks === undefined ? [] : [t('check.table.disks')]),
+  ...settingsIn(fields).map(([key, value]) => t(`${entry.portrait.catalogue}.given.${key}`, { value })),
+];
 
 /** The values in a front matter by their paths, without `config`. */
 const settingsIn = (fields: object, within = ''): readonly (readonly [string, string | number])[] =>

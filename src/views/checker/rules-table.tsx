@@ -191,7 +191,7 @@ function Result({ plan, rule, report, checker }: ResultProps): JSX.Element {
         {harm || t(`check.table.${finding.type}`)} <Chevron />
       </span>
       {finding.type === 'found' && <small>{lengthText(plan, finding, t)}</small>}
-      <small>{givenText(plan, rule, t)}</small>
+      <small>{givenText(plan, t)}</small>
     </button>
   );
 }
