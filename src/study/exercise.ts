@@ -94,22 +94,27 @@ function plain(answer: string): string {
   const text = answer
     .normalize('NFKC')
     .replaceAll('。', '.')
-    .replace(/^\s*[零一二两三四五六七八九十](?![零一二三四五六七八九十百])/, (digit) => String(numerals[digit.trim()]))
+    .replace('一共', '')
+    .replace(/[零一二两三四五六七八九十百]+/g, (digits) => String(numerals[digits] ?? digits))
     .replace(/["'“”]/g, '')
     .trim()
     .replace(/\s+/g, ' ')
     .toLowerCase();
-  // The question has named the unit, or what to count.
-  if (/^\d+(?:m?s| ?\p{Script=Han}\D*| [a-z]+)$/u.test(text)) return String(Number.parseInt(text, 10));
   // ZooKeeper prints the zxid 2.1 as 0x200000001.
   const [, high, low] = /^0x([\da-f]+)([\da-f]{8})$/.exec(text) ?? [];
   return high && low ? `${Number.parseInt(high, 16)}.${Number.parseInt(low, 16)}` : text;
 }
 
+/** Words around a single number do not matter: “up to 1.6”, “3 servers”. A name such as S1 is no number. */
+function numberIn(text: string): string | null {
+  const [number = null, other] = text.match(/(?<![a-z\d.]|-)-?\d+(?:\.\d+)?(?![x\d])/g) ?? [];
+  return other === undefined ? number : null;
+}
+
 export const equalTo =
   (right: string) =>
   (answer: string): boolean =>
-    plain(answer) === plain(right);
+    plain(answer) === plain(right) || numberIn(plain(answer)) === plain(right);
 
 export interface Speech {
   readonly language: string;

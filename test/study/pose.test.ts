@@ -79,7 +79,14 @@ describe('values', () => {
 describe('a typed answer', () => {
   it('can name what it counts', () =>
     expect(['3个', '3 个 Follower', '3 servers', '3 或 4'].map(equalTo('3'))).toEqual([true, true, true, false]));
-  it('can be a Chinese numeral', () => expect(['两次', '二', '二十'].map(equalTo('2'))).toEqual([true, true, false]));
+  it('can be a Chinese numeral', () =>
+    expect(['一共两次', '二', '二十'].map(equalTo('2'))).toEqual([true, true, false]));
+  it('can stand in a sentence', () =>
+    expect(['up to 1', '只有一次', '1 on S2', 'S1', '1.6', '-1'].filter(equalTo('1'))).toEqual([
+      'up to 1',
+      '只有一次',
+      '1 on S2',
+    ]));
   it('can have its unit', () => expect(['20 s', '2 s'].map(equalTo('20'))).toEqual([true, false]));
   it.each([' 2.1 ', '２。１', '0x200000001', '"2.1"'])('can be written as %s', (typed) =>
     expect(equalTo('2.1')(typed)).toBe(true),
