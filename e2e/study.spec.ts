@@ -36,6 +36,7 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   await page.getByTestId('study-turn').click();
   await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
   await expect(leaders(page)).toHaveCount(0);
+  await expect(page.getByText('Your answer: S4')).toBeVisible();
   await page.getByTestId('study-turn').click();
   await page.getByTestId('study-points').click();
   await page.getByRole('checkbox').nth(1).check();

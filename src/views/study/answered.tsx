@@ -51,7 +51,7 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
   return (
     <>
       {isAsked ? (
-        <Asked entry={entry} prompt={first} turn={turn} />
+        <Asked entry={entry} prompt={first} mine={mine} turn={turn} />
       ) : (
         wrong === null && <Proof {...{ entry, trace, steps, asked, remark, turn }} title={say(exercise.title)} />
       )}
@@ -80,18 +80,30 @@ interface ProofProps {
 }
 
 /** The picture of the question, in which the user can look for their mistake. */
-function Asked({
-  entry,
-  prompt: { past },
-  turn,
-}: Pick<ProofProps, 'entry' | 'turn'> & { readonly prompt: Prompt }): JSX.Element {
+function Asked({ entry, prompt, mine, turn }: Pick<ProofProps, 'entry' | 'turn'> & Mine): JSX.Element {
   return (
-    <PlayerContext value={usePlayed(entry, past, past.steps.length, seconds)}>
+    <PlayerContext value={usePlayed(entry, prompt.past, prompt.past.steps.length, seconds)}>
       <div className="study-stage">
         <StoryStage />
       </div>
-      <div className="study-row">{turn}</div>
+      <div className="study-row">
+        <YourAnswer prompt={prompt} mine={mine} />
+        {turn}
+      </div>
     </PlayerContext>
+  );
+}
+
+interface Mine {
+  readonly prompt: Prompt;
+  readonly mine: string | null;
+}
+
+function YourAnswer({ prompt, mine }: Mine): JSX.Element | null {
+  const t = useWords();
+  const speech = useSpeech();
+  return mine === null || prompt.input === 'goal' ? null : (
+    <p className="study-caption">{t('study.youSaid', { answer: answerText(prompt, mine, speech) })}</p>
   );
 }
 
@@ -134,10 +146,8 @@ function Playing({ trace, asked, title, remark, turn }: ProofProps): JSX.Element
   );
 }
 
-interface DecidedProps {
+interface DecidedProps extends Mine {
   readonly exercise: Exercise;
-  readonly prompt: Prompt;
-  readonly mine: string | null;
   readonly children: ReactNode;
 }
 
@@ -157,6 +167,9 @@ export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX
         </div>
       </PlayerContext>
       <Headline claim={claim} reason={say(prompt.because ?? [])} />
+      <div className="study-row">
+        <YourAnswer prompt={prompt} mine={mine} />
+      </div>
       <div className="study-band">
         <section className="study-explain">
           <h2>{t('study.realServer')}</h2>
