@@ -70,6 +70,9 @@ test('a student reaches the hidden goal of an assignment, and the teacher grades
   await page.getByTestId('study-begin').click();
   await expect(headline(page)).toHaveText('Make S2 lead.');
   await expect(page.locator('body')).not.toContainText('expect');
+  await server(page, 'S1').click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-verb=crash]')).toBeHidden();
   await server(page, 'S3').click();
   await page.locator('[data-verb=crash]').click();
   await toEnd(page);
