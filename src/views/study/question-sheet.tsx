@@ -14,9 +14,10 @@ import {
   inStudyOrder,
   nextRound,
   practiseOne,
+  roundToContinue,
   watchAttempt,
 } from './study-actions';
-import { practice, show } from './study-store';
+import { show } from './study-store';
 import { type Study, useSay, useStudy, useStudyState } from './use-study';
 
 /** A prediction and its explanation take about this long. */
@@ -27,7 +28,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const t = useWords();
   const study = useStudy();
   const progress = useStudyState((state) => state.progress);
-  const open = useStudyState((state) => state.rounds[practice]);
+  const open = useStudyState(() => roundToContinue(study));
   const filter = useStudyState((state) => state.filter);
   const topic = useStudyState((state) => (isAll ? state.topic : null));
   const found = isAll && filter.trim() !== '' ? foundBy(filter, study) : null;
@@ -41,10 +42,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const isNew = standings.every(({ mark }) => mark === 'unseen');
   const round = nextRound(study, questions);
   const isOpen =
-    open !== undefined &&
-    open.position < open.items.length &&
-    open.items.some(({ result }) => result !== null) &&
-    (topic === null || open.items.every((item) => questions.some(({ id }) => id === questionOf(item))));
+    open !== undefined && open.position < open.items.length && open.items.some(({ result }) => result !== null);
   const last = open?.items[Math.min(open.position, open.items.length - 1)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the user returns to the long list
   useEffect(() => {

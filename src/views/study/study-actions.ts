@@ -61,10 +61,18 @@ export function beginPractice({ store, seed }: Pick<Study, 'store' | 'seed'>, qu
   show(store, { type: 'round', key: practice });
 }
 
-/** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. A topic begins anew. */
-export function practiseOne(study: Pick<Study, 'store' | 'seed'>, question: string): void {
+/** The round of practice, unless the user has chosen another topic since. */
+export function roundToContinue(study: Pick<Study, 'store' | 'questions'>): Round | undefined {
   const { rounds, list, topic } = study.store.getState();
-  const items = list === 'all' && topic !== null ? [] : (rounds[practice]?.items ?? []);
+  const ids = chosenOf(study).map(({ id }) => id);
+  const fits =
+    list === 'first' || topic === null || rounds[practice]?.items.every((item) => ids.includes(questionOf(item)));
+  return fits ? rounds[practice] : undefined;
+}
+
+/** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. */
+export function practiseOne(study: Pick<Study, 'store' | 'seed' | 'questions'>, question: string): void {
+  const items = roundToContinue(study)?.items ?? [];
   const done = items.filter(({ result }) => result !== null);
   const open = items.filter((item) => item.result === null && !item.isPicked && questionOf(item) !== question);
   if (done.length === 0 || open.length === 0) return beginPractice(study, [question]);

@@ -16,10 +16,11 @@ describe('the study mode', () => {
     const memory = memoryWith();
     const [one, other] = [createStudyStore(memory), createStudyStore(memory)];
     show(one, { type: 'all' });
+    one.setState({ topic: 'raft' });
     record(one, attemptAt(1));
     record(other, attemptAt(2));
     expect(createStudyStore(memory).getState()).toMatchObject({
-      screen: { type: 'all' },
+      ...{ screen: { type: 'all' }, list: 'all', topic: 'raft' },
       progress: { attempts: [{ at: 1 }, { at: 2 }] },
     });
   });
@@ -55,7 +56,7 @@ describe('the study mode', () => {
     const items = [{ ...itemFor('a/1'), result: { at: 1, isRight: true } }, itemFor('b/1')];
     changeRound(store, practice, { assignment: null, items, position: 1 });
     const listed = () => store.getState().rounds[practice]?.items.map(questionOf);
-    for (const question of ['c', 'd']) practiseOne({ store, seed: () => 1 }, question);
+    for (const question of ['c', 'd']) practiseOne({ store, questions: [], seed: () => 1 }, question);
     expect(listed()).toEqual(['a', 'd', 'b']);
     continuePractice({ store });
     expect(listed()).toEqual(['a', 'b']);
@@ -65,7 +66,7 @@ describe('the study mode', () => {
     const store = createStudyStore(memoryWith());
     const items = [{ ...itemFor('a/1'), result: {} as never }, itemFor('b/1')];
     changeRound(store, practice, { assignment: null, items, position: 1 });
-    practiseOne({ store, seed: () => 1 }, 'c');
+    practiseOne({ store, questions: [], seed: () => 1 }, 'c');
     const round = store.getState().rounds[practice];
     expect([round?.items.map(questionOf), round?.position]).toEqual([['a', 'c', 'b'], 1]);
   });
@@ -76,9 +77,14 @@ describe('the study mode', () => {
     const items = [{ ...itemFor('d/1'), result: {} as never }, itemFor('a/1')];
     changeRound(store, practice, { assignment: null, items, position: 1 });
     store.setState({ list: 'all', topic: 'raft' });
-    practiseOne({ store, seed: () => 1 }, 'b');
+    const study = { store, questions: questions as Question[], seed: () => 1, now: () => 2 };
+    practiseOne(study, 'b');
     expect(store.getState().rounds[practice]?.items.map(questionOf)).toEqual(['b']);
-    expect(sequelOf({ store, questions: questions as Question[], now: () => 2 }).next).toEqual(['c']);
+    expect(sequelOf(study).next).toEqual(['c']);
+    const own = [{ ...itemFor('b/1'), result: {} as never }, itemFor('b/2')];
+    changeRound(store, practice, { assignment: null, items: own, position: 1 });
+    practiseOne(study, 'c');
+    expect(store.getState().rounds[practice]?.items.map(questionOf)).toEqual(['b', 'c', 'b']);
   });
 
   it('looks for the last question only on the way back to a list', () => {

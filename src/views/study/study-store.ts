@@ -6,7 +6,7 @@ import type { Exercise } from '../../study/exercise';
 import type { Grades } from '../../study/grades';
 import type { LiveExercise } from '../../study/live';
 import { joined, noProgress, type Progress, progressSchema } from '../../study/progress';
-import type { Topic } from '../../study/question';
+import { topics } from '../../study/question';
 import { readData } from '../../study/read-json';
 import { type Given, type Round, roundSchema } from '../../study/round';
 
@@ -18,6 +18,9 @@ export type Screen = v.InferOutput<typeof screenSchema>;
 
 const deskSchema = v.object({
   screen: screenSchema,
+  /** The list to which a round returns, and the topic to which the long one is limited. */
+  list: v.optional(v.picklist(['first', 'all']), 'first'),
+  topic: v.optional(v.nullable(v.picklist(topics)), null),
   /** The round of practice, and one for each assignment. */
   rounds: v.record(v.string(), roundSchema),
   /** The assignment that a teacher is making. */
@@ -35,11 +38,9 @@ export interface StudyState extends Desk {
   readonly progress: Progress;
   /** A question about the user's own run. It covers the screen, and is not saved. */
   readonly live: { readonly exercise: Exercise; readonly given: Given; readonly asked: readonly LiveExercise[] } | null;
-  /** The list to which a round returns, and the words or the topic that filter it. */
-  readonly list: 'first' | 'all';
+  /** The words that filter the long list. */
   readonly filter: string;
-  readonly topic: Topic | null;
-  /** Whether the user has come back to that list from a round, and not through its tab. */
+  /** Whether the user has come back to a list from a round, and not through its tab. */
   readonly hasReturned: boolean;
   /** The answers of a class that the teacher has opened. */
   readonly grades: Grades | null;
@@ -50,7 +51,7 @@ export type StudyStore = StoreApi<StudyState>;
 export const practice = 'practice';
 
 const emptyDesk: Desk = {
-  screen: { type: 'first' },
+  ...{ screen: { type: 'first' }, list: 'first', topic: null },
   rounds: {},
   draft: { title: '', questions: [], goal: '', hidden: '', seed: 0 },
 };
@@ -64,16 +65,14 @@ export function createStudyStore(memory: Memory): StudyStore {
       progress: stored(),
       live: null,
       notice: null,
-      list: 'first',
       filter: '',
-      topic: null,
       grades: null,
       hasReturned: false,
     },
   }));
-  store.subscribe(({ progress, screen, rounds, draft }, before) => {
-    if (screen !== before.screen || rounds !== before.rounds || draft !== before.draft)
-      memory.write('study', JSON.stringify({ screen, rounds, draft }));
+  store.subscribe(({ progress, screen, list, topic, rounds, draft }, before) => {
+    if (screen !== before.screen || topic !== before.topic || rounds !== before.rounds || draft !== before.draft)
+      memory.write('study', JSON.stringify({ screen, list, topic, rounds, draft }));
     if (progress === before.progress) return;
     // Another tab may have added attempts.
     const text = JSON.stringify({ ...joined(stored(), progress), interviewAt: progress.interviewAt });
