@@ -1,6 +1,6 @@
 import type { Sentence } from '../kernel/describe';
 import type { Answers, Task } from './assignment';
-import { type Exercise, type Prompt, type Speech, worded } from './exercise';
+import { type Exercise, type Speech, worded } from './exercise';
 import { answersFrom, answerText } from './sheet';
 
 /** Null without an answer. */
@@ -17,7 +17,7 @@ export function gradesOf(
   tasks: readonly Task[],
   exercises: readonly Exercise[],
   sheets: readonly Answers[],
-  speeches: readonly Speech[] = [],
+  speeches: readonly Speech[],
 ): Grades {
   const rows = exercises.map((exercise, i) => ({
     exercise,
@@ -31,33 +31,57 @@ export function gradesOf(
   return { students: sheets.map(({ name }) => name), rows };
 }
 
-/** A line for each task, and then one for each student. */
+/** A line for each task, and then one for each student. For a class, each mistake follows its task. */
 export const reportOf = ({ students, rows }: Grades, speech: Speech): readonly string[] => [
-  ...rows.map((row, i) => `${i + 1}. ${speech.words(lineOf(row, speech))}`),
+  ...rows.flatMap((row, i) => [
+    `${i + 1}. ${speech.words(lineOf(row, speech))}`,
+    ...(students.length > 1 ? mistakesIn(row, students, speech) : []).map((each) => `   ${speech.words(each)}`),
+  ]),
   ...students.map((name, i) => {
     const right = rows.filter(({ marks }) => marks[i]?.isRight).length;
     return speech.words(line('total', { name, right, all: rows.length }));
   }),
 ];
 
+type Row = Grades['rows'][number];
+
 const line = (id: string, values: Sentence['values']): Sentence => ({ id: `study.grade.${id}`, values });
 
 /** One student's mark for a task, or how many of a class were right. */
-function lineOf({ exercise, marks }: Grades['rows'][number], speech: Speech): Sentence {
+function lineOf({ exercise, marks }: Row, speech: Speech): Sentence {
   const title = worded(exercise.title, speech.language, speech.words);
   const [mark] = marks;
   if (marks.length > 1)
     return line('class', { title, right: marks.filter((each) => each?.isRight).length, all: marks.length });
   if (!mark || mark.isRight) return line(mark ? 'right' : 'missing', { title });
   if (exercise.kind === 'goal') return line('unreached', { title });
-  const textOf = (answerTo: (prompt: Prompt, i: number) => string): string =>
-    exercise.prompts
-      .slice(0, mark.answers.length)
-      .map((prompt, i) => answerText(prompt, answerTo(prompt, i), speech))
-      .join(' / ');
+  const right = exercise.prompts.slice(0, mark.answers.length).map(({ answer }) => answer);
   return line('wrong', {
     title,
-    mine: textOf((_, i) => mark.answers[i] ?? ''),
-    answer: textOf(({ answer }) => answer),
+    mine: textOf(exercise, mark.answers, speech),
+    answer: textOf(exercise, right, speech),
   });
 }
+
+/** Students with the same mistake share a line. */
+function mistakesIn({ exercise, marks }: Row, students: readonly string[], speech: Speech): readonly Sentence[] {
+  const texts = marks.map((mark) =>
+    mark?.isRight
+      ? null
+      : mark === null
+        ? 'none'
+        : exercise.kind === 'goal'
+          ? 'goal'
+          : textOf(exercise, mark.answers, speech),
+  );
+  return [...new Set(texts)].flatMap((mine) =>
+    mine === null ? [] : line('mistake', { mine, names: students.filter((_, i) => texts[i] === mine) }),
+  );
+}
+
+/** The answers to the prompts of an exercise. An empty one means "I don't know". */
+const textOf = ({ prompts }: Exercise, answers: readonly string[], speech: Speech): string =>
+  prompts
+    .slice(0, answers.length)
+    .map((prompt, i) => answerText(prompt, answers[i] ?? '', speech).replace(/[.。]$/, '') || '?')
+    .join(' / ');

@@ -120,7 +120,14 @@ describe('ensemble grade', () => {
       sheet('Ann', 'S3', solution),
       sheet('Bob', 's3', 'crash S3'),
     );
-    expect(output).toMatch(/^1\. .*\(2 of 2 right\)\n2\. .*\(1 of 2 right\)\nAnn: 2 of 2\nBob: 1 of 2\n$/);
+    expect(output).toMatch(
+      /^1\. .*\(2 of 2 right\)\n2\. .*\(1 of 2 right\)\n {3}Bob: goal not reached\nAnn: 2 of 2\nBob: 1 of 2\n$/,
+    );
+  });
+
+  it('groups the students by their mistake', async () => {
+    const sheets = ['Ann', 'Bob'].map((name) => sheet(name, 'S4', solution));
+    expect((await ensemble('grade', file('task.json', assignment), ...sheets)).output).toMatch(/Ann.*Bob: “S4”\n/);
   });
 
   it('takes a scenario with hidden expectations, and plain commands', async () => {

@@ -1,3 +1,4 @@
+import type { Sentence } from '../../kernel/describe';
 import {
   type Answers,
   type Assignment,
@@ -39,31 +40,40 @@ async function readFile(file: File, wanted: keyof typeof schemas) {
 export async function openData(study: Study, files: readonly File[]): Promise<void> {
   const { store } = study;
   const { progress: before, screen } = store.getState();
-  const sheets: Answers[] = [];
+  const isGrading = screen.type === 'teacher';
+  // By their content, because a file that was sent twice is still one student.
+  const sheets = new Map<string, Answers>();
   let [progress, assignment] = [before, null as Assignment | null];
   for (const file of files) {
-    const read = await readFile(file, screen.type === 'teacher' ? 'answers' : 'progress');
-    if (!read.ok) return store.setState({ notice: { ...read.problem, isError: true, file: file.name } });
+    const read = await readFile(file, isGrading ? 'answers' : 'progress');
+    if (!read.ok) return refuse(study, read.problem, file.name);
     const { value } = read;
-    if (value.format === 'ensemble-answers') sheets.push({ ...value, name: value.name || file.name });
-    else if (value.format === 'ensemble-assignment') assignment = value;
+    if (value.format === 'ensemble-answers') {
+      const sheet = { ...value, name: value.name || file.name };
+      sheets.set(JSON.stringify(sheet), sheet);
+    } else if (value.format === 'ensemble-assignment') assignment = value;
     else progress = joined(value, progress);
   }
-  if (sheets.length > 0) return grade(study, sheets, assignment?.tasks);
+  if (sheets.size > 0 || (isGrading && files.length > 0)) return grade(study, [...sheets.values()], assignment);
   if (assignment !== null) return beginAssignment(study, assignment);
   const count = progress.attempts.length - before.attempts.length;
   store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count }, isError: false } });
 }
 
+/** Old grades would look like the result. */
+const refuse = ({ store }: Study, problem: Sentence, file = ''): void =>
+  store.setState({ grades: null, notice: { ...problem, isError: true, file } });
+
 /** The answers name their questions. Only a goal of the teacher needs the file of the assignment. */
-function grade(study: Study, sheets: readonly Answers[], known: readonly Task[] = []): void {
-  const ids = new Set([...known, ...sheets.flatMap(({ answers }) => answers)].map(({ id }) => id));
-  const tasks = [...ids].slice(0, mostTasks).map((id) => known.find((task) => task.id === id) ?? { id });
-  const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
+function grade(study: Study, sheets: readonly Answers[], assignment: Assignment | null): void {
   show(study.store, { type: 'teacher' });
-  study.store.setState(
-    posed.ok
-      ? { grades: gradesOf(tasks, posed.value, sheets) }
-      : { grades: null, notice: { id: 'study.grade.unknown', values: { id: posed.problem.found }, isError: true } },
-  );
+  const problem = (id: string, values = {}): void => refuse(study, { id: `study.grade.${id}`, values });
+  const [first] = sheets;
+  if (first === undefined) return problem('noAnswers');
+  const tasks: readonly Task[] = assignment?.tasks ?? first.answers.slice(0, mostTasks).map(({ id }) => ({ id }));
+  const stray = sheets.find(({ answers }) => answers.some(({ id }) => !tasks.some((task) => task.id === id)));
+  if (stray) return problem('stray', { name: stray.name, first: assignment ? 'none' : first.name });
+  const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
+  if (!posed.ok) return problem('unknown', { hasFile: assignment !== null });
+  study.store.setState({ grades: gradesOf(tasks, posed.value, sheets, []) });
 }

@@ -127,8 +127,7 @@ function Notice(): JSX.Element | null {
   return (
     notice && (
       <div className="study-notice" role={notice.isError ? 'alert' : 'status'} data-testid="study-notice">
-        {notice.file && `${notice.file}: `}
-        {t(notice)}
+        {notice.file ? t('study.inFile', { file: notice.file, problem: t(notice) }) : t(notice)}
         <button type="button" aria-label={t('app.close')} onClick={() => store.setState({ notice: null })}>
           ✕
         </button>

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { noMemory } from '../../src/player/memory';
+import { openData } from '../../src/views/study/files';
+import { createStudyStore, show } from '../../src/views/study/study-store';
+import type { Study } from '../../src/views/study/use-study';
+import { library } from './fixture';
+
+const sheet = (name: string, id = 'who-leads/1'): string =>
+  JSON.stringify({ format: 'ensemble-answers', name, answers: [{ id, answer: ['S3', 'log'] }] });
+
+/** The state after the teacher has graded Eve, and then opened these files. */
+async function opened(...texts: readonly string[]) {
+  const study = { ...library, store: createStudyStore(noMemory) } as unknown as Study;
+  show(study.store, { type: 'teacher' });
+  for (const each of [[sheet('Eve')], texts])
+    await openData(
+      study,
+      each.map((text, i) => new File([text], `${i}.json`)),
+    );
+  return study.store.getState();
+}
+
+it('grades a file that has come twice only once', async () => {
+  const { grades } = await opened(sheet('Ann'), sheet('Ann'), sheet('Bob'));
+  expect(grades).toMatchObject({ students: ['Ann', 'Bob'], rows: [{ marks: [{ isRight: true }, { isRight: true }] }] });
+});
+
+it.each([
+  [[sheet('Ann'), sheet('Bob', 'who-leads/2')], { id: 'study.grade.stray', values: { name: 'Bob', first: 'Ann' } }],
+  [[sheet('Ann'), ''], { id: 'study.file.notJson', values: { what: 'answers' }, file: '1.json' }],
+  [['{"format": "ensemble-assignment", "title": "", "tasks": [{"id": "a"}]}'], { id: 'study.grade.noAnswers' }],
+])('shows no grades for files that do not fit, and says why: %#', async (texts, notice) => {
+  expect(await opened(...texts)).toMatchObject({ grades: null, notice });
+});
