@@ -3,7 +3,7 @@ import { nameIn, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';
-import { agreeAt, entryAt, lastIndex, termAt } from '../../model/log';
+import { agreeAt, entryAt, isUpToDate, type Log, lastIndex, lastPosition, termAt } from '../../model/log';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
@@ -64,7 +64,7 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
 
 /**
  * Up to which entry a server knows that its log is committed. That is only in memory (figure 2 of the Raft paper), so a server that starts
- * again does not know it. A dead one keeps the look that it had. At the beginning of a run, the servers know what a majority began with.
+ * again does not know it. A dead one keeps the look that it had. At the beginning of a run, the servers know what was safe then.
  */
 function knownTo(server: Server, { setup }: World<Raft>): number {
   const then = contextOf(server) === null ? (server.earlier ?? server) : server;
@@ -72,8 +72,17 @@ function knownTo(server: Server, { setup }: World<Raft>): number {
   const logs = setup.processes.map(({ stable }) => stable.log);
   const first = setup.processes.find(({ id }) => id === server.id)?.stable.log;
   let index = first === undefined ? 0 : lastIndex(first);
-  while (first && index > 0 && logs.filter((log) => agreeAt(log, first, index)).length < majority(logs.length)) index--;
+  while (first && index > 0 && !isSafeIn(logs, first, index)) index--;
   return learnedBy(server) || index;
+}
+
+/** Whether a majority of the logs has an entry, and none without it can win an election. */
+function isSafeIn(logs: readonly Log[], own: Log, index: number): boolean {
+  const lacking = logs.filter((log) => !agreeAt(log, own, index));
+  const votesFor = (log: Log): number =>
+    logs.filter((other) => isUpToDate(lastPosition(log), lastPosition(other))).length;
+  const need = majority(logs.length);
+  return logs.length - lacking.length >= need && lacking.every((log) => votesFor(log) < need);
 }
 
 /** Committed entries are solid. A follower shows that only when its leader has told it. */
