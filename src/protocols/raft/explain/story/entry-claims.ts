@@ -105,7 +105,21 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
   if (isKnown || context === null || overviewOf(world).leader?.id !== actor) return null;
   return newestMembership(context.stable.log).index > context.commitIndex
     ? toldMembers(world, actor)
-    : claim(say('claim.membersCommitted'), news, { because: unlessOff(world, 'nextChange'), about: about(actor) });
+    : claim(say('claim.membersCommitted'), news, {
+        because: unlessOff(world, 'nextChange'),
+        about: about(actor),
+        next: ifTimesOut(world),
+      });
+}
+
+/** A removed server does not hear of its removal. The run would end before it notices the silence. */
+function ifTimesOut(world: World<Raft>): WhatIf | null {
+  const { voters } = overviewOf(world);
+  const gone = world.processes.find(
+    (each) => isUp(each) && !voters.includes(each.id) && votersOf(membersOf(world, each.id)).includes(each.id),
+  );
+  const name = gone && nameIn(world, gone.id);
+  return name ? { asks: say('ask.timesOut', { name }), commands: [`timer ${name} electionTimeout in 0ms`] } : null;
 }
 
 /** The request that a step has answered last. A snapshot can hide its entry, and a lost one is in no log. */

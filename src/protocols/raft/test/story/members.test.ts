@@ -24,3 +24,8 @@ it('says that a candidate counts other voters than the leader', () => {
     expect.stringContaining('voters in its own log'),
   );
 });
+
+it('offers the timeout of a removed server', () => {
+  const [said] = story.claims(played('---\nprotocol: raft\n---\nrun settled\nS5 remove S1\nrun settled'));
+  expect(said?.next).toMatchObject({ commands: ['timer S1 electionTimeout in 0ms'] });
+});
