@@ -1,5 +1,6 @@
 import type { Sentence } from '../kernel/describe';
 import type { ProtocolEntry } from '../kernel/entry';
+import { ownValue } from '../kernel/own-value';
 import type { Token } from '../kernel/story';
 import type { AnyTrace } from '../player/contract';
 import type { Texts } from '../scenario/command';
@@ -86,7 +87,8 @@ export interface WrongRun {
 
 const numerals: Readonly<Record<string, number>> = {
   ...Object.fromEntries([...'零一二三四五六七八九十'].map((digit, value) => [digit, value])),
-  两: 2,
+  ...Object.fromEntries('zero one two three four five six seven eight nine ten'.split(' ').map((word, i) => [word, i])),
+  ...{ 两: 2, none: 0, once: 1, twice: 2 },
 };
 
 /** Case, quotes and spaces do not matter in a typed answer, and a Chinese keyboard can type it. */
@@ -94,8 +96,6 @@ function plain(answer: string): string {
   const text = answer
     .normalize('NFKC')
     .replaceAll('。', '.')
-    .replace('一共', '')
-    .replace(/[零一二两三四五六七八九十百]+/g, (digits) => String(numerals[digits] ?? digits))
     .replace(/["'“”]/g, '')
     .trim()
     .replace(/\s+/g, ' ')
@@ -107,7 +107,10 @@ function plain(answer: string): string {
 
 /** Words around a single number do not matter: “up to 1.6”, “3 servers”. A name such as S1 is no number. */
 function numberIn(text: string): string | null {
-  const [number = null, other] = text.match(/(?<![a-z\d.]|-)-?\d+(?:\.\d+)?(?![x\d])/g) ?? [];
+  const inDigits = text
+    .replace('一共', '')
+    .replace(/[零一二两三四五六七八九十百]+|[a-z]+/g, (word) => String(ownValue(numerals, word) ?? word));
+  const [number = null, other] = inDigits.match(/(?<![a-z\d.]|-)-?\d+(?:\.\d+)?(?![x\d])/g) ?? [];
   return other === undefined ? number : null;
 }
 

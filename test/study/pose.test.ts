@@ -87,6 +87,8 @@ describe('a typed answer', () => {
       '只有一次',
       '1 on S2',
     ]));
+  it('can be an English word', () =>
+    expect(['Five', 'all five', 'four'].map(equalTo('5'))).toEqual([true, true, false]));
   it('can have its unit', () => expect(['20 s', '2 s'].map(equalTo('20'))).toEqual([true, false]));
   it.each([' 2.1 ', '２。１', '0x200000001', '"2.1"'])('can be written as %s', (typed) =>
     expect(equalTo('2.1')(typed)).toBe(true),
