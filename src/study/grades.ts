@@ -63,7 +63,7 @@ function lineOf({ exercise, marks }: Row, speech: Speech): Sentence {
   });
 }
 
-/** Students with the same mistake share a line. */
+/** Students with the same mistake share a line. The right answer follows. */
 function mistakesIn({ exercise, marks }: Row, students: readonly string[], speech: Speech): readonly Sentence[] {
   const texts = marks.map((mark) =>
     mark?.isRight
@@ -74,9 +74,16 @@ function mistakesIn({ exercise, marks }: Row, students: readonly string[], speec
           ? 'goal'
           : textOf(exercise, mark.answers, speech),
   );
-  return [...new Set(texts)].flatMap((mine) =>
+  const longest = Math.max(...marks.map((mark) => mark?.answers.length ?? 1));
+  const answer = textOf(
+    exercise,
+    exercise.prompts.slice(0, longest).map(({ answer }) => answer),
+    speech,
+  );
+  const mistakes = [...new Set(texts)].flatMap((mine) =>
     mine === null ? [] : line('mistake', { mine, names: students.filter((_, i) => texts[i] === mine) }),
   );
+  return mistakes.length > 0 && exercise.kind !== 'goal' ? [...mistakes, line('answer', { answer })] : mistakes;
 }
 
 /** The answers to the prompts of an exercise. An empty one means "I don't know". */

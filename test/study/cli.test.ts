@@ -127,7 +127,9 @@ describe('ensemble grade', () => {
 
   it('groups the students by their mistake', async () => {
     const sheets = ['Ann', 'Bob'].map((name) => sheet(name, 'S4', solution));
-    expect((await ensemble('grade', file('task.json', assignment), ...sheets)).output).toMatch(/Ann.*Bob: “S4”\n/);
+    expect((await ensemble('grade', file('task.json', assignment), ...sheets)).output).toMatch(
+      /Ann.*Bob: “S4”\n +The run says “S3”/,
+    );
   });
 
   it('takes a scenario with hidden expectations, and plain commands', async () => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { noMemory } from '../../src/player/memory';
+import { noProgress } from '../../src/study/progress';
 import { openData } from '../../src/views/study/files';
 import { createStudyStore, show } from '../../src/views/study/study-store';
 import type { Study } from '../../src/views/study/use-study';
@@ -25,9 +26,16 @@ it('grades a file that has come twice only once', async () => {
   expect(grades).toMatchObject({ students: ['Ann', 'Bob'], rows: [{ marks: [{ isRight: true }, { isRight: true }] }] });
 });
 
+it('grades the class although some files do not belong, and names those', async () => {
+  const files = [sheet('Ann'), '', sheet('Bob', 'who-leads/2'), JSON.stringify(noProgress), sheet('Cy')];
+  expect(await opened(...files)).toMatchObject({
+    grades: { students: ['Ann', 'Cy'] },
+    notice: { values: { files: ['1.json', '2.json', '3.json'] } },
+  });
+});
+
 it.each([
-  [[sheet('Ann'), sheet('Bob', 'who-leads/2')], { id: 'study.grade.stray', values: { name: 'Bob', first: 'Ann' } }],
-  [[sheet('Ann'), ''], { id: 'study.file.notJson', values: { what: 'answers' }, file: '1.json' }],
+  [[''], { id: 'study.file.notJson', values: { what: 'answers' }, file: '0.json' }],
   [['{"format": "ensemble-assignment", "title": "", "tasks": [{"id": "a"}]}'], { id: 'study.grade.noAnswers' }],
 ])('shows no grades for files that do not fit, and says why: %#', async (texts, notice) => {
   expect(await opened(...texts)).toMatchObject({ grades: null, notice });

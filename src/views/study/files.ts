@@ -39,23 +39,21 @@ async function readFile(file: File, wanted: keyof typeof schemas) {
 /** Grades the answers of a class, opens an assignment, or adds the progress of other devices to that of this one. */
 export async function openData(study: Study, files: readonly File[]): Promise<void> {
   const { store } = study;
-  const { progress: before, screen } = store.getState();
-  const isGrading = screen.type === 'teacher';
-  // By their content, because a file that was sent twice is still one student.
-  const sheets = new Map<string, Answers>();
-  let [progress, assignment] = [before, null as Assignment | null];
-  for (const file of files) {
-    const read = await readFile(file, isGrading ? 'answers' : 'progress');
-    if (!read.ok) return refuse(study, read.problem, file.name);
-    const { value } = read;
-    if (value.format === 'ensemble-answers') {
-      const sheet = { ...value, name: value.name || file.name };
-      sheets.set(JSON.stringify(sheet), sheet);
-    } else if (value.format === 'ensemble-assignment') assignment = value;
-    else progress = joined(value, progress);
-  }
-  if (sheets.size > 0 || (isGrading && files.length > 0)) return grade(study, [...sheets.values()], assignment);
-  if (assignment !== null) return beginAssignment(study, assignment);
+  const isGrading = store.getState().screen.type === 'teacher';
+  const opened = await Promise.all(
+    files.map(async (file) => ({ file: file.name, read: await readFile(file, isGrading ? 'answers' : 'progress') })),
+  );
+  const values = opened.flatMap(({ read }) => (read.ok ? read.value : []));
+  const assignment = values.find((each) => each.format === 'ensemble-assignment');
+  if (values.some(({ format }) => format === 'ensemble-answers')) return grade(study, opened, assignment);
+  for (const { file, read } of opened) if (!read.ok) return refuse(study, read.problem, file);
+  if (isGrading) return refuse(study, { id: 'study.grade.noAnswers', values: {} });
+  if (assignment) return beginAssignment(study, assignment);
+  const before = store.getState().progress;
+  const progress = values.reduce<Progress>(
+    (all, each) => (each.format === 'ensemble-progress' ? joined(each, all) : all),
+    before,
+  );
   const count = progress.attempts.length - before.attempts.length;
   store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count }, isError: false } });
 }
@@ -64,16 +62,31 @@ export async function openData(study: Study, files: readonly File[]): Promise<vo
 const refuse = ({ store }: Study, problem: Sentence, file = ''): void =>
   store.setState({ grades: null, notice: { ...problem, isError: true, file } });
 
-/** The answers name their questions. Only a goal of the teacher needs the file of the assignment. */
-function grade(study: Study, sheets: readonly Answers[], assignment: Assignment | null): void {
+interface Opened {
+  readonly file: string;
+  readonly read: Awaited<ReturnType<typeof readFile>>;
+}
+
+/** The first answers name the questions. Only a goal of the teacher needs the file of the assignment. */
+function grade(study: Study, opened: readonly Opened[], assignment: Assignment | undefined): void {
   show(study.store, { type: 'teacher' });
-  const problem = (id: string, values = {}): void => refuse(study, { id: `study.grade.${id}`, values });
-  const [first] = sheets;
-  if (first === undefined) return problem('noAnswers');
-  const tasks: readonly Task[] = assignment?.tasks ?? first.answers.slice(0, mostTasks).map(({ id }) => ({ id }));
-  const stray = sheets.find(({ answers }) => answers.some(({ id }) => !tasks.some((task) => task.id === id)));
-  if (stray) return problem('stray', { name: stray.name, first: assignment ? 'none' : first.name });
-  const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
-  if (!posed.ok) return problem('unknown', { hasFile: assignment !== null });
-  study.store.setState({ grades: gradesOf(tasks, posed.value, sheets, []) });
+  let tasks: readonly Task[] | undefined = assignment?.tasks;
+  // By their content, because a file that was sent twice is still one student.
+  const sheets = new Map<string, Answers>();
+  const skipped: string[] = [];
+  for (const { file, read } of opened) {
+    if (read.ok && read.value === assignment) continue;
+    const sheet =
+      read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : null;
+    tasks ??= sheet?.answers.slice(0, mostTasks).map(({ id }) => ({ id }));
+    if (sheet?.answers.every(({ id }) => tasks?.some((task) => task.id === id)))
+      sheets.set(JSON.stringify(sheet), sheet);
+    else skipped.push(file);
+  }
+  const posed = tryEach(tasks ?? [], (task) => poseTask(task, study, ''));
+  if (!posed.ok) return refuse(study, { id: 'study.grade.unknown', values: { hasFile: assignment !== undefined } });
+  study.store.setState({
+    grades: sheets.size === 0 ? null : gradesOf(tasks ?? [], posed.value, [...sheets.values()], []),
+    notice: skipped.length === 0 ? null : { id: 'study.grade.skipped', values: { files: skipped }, isError: true },
+  });
 }

@@ -13,7 +13,8 @@ export function OpenFiles({ label }: { readonly label: string }): JSX.Element {
         className="visually-hidden"
         data-testid="study-open"
         onChange={({ target }) =>
-          void openData(study, [...(target.files ?? [])]).then(() => Object.assign(target, { value: '' }))
+          target.files?.length &&
+          void openData(study, [...target.files]).then(() => Object.assign(target, { value: '' }))
         }
       />
     </label>
