@@ -114,6 +114,10 @@ function numberIn(text: string): string | null {
   return other === undefined ? number : null;
 }
 
+/** If the answer is a number, a text with two or none is neither right nor wrong. */
+export const isClearFor = (right: string, answer: string): boolean =>
+  numberIn(plain(right)) !== plain(right) || numberIn(plain(answer)) !== null;
+
 export const equalTo =
   (right: string) =>
   (answer: string): boolean =>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { brokenInvariants } from '../../src/scenario/check-expected';
-import { equalTo } from '../../src/study/exercise';
+import { equalTo, isClearFor } from '../../src/study/exercise';
 import { drawn, filled } from '../../src/study/values';
 import { exerciseOf, library, must, poseText, problemOf } from './fixture';
 
@@ -89,6 +89,13 @@ describe('a typed answer', () => {
     ]));
   it('can be an English word', () =>
     expect(['Five', 'all five', 'four'].map(equalTo('5'))).toEqual([true, true, false]));
+  it('needs exactly one number, if the answer is one', () => {
+    expect(['4', 'still five', '5, it has entry 3', 'the same'].filter((typed) => isClearFor('5', typed))).toEqual([
+      '4',
+      'still five',
+    ]);
+    expect(isClearFor('/lock/n-0000000001', 'the same')).toBe(true);
+  });
   it('can have its unit', () => expect(['20 s', '2 s'].map(equalTo('20'))).toEqual([true, false]));
   it.each([' 2.1 ', '２。１', '0x200000001', '"2.1"'])('can be written as %s', (typed) =>
     expect(equalTo('2.1')(typed)).toBe(true),

@@ -1,6 +1,6 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
-import type { Prompt } from '../../study/exercise';
+import { isClearFor, type Prompt } from '../../study/exercise';
 import { verbatim } from '../controls';
 import { useStoryMeasures } from '../story/use-story';
 import { useKeys } from './use-keys';
@@ -61,7 +61,7 @@ function Ordered({ prompt: { options }, answer }: InputProps): JSX.Element {
   );
 }
 
-function Typed({ answer }: InputProps): JSX.Element {
+function Typed({ prompt, answer }: InputProps): JSX.Element {
   const t = useWords();
   const { kind } = useStoryMeasures();
   const [text, setText] = useState('');
@@ -85,7 +85,10 @@ function Typed({ answer }: InputProps): JSX.Element {
         required
         {...verbatim}
         value={text}
-        onChange={({ target }) => setText(target.value)}
+        onChange={({ target }) => {
+          setText(target.value);
+          target.setCustomValidity(isClearFor(prompt.answer, target.value) ? '' : t('study.oneNumber'));
+        }}
       />
       <button type="submit" className="study-main">
         {t('study.check')}
