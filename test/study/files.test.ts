@@ -34,6 +34,15 @@ it('grades the class although some files do not belong, and names those', async 
   });
 });
 
+it.each([0, 2])('leaves out a file with only some of the tasks, also at place %i', async (place) => {
+  const answers = ['who-leads/1', 'who-leads/2'].map((id) => ({ id, answer: null }));
+  const own = ['Ann', 'Bob'].map((name) => JSON.stringify({ format: 'ensemble-answers', name, answers }));
+  expect(await opened(...own.toSpliced(place, 0, sheet('Aaron')))).toMatchObject({
+    grades: { students: ['Ann', 'Bob'] },
+    notice: { values: { files: [`${place}.json`] } },
+  });
+});
+
 it.each([
   [[''], { id: 'study.file.notJson', values: { what: 'answers' }, file: '0.json' }],
   [['{"format": "ensemble-assignment", "title": "", "tasks": [{"id": "a"}]}'], { id: 'study.grade.noAnswers' }],

@@ -67,26 +67,27 @@ interface Opened {
   readonly read: Awaited<ReturnType<typeof readFile>>;
 }
 
-/** The first answers name the questions. Only a goal of the teacher needs the file of the assignment. */
+const idsOf = (tasks: readonly { readonly id: string }[]): string => JSON.stringify(tasks.map(({ id }) => id));
+
+/** The questions are those that most students have answered. Only a goal of the teacher needs the file of the assignment. */
 function grade(study: Study, opened: readonly Opened[], assignment: Assignment | undefined): void {
   show(study.store, { type: 'teacher' });
-  let tasks: readonly Task[] | undefined = assignment?.tasks;
-  // By their content, because a file that was sent twice is still one student.
-  const sheets = new Map<string, Answers>();
-  const skipped: string[] = [];
-  for (const { file, read } of opened) {
-    if (read.ok && read.value === assignment) continue;
-    const sheet =
-      read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : null;
-    tasks ??= sheet?.answers.slice(0, mostTasks).map(({ id }) => ({ id }));
-    if (sheet?.answers.every(({ id }) => tasks?.some((task) => task.id === id)))
-      sheets.set(JSON.stringify(sheet), sheet);
-    else skipped.push(file);
-  }
-  const posed = tryEach(tasks ?? [], (task) => poseTask(task, study, ''));
+  const sent = opened.flatMap(({ file, read }) =>
+    read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : [],
+  );
+  // A file that was sent twice is still one student.
+  const all = [...new Map(sent.map((sheet) => [JSON.stringify(sheet), sheet])).values()];
+  const answering = (tasks: readonly Task[]) => all.filter(({ answers }) => idsOf(answers) === idsOf(tasks));
+  const [usual] = all.toSorted((a, b) => answering(b.answers).length - answering(a.answers).length);
+  const tasks = assignment?.tasks ?? usual?.answers.slice(0, mostTasks).map(({ id }) => ({ id })) ?? [];
+  const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
   if (!posed.ok) return refuse(study, { id: 'study.grade.unknown', values: { hasFile: assignment !== undefined } });
+  const belongs = (value: Progress | Assignment | Answers): boolean =>
+    value === assignment || (value.format === 'ensemble-answers' && idsOf(value.answers) === idsOf(tasks));
+  const files = opened.flatMap(({ file, read }) => (read.ok && belongs(read.value) ? [] : file));
+  const sheets = answering(tasks);
   study.store.setState({
-    grades: sheets.size === 0 ? null : gradesOf(tasks ?? [], posed.value, [...sheets.values()], []),
-    notice: skipped.length === 0 ? null : { id: 'study.grade.skipped', values: { files: skipped }, isError: true },
+    grades: sheets.length === 0 ? null : gradesOf(tasks, posed.value, sheets, []),
+    notice: files.length === 0 ? null : { id: 'study.grade.skipped', values: { files }, isError: true },
   });
 }
