@@ -10,7 +10,6 @@ import { lastStep } from '../../player/timeline';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
 import type { Exercise } from '../../study/exercise';
 import { firstPast } from '../../study/probe';
-import { isCovered } from '../is-covered';
 import { PartitionDialog } from '../story/menu/partition-dialog';
 import { StoryStage } from '../story/stage/story-stage';
 import { Chevron } from '../story/talk/chevron';
@@ -79,16 +78,6 @@ function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
     return t('study.goal.notYet', { says: say(prompt.whyNot?.(pastOf(player.getState())) ?? [scene.claim.says]) });
   };
   useKeys();
-  useEffect(() => {
-    // Before the page takes this key, and leaves the study mode.
-    const deselect = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape' || player.getState().selection === null || isCovered(document)) return;
-      event.stopPropagation();
-      player.getState().select(null);
-    };
-    document.addEventListener('keydown', deselect, true);
-    return () => document.removeEventListener('keydown', deselect, true);
-  }, [player]);
   useEffect(() => {
     return player.subscribe((state, before) => {
       // An act before the question would change what was asked.

@@ -22,6 +22,16 @@ const actions: Readonly<Partial<Record<KeyAction, (state: Player) => void>>> = {
 export function useKeys(choose: (place: number) => void = () => undefined): void {
   const player = usePlayerStore();
   useEffect(() => {
+    // Before the page takes this key, and leaves the study mode.
+    const deselect = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape' || player.getState().selection === null || isCovered(document)) return;
+      event.stopPropagation();
+      player.getState().select(null);
+    };
+    document.addEventListener('keydown', deselect, true);
+    return () => document.removeEventListener('keydown', deselect, true);
+  }, [player]);
+  useEffect(() => {
     const press = (event: KeyboardEvent): void => {
       const { key, target, altKey, ctrlKey, metaKey, defaultPrevented } = event;
       const isTyping =
