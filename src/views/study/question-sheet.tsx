@@ -9,8 +9,8 @@ import { saveData } from './files';
 import { OpenFiles } from './open-files';
 import {
   beginPractice,
+  chosenOf,
   continuePractice,
-  firstOf,
   inStudyOrder,
   nextRound,
   practiseOne,
@@ -30,13 +30,10 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const progress = useStudyState((state) => state.progress);
   const open = useStudyState(() => roundToContinue(study));
   const filter = useStudyState((state) => state.filter);
-  const topic = useStudyState((state) => (isAll ? state.topic : null));
+  const topic = useStudyState((state) => state.topic);
   const found = isAll && filter.trim() !== '' ? foundBy(filter, study) : null;
-  const questions = isAll
-    ? (topic ? [topic] : topics).flatMap((each) =>
-        inStudyOrder(study.questions).filter((question) => question.topic === each),
-      )
-    : firstOf(study.questions);
+  const chosen = inStudyOrder(chosenOf({ list: isAll ? 'all' : 'first', topic }, study.questions));
+  const questions = isAll ? topics.flatMap((each) => chosen.filter((question) => question.topic === each)) : chosen;
   const standings = questions.map(({ id }) => standingOf(progress, id));
   const due = standings.filter(({ dueAt }) => dueAt !== null && dueAt <= study.now()).length;
   const isNew = standings.every(({ mark }) => mark === 'unseen');

@@ -11,28 +11,26 @@ import { type Attempt, roundOf, withAttempt } from '../../study/progress';
 import type { Question } from '../../study/question';
 import { isAnswered, itemFor, questionOf, type Round, verdictsOf, withRepeat } from '../../study/round';
 import { isStartByHand } from '../open-and-play';
-import { changeRound, practice, show } from './study-store';
+import { changeRound, practice, type StudyState, show } from './study-store';
 import type { Study } from './use-study';
 
 /** The first twelve, then the others in the order of the sheet. */
 export const inStudyOrder = (questions: readonly Question[]): readonly Question[] =>
   questions.toSorted((a, b) => (a.first ?? 99) - (b.first ?? 99));
 
-export const firstOf = (questions: readonly Question[]): readonly Question[] =>
-  inStudyOrder(questions).filter(({ first }) => first !== null);
-
 /** The questions that the user has chosen: the short list, a topic, or all. */
-export function chosenOf({ store, questions }: Pick<Study, 'store' | 'questions'>): readonly Question[] {
-  const { list, topic } = store.getState();
-  return list === 'first' ? firstOf(questions) : questions.filter((each) => each.topic === (topic ?? each.topic));
-}
+export const chosenOf = (
+  { list, topic }: Pick<StudyState, 'list' | 'topic'>,
+  questions: readonly Question[],
+): readonly Question[] =>
+  questions.filter((each) => (list === 'first' ? each.first !== null : each.topic === (topic ?? each.topic)));
 
 /**
  * What follows a round. The user finishes the chosen questions first, and hears when the short list is done. The questions of this
  * round wait while there are others.
  */
 export function sequelOf(study: Pick<Study, 'store' | 'now' | 'questions'>) {
-  const { list, rounds } = study.store.getState();
+  const { list, topic, rounds } = study.store.getState();
   const asked = rounds[practice]?.items.map(questionOf) ?? [];
   const roundFrom = (questions: readonly Question[]): readonly string[] => {
     const others = nextRound(
@@ -41,7 +39,7 @@ export function sequelOf(study: Pick<Study, 'store' | 'now' | 'questions'>) {
     );
     return others.length > 0 ? others : nextRound(study, questions);
   };
-  const left = roundFrom(chosenOf(study));
+  const left = roundFrom(chosenOf({ list, topic }, study.questions));
   return { next: left.length > 0 ? left : roundFrom(study.questions), isBeyond: list === 'first' && left.length === 0 };
 }
 
@@ -64,9 +62,9 @@ export function beginPractice({ store, seed }: Pick<Study, 'store' | 'seed'>, qu
 /** The round of practice, unless the user has chosen another topic since. */
 export function roundToContinue(study: Pick<Study, 'store' | 'questions'>): Round | undefined {
   const { rounds, list, topic } = study.store.getState();
-  const ids = chosenOf(study).map(({ id }) => id);
-  const fits =
-    list === 'first' || topic === null || rounds[practice]?.items.every((item) => ids.includes(questionOf(item)));
+  if (list === 'first' || topic === null) return rounds[practice];
+  const ids = chosenOf({ list, topic }, study.questions).map(({ id }) => id);
+  const fits = rounds[practice]?.items.every((item) => ids.includes(questionOf(item)));
   return fits ? rounds[practice] : undefined;
 }
 
