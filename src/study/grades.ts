@@ -55,11 +55,11 @@ function lineOf({ exercise, marks }: Row, speech: Speech): Sentence {
     return line('class', { title, right: marks.filter((each) => each?.isRight).length, all: marks.length });
   if (!mark || mark.isRight) return line(mark ? 'right' : 'missing', { title });
   if (exercise.kind === 'goal') return line('unreached', { title });
-  const right = exercise.prompts.slice(0, mark.answers.length).map(({ answer }) => answer);
+  const { answers } = mark;
   return line('wrong', {
     title,
-    mine: textOf(exercise, mark.answers, speech),
-    answer: textOf(exercise, right, speech),
+    mine: textOf(exercise, answers, speech),
+    answer: rightText(exercise, answers.length, speech),
   });
 }
 
@@ -75,11 +75,7 @@ function mistakesIn({ exercise, marks }: Row, students: readonly string[], speec
           : textOf(exercise, mark.answers, speech),
   );
   const longest = Math.max(...marks.map((mark) => mark?.answers.length ?? 1));
-  const answer = textOf(
-    exercise,
-    exercise.prompts.slice(0, longest).map(({ answer }) => answer),
-    speech,
-  );
+  const answer = rightText(exercise, longest, speech);
   const mistakes = [...new Set(texts)].flatMap((mine) =>
     mine === null ? [] : line('mistake', { mine, names: students.filter((_, i) => texts[i] === mine) }),
   );
@@ -92,3 +88,10 @@ const textOf = ({ prompts }: Exercise, answers: readonly string[], speech: Speec
     .slice(0, answers.length)
     .map((prompt, i) => answerText(prompt, answers[i] ?? '', speech).replace(/[.。]$/, '') || '?')
     .join(' / ');
+
+const rightText = (exercise: Exercise, count: number, speech: Speech): string =>
+  textOf(
+    exercise,
+    exercise.prompts.slice(0, count).map(({ answer }) => answer),
+    speech,
+  );

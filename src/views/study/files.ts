@@ -67,24 +67,25 @@ interface Opened {
   readonly read: Awaited<ReturnType<typeof readFile>>;
 }
 
-const idsOf = (tasks: readonly { readonly id: string }[]): string => JSON.stringify(tasks.map(({ id }) => id));
+const isFor = (tasks: readonly Task[], sheet: Answers | null | undefined): boolean =>
+  sheet?.answers.length === tasks.length && sheet.answers.every(({ id }, i) => id === tasks[i]?.id);
 
 /** The questions are those that most students have answered. Only a goal of the teacher needs the file of the assignment. */
 function grade(study: Study, opened: readonly Opened[], assignment: Assignment | undefined): void {
   show(study.store, { type: 'teacher' });
-  const sent = opened.flatMap(({ file, read }) =>
-    read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : [],
+  const sent = opened.map(({ file, read }) =>
+    read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : null,
   );
   // A file that was sent twice is still one student.
-  const all = [...new Map(sent.map((sheet) => [JSON.stringify(sheet), sheet])).values()];
-  const answering = (tasks: readonly Task[]) => all.filter(({ answers }) => idsOf(answers) === idsOf(tasks));
+  const all = [...new Map(sent.flatMap((sheet) => (sheet ? [[JSON.stringify(sheet), sheet] as const] : []))).values()];
+  const answering = (tasks: readonly Task[]) => all.filter((sheet) => isFor(tasks, sheet));
   const [usual] = all.toSorted((a, b) => answering(b.answers).length - answering(a.answers).length);
   const tasks = assignment?.tasks ?? usual?.answers.slice(0, mostTasks).map(({ id }) => ({ id })) ?? [];
   const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
   if (!posed.ok) return refuse(study, { id: 'study.grade.unknown', values: { hasFile: assignment !== undefined } });
-  const belongs = (value: Progress | Assignment | Answers): boolean =>
-    value === assignment || (value.format === 'ensemble-answers' && idsOf(value.answers) === idsOf(tasks));
-  const files = opened.flatMap(({ file, read }) => (read.ok && belongs(read.value) ? [] : file));
+  const files = opened.flatMap(({ file, read }, i) =>
+    isFor(tasks, sent[i]) || (read.ok && read.value === assignment) ? [] : file,
+  );
   const sheets = answering(tasks);
   study.store.setState({
     grades: sheets.length === 0 ? null : gradesOf(tasks, posed.value, sheets, []),
