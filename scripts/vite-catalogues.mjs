@@ -40,7 +40,7 @@ export function textChunkName(module) {
 }
 
 /**
- * Compiles the wanted texts. A text without placeholders stays a string, which is shorter.
+ * Compiles the wanted texts.
  * @type {(catalogue: string, isWanted?: (key: string) => boolean) => string}
  */
 export function compiled(catalogue, isWanted = () => true) {
@@ -48,13 +48,22 @@ export function compiled(catalogue, isWanted = () => true) {
   const texts = JSON.parse(catalogue);
   const entries = Object.entries(texts)
     .filter(([id]) => isWanted(id))
-    .map(([id, text]) => [id, compiledText(text)]);
+    .map(([id, text]) => [id, shortened(compileMessageOrThrow(text))]);
   return JSON.stringify(Object.fromEntries(entries));
 }
 
-/** @type {(text: string) => unknown} */
-function compiledText(text) {
-  const message = compileMessageOrThrow(text);
-  const [only] = message;
-  return message.length === 1 && typeof only === 'string' ? only : message;
+/**
+ * A message with only plain placeholders stays a string, which is shorter. The same holds for each choice of a plural or a select.
+ * @type {(message: import('@lingui/message-utils/compileMessage').CompiledMessage) => unknown}
+ */
+function shortened(message) {
+  if (message.every((token) => (typeof token === 'string' ? !/^#$|\{/.test(token) : token.length === 1)))
+    return message.map((token) => (typeof token === 'string' ? token : `{${token[0]}}`)).join('');
+  return message.map((token) => {
+    if (typeof token === 'string' || typeof token[2] !== 'object') return token;
+    const choices = Object.entries(token[2] ?? {}).flatMap(([key, each]) =>
+      Array.isArray(each) ? [[key, shortened(each)]] : [],
+    );
+    return [token[0], token[1], Object.fromEntries(choices)];
+  });
 }

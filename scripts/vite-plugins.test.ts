@@ -20,13 +20,18 @@ describe('a scenario as a module', () => {
 });
 
 describe('a compiled catalogue', () => {
-  it('compiles only texts with placeholders', () => {
-    const texts = { plain: "a server's", quoted: "'{'en'}'", placed: 'step {step}', bare: '{a}' };
+  it('compiles only texts with more than plain placeholders', () => {
+    const texts = {
+      plain: "a server's",
+      quoted: "'{'en'}'",
+      placed: 'step {step}',
+      chosen: '{n, plural, one {{a}} other {# b}}',
+    };
     expect(JSON.parse(compiled(JSON.stringify(texts)))).toEqual({
       plain: "a server's",
-      quoted: '{en}',
-      placed: ['step ', ['step']],
-      bare: [['a']],
+      quoted: ['{en}'],
+      placed: 'step {step}',
+      chosen: [['n', 'plural', { one: '{a}', other: ['#', ' b'] }]],
     });
   });
 

@@ -3,17 +3,18 @@ import type { LanguageTag } from './languages';
 
 /** Texts of one language in ICU MessageFormat: namespace, then id within it. */
 export type Catalogue = Readonly<Record<string, Readonly<Record<string, string>>>>;
-/** The same after the build. A text without placeholders stays a string. */
-export type CompiledCatalogue = Readonly<Record<string, Readonly<Record<string, string | CompiledMessage>>>>;
+/** The same after the build. A text with only plain placeholders stays a string. */
+export type CompiledCatalogue = Readonly<Record<string, Readonly<Record<string, Compiled>>>>;
+type Compiled = string | CompiledMessage;
 /** Values for the `{placeholders}` of a text. */
 export type TextValue = string | number | boolean | null | readonly (string | number)[];
 type Values = Readonly<Record<string, TextValue>>;
 /** The text of an id such as `stage.quorum`, which starts with its namespace. A sentence brings its own values. */
 export type Translate = (said: string | { readonly id: string; readonly values: Values }, values?: Values) => string;
-type Compile = (text: string) => CompiledMessage;
+type Compile = (text: string) => Compiled;
 
 interface Texts {
-  readonly byId: Readonly<Record<string, string | CompiledMessage>>;
+  readonly byId: Readonly<Record<string, Compiled>>;
   readonly compile: Compile;
 }
 
@@ -29,7 +30,7 @@ export function provideTexts(language: LanguageTag, catalogue: CompiledCatalogue
   );
   known.set(language, {
     byId: { ...before?.byId, ...Object.fromEntries(added) },
-    compile: compile ?? before?.compile ?? ((text) => [text]),
+    compile: compile ?? before?.compile ?? ((text) => text),
   });
   // Drop the cached translator, so that the page renders its texts again.
   translators.delete(language);
@@ -71,7 +72,8 @@ const words: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Fills in the placeholders. `count` is the number of the plural around this message, which `#` stands for. */
-function format(message: CompiledMessage, values: Values, language: LanguageTag, count?: number): string {
+function format(message: Compiled, values: Values, language: LanguageTag, count?: number): string {
+  if (typeof message === 'string') return message.replace(/\{(\w+)\}/g, (_, name) => readable(values[name], language));
   const parts = message.map((token) => {
     if (token === '#' && count !== undefined) return count.toLocaleString(language);
     if (typeof token === 'string') return token;
@@ -88,7 +90,7 @@ function format(message: CompiledMessage, values: Values, language: LanguageTag,
   return parts.join('');
 }
 
-const isChoices = (format: unknown): format is Readonly<Record<string, CompiledMessage>> =>
+const isChoices = (format: unknown): format is Readonly<Record<string, Compiled>> =>
   typeof format === 'object' && format !== null;
 
 /** A text can contain others of its namespace, as in `$t(departure.{reason})`. */
