@@ -39,6 +39,8 @@ export default defineConfig({
   base: './',
   // For a path that does not exist, the server answers 404. By default it would send the page.
   appType: 'mpa',
+  // The package sends browsers to a build from which the bundler cannot drop the unused parts.
+  resolve: { alias: { gifenc: 'gifenc/dist/gifenc.esm.js' } },
   build: {
     target: 'es2022',
     // Terser runs after the bundler's own minifier, and saves another 5 kB.
