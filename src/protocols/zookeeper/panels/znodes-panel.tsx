@@ -23,6 +23,8 @@ const closedAtFirst: ReadonlySet<string> = new Set(['/zookeeper']);
 interface ZnodeTreeProps {
   readonly tree: DataTree;
   readonly before: DataTree | null;
+  /** The path that is selected at first. */
+  readonly wanted?: string;
   /** What clients add to the row of a znode, and to its details. */
   markOf?(path: string, node: DataNode): string;
   detailOf?(path: string, node: DataNode): JSX.Element;
@@ -30,10 +32,10 @@ interface ZnodeTreeProps {
   readonly children?: JSX.Element;
 }
 
-export function ZnodeTree({ tree, before, markOf, detailOf, children }: ZnodeTreeProps): JSX.Element {
+export function ZnodeTree({ tree, before, markOf, detailOf, children, ...props }: ZnodeTreeProps): JSX.Element {
   const t = useWords();
   const [closed, setClosed] = useState(closedAtFirst);
-  const [wanted, choose] = useState('/');
+  const [wanted, choose] = useState(props.wanted ?? '/');
   const scroller = useRef<HTMLDivElement>(null);
   const viewport = useViewport(scroller);
   const rows = useMemo(() => znodeRows(tree, before, closed), [tree, before, closed]);

@@ -5,6 +5,7 @@ import { useCalmPlayer } from '../../../../player/use-player';
 import { Modal } from '../../../../views/modal/modal';
 import { tellerIn } from '../../explain/overview';
 import type { Service } from '../../model/state';
+import { clickedZnode } from '../clicked-znode';
 import { usePanelWords } from '../use-panel-words';
 import { ZnodesPanel } from './znodes-panel';
 
@@ -16,7 +17,11 @@ export function TreeDialog(): JSX.Element {
   return (
     <Modal id="tree" title={server === null ? say('tree') : say('tree.of', { name: nameIn(world, server.self) })}>
       <div className="tab-panel service-tree">
-        {server === null ? <p>{say('tree.none')}</p> : <ZnodesPanel {...{ server, world }} earlier={null} />}
+        {server === null ? (
+          <p>{say('tree.none')}</p>
+        ) : (
+          <ZnodesPanel {...{ server, world }} wanted={clickedZnode.path} earlier={null} />
+        )}
       </div>
     </Modal>
   );

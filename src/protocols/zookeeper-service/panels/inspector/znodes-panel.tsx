@@ -19,7 +19,8 @@ export function ZnodesPanel({
   server,
   earlier,
   world,
-}: Pick<ServerProps, 'server' | 'earlier' | 'world'>): JSX.Element {
+  wanted = '/',
+}: Pick<ServerProps, 'server' | 'earlier' | 'world'> & { readonly wanted?: string }): JSX.Element {
   const say = usePanelWords();
   const lifeOf = ({ ephemeralOwner, cleanup }: DataNode): string | null => {
     if (ephemeralOwner !== 0) return say('znodes.ephemeral', { client: ownerOf(world, ephemeralOwner) });
@@ -41,7 +42,7 @@ export function ZnodesPanel({
   );
   const deletions = deletionsIn(server, world).map(({ cause, values }) => say(`znodes.deleted.${cause}`, values));
   return (
-    <ZnodeTree tree={server.tree} before={earlier?.tree ?? null} markOf={markOf} detailOf={detailOf}>
+    <ZnodeTree tree={server.tree} before={earlier?.tree ?? null} {...{ wanted, markOf, detailOf }}>
       <Deletions lines={deletions} />
     </ZnodeTree>
   );

@@ -6,6 +6,7 @@ import { usePlayer } from '../../../../player/use-player';
 import { staleReads } from '../../explain/history/consistency';
 import { operationsIn } from '../../explain/history/operations';
 import type { Service } from '../../model/state';
+import { clickedZnode } from '../clicked-znode';
 import { usePanelWords } from '../use-panel-words';
 import type { Area } from './layout';
 
@@ -47,12 +48,15 @@ export function Tools(): JSX.Element | null {
   );
 }
 
-/** Turns the text in this area into a button for the whole tree. A dialog could not say which of two runs it shows. */
-export function TreeButton({ area }: { readonly area: Area }): JSX.Element | null {
+/** Turns this area into a button for a znode, or for the whole tree. A dialog could not say which of two runs it shows. */
+export function TreeButton({ area, path }: { readonly area: Area; readonly path?: string }): JSX.Element | null {
   const say = usePanelWords();
   const openDialog = usePlayer((state) => state.openDialog);
   const isAlone = usePair((pair) => pair === null);
-  const open = (): void => openDialog('overview-tree');
+  const open = (): void => {
+    clickedZnode.path = path ?? '/';
+    openDialog('overview-tree');
+  };
   const openByKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -63,14 +67,16 @@ export function TreeButton({ area }: { readonly area: Area }): JSX.Element | nul
     // biome-ignore lint/a11y/useSemanticElements: SVG has no buttons.
     <rect
       {...area}
-      className="service-more"
+      className={path ? 'service-more is-znode' : 'service-more'}
       rx={6}
       role="button"
       tabIndex={0}
       aria-haspopup="dialog"
-      aria-label={say('tree.open')}
+      aria-label={path ?? say('tree.open')}
       onClick={open}
       onKeyDown={openByKey}
-    />
+    >
+      <title>{path}</title>
+    </rect>
   );
 }

@@ -86,7 +86,7 @@ export function TreeBox({ world, row, sizes, titleEnd, isLive }: TreeBoxProps): 
       {inColumns(nodes, inColumn, root.path).map((shown, i, all) => (
         <Znode
           key={shown.path}
-          {...{ shown, sizes }}
+          {...{ shown, sizes, isLive }}
           place={placeOf(i)}
           isFirst={i % inColumn === 0 || (all[i - 1]?.depth ?? 0) < shown.depth}
         />
@@ -107,9 +107,10 @@ interface ZnodeProps {
   readonly sizes: Sizes;
   /** Whether no line of a sibling ends directly above it. */
   readonly isFirst: boolean;
+  readonly isLive: boolean;
 }
 
-function Znode({ shown, place, sizes, isFirst }: ZnodeProps): JSX.Element {
+function Znode({ shown, place, sizes, isFirst, isLive }: ZnodeProps): JSX.Element {
   const { node, cause, depth, name, path } = shown;
   const height = Math.min(place.height - 4, sizes.words * 1.75);
   const stem = place.x + 8 + Math.min(depth, 4) * sizes.words;
@@ -129,6 +130,7 @@ function Znode({ shown, place, sizes, isFirst }: ZnodeProps): JSX.Element {
         <Mark {...token} era={node === null ? 'none' : eraOf(node.mzxid)} final={node !== null} height={height} />
       </At>
       <Notes shown={shown} x={after} y={place.y} room={end - after} size={Math.min(sizes.words, height * 0.72)} />
+      {isLive && node && <TreeButton path={path} area={{ x: from, y: place.y - height / 2, width, height }} />}
     </g>
   );
 }
