@@ -18,6 +18,7 @@ import {
   untilAnswered,
 } from '../../../../player/shell-line';
 import { useCalmPlayer, usePlayerStore } from '../../../../player/use-player';
+import { withoutZeros } from '../../explain/overview';
 import { shell as zkCli } from '../../explain/shell';
 import { isConnected } from '../../model/client/state';
 import { fourLetterWords } from '../../model/server/four-letter-words';
@@ -100,7 +101,10 @@ export function useConsole(): Console {
         { step, process: user, prompt: screen.prompt, text: line },
         { step, process: user, prompt: null, text: lines.join('\n') },
       ]);
-    setAside(null);
+    const path = meantIn(line, trace, user);
+    setAside(
+      path === undefined ? null : { text: t('zookeeper.service.panel.console.zeros', { path }), isError: false },
+    );
     if (read.type === 'command' && !run(read.command, isSlow)) return false;
     if (read.type === 'user') choose(read.user);
     if (read.type === 'quit') {
@@ -130,6 +134,13 @@ export function useConsole(): Console {
     return completedLine(line, choices);
   };
   return { ...screen, printed, trace, users, user, history: memory.history, aside, choose, enter, complete };
+}
+
+/** The stage leaves out the zeros of a name, but zkCli needs them. */
+function meantIn(line: string, { head }: AnyTrace, user: ProcessId): string | undefined {
+  const [typed, parent] = /(\/\S*\/|\/)[^\s/]+/.exec(line) ?? [];
+  const paths = typed === undefined ? [] : shell.completions(`get ${parent}`, head.world, user);
+  return paths.some((path) => path === typed) ? undefined : paths.find((path) => withoutZeros(path) === typed);
 }
 
 /** The selected client, or else one that can answer. */

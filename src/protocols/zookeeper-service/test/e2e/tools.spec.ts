@@ -31,6 +31,8 @@ test('a command of the console is an act of the run', async ({ page }) => {
   await expect(output).toContainText('Expected: the new data');
   await input.press('ArrowUp');
   await expect(input).toHaveValue('get -w /markup');
+  await enter('get /lock/n-1');
+  await expect(output).toContainText('The full name is /lock/n-0000000001');
   await enter('delete /markup');
   await expect(output).toContainText('type:NodeDeleted path:/markup');
   expect(await violationsIn(page, { part: '[data-testid=dialog-console]' })).toEqual([]);
