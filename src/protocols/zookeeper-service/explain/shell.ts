@@ -90,6 +90,8 @@ function screen(trace: Trace<Service>, user: ProcessId): Screen {
     clients.map(({ id, servers }) => [id, { server: servers[0] ?? 0, state: 'CONNECTING', count: 0 }]),
   );
   const printed: Printed[] = [];
+  /** The last change of state of each other client. Only an expiry makes it worth its lines. */
+  const untold = new Map<ProcessId, Printed>();
   for (const each of [...slice(trace.head.world.requests), ...slice(trace.milestones)].sort(byStep)) {
     const process = 'target' in each ? each.target : each.process;
     const status = statuses.get(process);
@@ -99,9 +101,12 @@ function screen(trace: Trace<Service>, user: ProcessId): Screen {
     } else if (status !== undefined) {
       const { milestone, facts, step } = each;
       statuses.set(process, statusAfter(status, milestone, facts));
-      const isNews = milestone === 'notified' && (process === user || facts.path !== null || facts.state === 'Expired');
+      if (milestone !== 'notified') continue;
       const text = eventText(String(facts.state), String(facts.event), String(facts.path));
-      if (isNews) printed.push({ step, process, prompt: null, text, isEvent: true });
+      const event: Printed = { step, process, prompt: null, text, isEvent: true };
+      if (process === user || facts.path !== null) printed.push(event);
+      else if (facts.state === 'Expired') printed.push(...[untold.get(process) ?? [], event].flat());
+      else untold.set(process, event);
     }
   }
   const own = statuses.get(user);

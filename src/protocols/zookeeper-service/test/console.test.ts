@@ -100,6 +100,13 @@ imok
     expect((await typed).output.match(/getAllChildrenNumber \/zookeeper\/quota[^\n]*\n0\n/g)).toHaveLength(2);
   });
 
+  it('shows that another client was disconnected before it expired', async () => {
+    const { output } = await typeInto(script('B', 'pause A', 'run 40s', 'resume A', 'run 5s', 'pause B'), [
+      'watch-slow-callback',
+    ]);
+    expect(output.match(/state:(Disconnected|Expired)/g)).toEqual(['state:Disconnected', 'state:Expired']);
+  });
+
   it('continues a scenario, if that has clients', async () => {
     expect((await typeInto(script('ls /lock'), ['lock-holder-silent'])).output).toContain('state:Expired');
     expect(await typeInto(script(), ['main-job'])).toMatchObject({
