@@ -186,7 +186,6 @@ function SessionBar({ session, bar, size, now }: SessionProps & { readonly now: 
       )}
       <SessionWords {...{ session, bar, size, left }} />
       <rect className="service-bar" {...part(left.whole)} />
-      <rect className="service-rounding" {...part(left.timeout + left.rounding)} />
       <rect className="service-rest" {...part(left.timeout)} />
     </g>
   );

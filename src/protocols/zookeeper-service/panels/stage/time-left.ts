@@ -4,9 +4,9 @@ import type { Session } from '../../explain/overview';
 export interface TimeLeft {
   /** The rest of the timeout. It runs out first. */
   readonly timeout: number;
-  /** ZooKeeper rounds the expiry up to the next tick. Without this part, more than the timeout would seem to be left. */
+  /** ZooKeeper rounds the expiry up to the next tick. The bar leaves this part out, so that it is full after a sign of life. */
   readonly rounding: number;
-  /** Both parts at the last sign of life. */
+  /** The timeout of the session. */
   readonly whole: number;
 }
 
@@ -16,5 +16,5 @@ export function timeLeft(session: Session, now: number): TimeLeft {
   const { heardAt, expiresAt, timeout } = session.tracked;
   const until = (end: number): number => Math.max(0, end - Math.max(now, heardAt));
   const rest = until(heardAt + timeout);
-  return { timeout: rest, rounding: until(expiresAt) - rest, whole: expiresAt - heardAt };
+  return { timeout: rest, rounding: until(expiresAt) - rest, whole: timeout };
 }
