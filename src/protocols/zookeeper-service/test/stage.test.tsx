@@ -37,7 +37,7 @@ function wordsOf(...run: Parameters<typeof runOf>): string {
 const line = 'A recipe lock\nrun settled\nB recipe lock\nrun settled';
 
 it.each([
-  ['owners and watches', line, '/lock n-0 of A B watches n-1 of B'],
+  ['owners and watches', line, '/lock n-0 of A has the lock B watches n-1 of B'],
   ['an expired session', `${line}\npause A`, 'n-0 of A deleted with its session'],
   ['what a silent client believes', `${line}\npause A`, 'A silent thinks it has the lock session expired'],
   ['who has deleted a znode', 'B delete /lock', '/lock deleted by B'],

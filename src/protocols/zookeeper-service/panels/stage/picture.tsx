@@ -6,6 +6,7 @@ import { nameIn, sidesOf, type World } from '../../../../kernel/world';
 import { usePlayer } from '../../../../player/use-player';
 import { cardClass, hatching } from '../../../../views/story/stage/card';
 import { eraClass } from '../../../../views/story/stage/mark';
+import { padlock, Sign } from '../../../../views/story/stage/pieces';
 import type { Box } from '../../../../views/story/stage/row';
 import type { PictureProps } from '../../../../views/story/stage/scenery';
 import type { Sizes } from '../../../../views/story/stage/sizes';
@@ -118,7 +119,8 @@ function Client({ box, row, place, name, session, latest, sizes, now }: ClientPr
   const [status, statusSize] = [called === null ? '' : t(called), Math.min(sizes.words, height * 0.18)];
   const stance = place.stance.map((part) => (isToken(part) ? part.label : t(part))).join(' ');
   const size = Math.min(sizes.words * 1.05, height * 0.185);
-  const lines = inLines(isDown(place) ? '' : stance || latest, room, size * 0.9);
+  const indent = place.role === 'holds' && room > 6 * size ? size * 1.2 : 0;
+  const lines = inLines(isDown(place) ? '' : stance || latest, room - indent, size * 0.9);
   const nameSize = Math.min(sizes.name, height * 0.26, (room * sizes.name) / textWidth(name, sizes.name, true));
   const beside = room - textWidth(name, nameSize, true) - 6;
   const bar = { x, y: top + height * 0.84, width: room, height: Math.max(6, height * 0.065) };
@@ -148,11 +150,12 @@ function Client({ box, row, place, name, session, latest, sizes, now }: ClientPr
       >
         {textWidth(status, statusSize * 0.75, true) > beside ? '' : status}
       </Fitted>
+      {indent > 0 && <Sign d={padlock} x={x + size * 0.4} y={top + height * 0.42} size={size * 1.2} />}
       {lines.map((line, i) => (
         <Fitted
           key={line}
           className={stance === '' ? 'card-words' : 'card-name'}
-          {...{ x, room, y: top + height * (lines.length > 1 ? 0.375 + i * 0.15 : 0.43) }}
+          {...{ x: x + indent, room: room - indent, y: top + height * (lines.length > 1 ? 0.375 + i * 0.15 : 0.43) }}
           size={lines.length > 1 ? Math.min(size, height * 0.15) : size}
         >
           {line}

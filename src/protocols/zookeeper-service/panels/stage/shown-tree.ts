@@ -6,8 +6,9 @@ import { type DataNode, emptyTree, findNode, type TxnBody } from '../../../zooke
 import { childPath, parentPath } from '../../../zookeeper/model/data/znode-path';
 import type { Transaction } from '../../../zookeeper/model/messages';
 import type { ServerContext } from '../../../zookeeper/model/state';
-import { clipped, ownerOf, shortPath, tellerIn } from '../../explain/overview';
+import { clipped, lastKnown, ownerOf, shortPath, tellerIn } from '../../explain/overview';
 import { say } from '../../explain/story/say';
+import type { ClientContext } from '../../model/client/state';
 import { linkAt, servingOf } from '../../model/server/turn';
 import { serverOf } from '../../model/servers-only';
 import { askerOf, type Service } from '../../model/state';
@@ -21,6 +22,8 @@ export interface ShownNode {
   readonly name: string;
   readonly depth: number;
   readonly owner: string | null;
+  /** Whether its owner has a lock through it. */
+  readonly isHeld: boolean;
   readonly watchers: readonly string[];
   /** A server whose copy has been older for a while. */
   readonly behind: Sentence | null;
@@ -83,6 +86,7 @@ export function shownTree(world: World<Service>, teller: ServerContext, room: nu
     return {
       ...{ path, node, ...placeAmong(paths, path, root) },
       owner: session ? ownerOf(world, session) : null,
+      isHeld: node !== null && world.processes.some((process) => holdsThrough(lastKnown(process), path, node)),
       watchers: [...new Set(servers.flatMap((server) => watchersOf(world, server, path)))].toSorted(),
       behind: node && behindIn(world, servers, path, node),
       cause: deletion === undefined ? null : causeOf(world, deletion),
@@ -90,6 +94,12 @@ export function shownTree(world: World<Service>, teller: ServerContext, room: nu
   };
   const nodes = paths.map(shown);
   return { root: shown(root), nodes, hidden: Math.max(0, count - nodes.filter(({ node }) => node !== null).length) };
+}
+
+/** In the recipes with a line, `own` is the name of the client's znode. */
+function holdsThrough(client: ClientContext | null, path: string, { ephemeralOwner }: DataNode): boolean {
+  const { holds, variables } = client?.program ?? {};
+  return holds?.kind === 'lock' && client?.session === ephemeralOwner && path.endsWith(`/${variables?.own}`);
 }
 
 function placeAmong(paths: readonly string[], path: string, root: string): Pick<ShownNode, 'name' | 'depth'> {

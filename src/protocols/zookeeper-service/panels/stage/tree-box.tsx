@@ -174,7 +174,7 @@ function Notes({ shown, x, y, room, size }: NotesProps): JSX.Element {
   );
 }
 
-function noteOn({ node, cause, owner, behind }: ShownNode, t: Translate): string {
+function noteOn({ node, cause, owner, behind, isHeld }: ShownNode, t: Translate): string {
   if (node === null) return t(cause ?? say('stage.absent'));
   const { data, cleanup, acl } = node;
   // The recipes write the name of their client into its znode.
@@ -182,7 +182,12 @@ function noteOn({ node, cause, owner, behind }: ShownNode, t: Translate): string
   const kind = cleanup === null ? [] : [cleanup === 'container' ? 'container' : 'ttl'];
   const rights = acl.map(({ scheme, id, perms }) => `${scheme}:${id.replace(/:.*/, '')}:${permsText(perms)}`).join(',');
   const guard = rights === 'world:anyone:cdrwa' ? [] : [rights];
-  const notes = [...value, ...kind.map((key) => t(say(`stage.${key}`))), ...guard, ...(behind ? [t(behind)] : [])];
+  const notes = [
+    ...value,
+    ...[...kind, ...(isHeld ? ['held'] : [])].map((key) => t(say(`stage.${key}`))),
+    ...guard,
+    ...(behind ? [t(behind)] : []),
+  ];
   return notes.join(' · ');
 }
 
