@@ -20,7 +20,7 @@ import { scenery } from '../panels/stage/scenery';
 const runOf = (znodes: string, commands: string, end = 'run settled') =>
   handoutInput(
     playerOf(
-      `---\nservers: 3\nclients: {A: {timeout: 4s}, B: {}}\nznodes: ${znodes}\n---\nrun settled\n${commands}\n${end}\n`,
+      `---\nservers: 3\nclients: {A: {timeout: 4s}, B: {callbacks: 1s}}\nznodes: ${znodes}\n---\nrun settled\n${commands}\n${end}\n`,
       stillClock(),
       entries[0],
     ),
@@ -48,6 +48,11 @@ it.each([
   ['that nobody runs the timeouts', 'crash S1\ncrash S2\nrun 100ms\npause A', 'session on hold'],
 ])('the stage shows %s', (_, commands, words) => {
   expect(wordsOf('{/lock: ""}', commands)).toContain(words);
+});
+
+it('the stage shows the events that wait for a slow watcher', () => {
+  const watched = 'B get -w /a\nB get -w /b\nrun 2s\nA set /a 1\nA set /b 1';
+  expect(wordsOf('{/a: "", /b: ""}', watched, 'run 100ms')).toMatch(/handles \/a; one event waits/);
 });
 
 it('the stage shows the changed znode of a large tree, and counts the others', () => {

@@ -6,7 +6,7 @@ import { story as ensemble } from '../../../zookeeper/explain/story/story';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { epochOf } from '../../../zookeeper/model/zxid';
 import { pathOf } from '../../model/calls';
-import { hasEnded, isConnected } from '../../model/client/state';
+import { type ClientContext, hasEnded, isConnected } from '../../model/client/state';
 import { servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf, serversIn } from '../../model/servers-only';
 import type { Service, ServiceMessage } from '../../model/state';
@@ -97,10 +97,15 @@ function standing(process: Process<Service>, world: World<Service>, isOver: bool
         }),
       ]
     : shows === null
-      ? []
+      ? callbacksOf(client)
       : [say(`stance.shows.${shows.key}`, shows)];
   const role = !program?.holds ? 'plain' : isOver ? 'stale' : 'holds';
   return { role, called, stance, era: isConnected(client) ? 'none' : 'vacant' };
+}
+
+/** The queue of the EventThread. Its first event is the one whose watcher runs. */
+function callbacksOf({ waitingEvents: [running, ...waiting] }: ClientContext): Place['stance'] {
+  return running?.path ? [say('stance.callback', { path: shortPath(running.path), count: waiting.length })] : [];
 }
 
 function tokens(message: ServiceMessage, world: World<Service>): readonly Token[] {
