@@ -31,6 +31,8 @@ export interface Story<P extends ProtocolTypes> {
   write(world: World<P>, to: ProcessId | null): string | null;
   /** What a running process would naturally do next, if that is not a write. It replaces "Write" among its verbs. */
   verb?(process: Process<P>, world: World<P>): OwnVerb | null;
+  /** What a client can have done to a process, also to a dead one. The menu behind "More" begins with these. */
+  moreVerbs?(process: Process<P>, world: World<P>): readonly OwnVerb[];
 }
 
 export interface PeriodName extends Sentence {

@@ -15,7 +15,7 @@ interface ProcessMenuProps {
   readonly process: Process<ProtocolTypes>;
   readonly world: AnyWorld;
   readonly anchor: Element;
-  perform(deed: AnyAct | string): void;
+  perform(deed: AnyAct | string, name?: string): void;
   close(): void;
 }
 
@@ -37,7 +37,16 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
   };
   return (
     <Menu name={t('menu.of', { what: name })} {...{ anchor, close }}>
-      <MenuSection title={name} items={[...lifeItems(process), ...clockItems(process)]} perform={perform} />
+      <section>
+        <h2>{name}</h2>
+        {story.moreVerbs?.(process, world).map(({ says, did, command }) => (
+          <button key={command} type="button" onClick={() => perform(command, t(did))} data-menu-item={says.id}>
+            {t(says)}
+            <code aria-hidden="true">{command}</code>
+          </button>
+        ))}
+        <MenuRows items={[...lifeItems(process), ...clockItems(process)]} perform={perform} />
+      </section>
       {other !== undefined && (
         <section>
           <h2>{t('menu.section.network')}</h2>

@@ -1,8 +1,8 @@
-import type { Story } from '../../../../kernel/story';
+import type { OwnVerb, Story } from '../../../../kernel/story';
 import { last, toArray } from '../../../../kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../kernel/world';
 import { writeIn } from '../../model/commands';
-import { isVoter } from '../../model/members';
+import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { stateOf } from '../cluster';
 import { claims } from './claims';
@@ -44,18 +44,28 @@ export const story: Story<Raft> = {
   verb(server, world) {
     const { members, leader } = overviewOf(world);
     const name = nameIn(world, server.id);
-    const verb = (id: string, command: string) => ({
-      says: say(`verb.${id}`),
-      did: say(`did.${id}`, { name }),
-      command,
-    });
     if (stateOf(server) === 'leader') return null;
-    if (!isVoter(members, server.id)) return leader && verb('join', `${nameIn(world, leader.id)} add ${name}`);
+    if (!isVoter(members, server.id)) return leader && verbOf('join', name, `${nameIn(world, leader.id)} add ${name}`);
     return isRunning(server) && server.timers.electionTimeout
-      ? verb('timeOut', `timer ${name} electionTimeout in 0ms`)
+      ? verbOf('timeOut', name, `timer ${name} electionTimeout in 0ms`)
       : null;
   },
+  /** Only the leader takes these requests, whichever server they are about. */
+  moreVerbs({ id }, world) {
+    const { members, voters, leader } = overviewOf(world);
+    if (leader === null) return [];
+    const [name, asked] = [nameIn(world, id), nameIn(world, leader.id)];
+    const verbs = [
+      ...(everyone(members).includes(id) && voters.some((other) => other !== id) ? ['remove'] : []),
+      ...(voters.includes(id) && id !== leader.id ? ['transfer'] : []),
+    ];
+    return verbs.map((verb) => verbOf(verb, name, `${asked} ${verb} ${name}`));
+  },
 };
+
+const verbOf = (id: string, name: string, command: string): OwnVerb => ({
+  ...{ says: say(`verb.${id}`, { name }), did: say(`did.${id}`, { name }), command },
+});
 
 /** A value that no client has written yet, so that the page never says the same of two writes. */
 function newValue({ requests }: World<Raft>): number {
