@@ -76,7 +76,7 @@ function WideMemory({ box, row, sizes, name, place, before, words, top }: Memory
         {name}
       </text>
       {!isCovered && <Pieces line={beside} x={end - beside.width} y={middle} />}
-      {status.pieces.length === 0 && <RoleAbove {...{ box, sizes, place, words, top }} />}
+      {(status.pieces.length === 0 || word !== place.called) && <RoleAbove {...{ box, sizes, place, words, top }} />}
       {sign !== null && <Sign d={sign} x={right - sizes.words / 2} y={middle} size={sizes.words * 1.08} />}
       <Pieces line={own} x={hasTwoLines ? left : afterName} y={hasTwoLines ? row.line - sizes.ballot * 0.74 : middle} />
     </>
@@ -95,7 +95,7 @@ function RoleAbove({
   const role = words(place.called.id, place.called.values);
   const size = Math.min(sizes.kept * 0.85, (box.width + 4) / textWidth(role, 1));
   return (
-    <text className="card-kept" x={middleOf(box)} y={top - sizes.kept * 0.4} fontSize={size} textAnchor="middle">
+    <text className="card-kept" x={middleOf(box)} y={top - sizes.kept * 0.6} fontSize={size} textAnchor="middle">
       {role}
     </text>
   );
