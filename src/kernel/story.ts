@@ -174,7 +174,8 @@ export interface Tally {
     readonly name: Sentence | null;
     readonly need: number;
     readonly have: readonly { readonly id: ProcessId; readonly coming: boolean }[];
-    readonly missing: readonly { readonly id: ProcessId; readonly why: Finding }[];
+    /** A process that `refuses` has said no, so it cannot fill a place. */
+    readonly missing: readonly { readonly id: ProcessId; readonly why: Finding; readonly refuses?: boolean }[];
   }[];
 }
 

@@ -20,7 +20,7 @@ export function placesOf({ need, have, missing }: Quorum, canCome: (id: ProcessI
   const counted = have.filter(({ coming }) => !coming);
   const inOrder = [...counted, ...have.filter(({ coming }) => coming)];
   const taken = inOrder.slice(0, need).map(({ id, coming }) => ({ type: coming ? 'coming' : 'counted', id }) as const);
-  const possible = missing.filter(({ id }) => canCome(id)).length;
+  const possible = missing.filter(({ id, refuses }) => !refuses && canCome(id)).length;
   const empty = Array.from({ length: need - taken.length }, (_, i) =>
     i < possible ? ({ type: 'empty' } as const) : ({ type: 'impossible' } as const),
   );

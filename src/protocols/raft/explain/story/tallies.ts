@@ -113,15 +113,16 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
       server.id,
       (message) => !isFirst && willCount(context, message) && message.term < stable.term,
     );
+    const against = world.processes.map(({ id }) => id).filter((id) => role.votes[id] === false);
     const oldVote = old === undefined ? null : say('tally.oldVote', { name: nameIn(world, old) });
     const of = say(isFirst ? 'tally.asksFirst' : 'tally.votes', { name: nameIn(world, server.id) });
     return [
       {
         ...{ of, by: server.id, slot: null, value: null },
         ...{ era: 'vacant', note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null) },
-        ...counted(context.stable.log.memberships.at(-1)?.members, { have, coming }, (id) => {
+        ...counted(context.stable.log.memberships.at(-1)?.members, { have, coming, against }, (id) => {
           const voter = processOf(world, id);
-          if (role.votes[id] === false) return finding('why.refused', { name: nameIn(world, id) });
+          if (against.includes(id)) return finding('why.refused', { name: nameIn(world, id) });
           if (!isRunning(voter)) return finding('why.down', { name: nameIn(world, id) });
           if (!areLinked(world, id, server.id)) return finding('why.cut', { name: nameIn(world, id) });
           const { votedFor, term } = stableOf(voter);
@@ -191,12 +192,14 @@ interface Count {
   readonly have: readonly ProcessId[];
   /** Whose answer is on its way. */
   readonly coming: readonly ProcessId[];
+  /** Who has said no. */
+  readonly against?: readonly ProcessId[];
 }
 
 /** One quorum, or two while the members change. */
 function counted(
   members: Members | undefined,
-  { have, coming }: Count,
+  { have, coming, against = [] }: Count,
   why: (id: ProcessId) => Tally['quorums'][number]['missing'][number]['why'],
 ): Pick<Tally, 'enough' | 'quorums'> {
   if (members === undefined) return { enough: false, quorums: [] };
@@ -210,7 +213,7 @@ function counted(
     quorums: lists.map((ids, i) => ({
       ...{ name: names[i] ?? null, need: majority(ids.length) },
       have: all.filter((id) => ids.includes(id)).map((id) => ({ id, coming: !have.includes(id) })),
-      missing: ids.filter((id) => !all.includes(id)).map((id) => ({ id, why: why(id) })),
+      missing: ids.filter((id) => !all.includes(id)).map((id) => ({ id, why: why(id), refuses: against.includes(id) })),
     })),
   };
 }
