@@ -27,9 +27,10 @@ const chapters: Readonly<Record<string, string>> = {
     partition: 'splits',
     cut: 'linkBreaks',
     heal: 'heals',
+    wipe: 'wiped',
   },
 };
-const explained = new Set([...Object.keys(chapters), 'resume', 'wipe']);
+const explained = new Set([...Object.keys(chapters), 'resume']);
 
 /**
  * Says what the last act did. Empty if it mended a network without a cut. If only some processes vote, a split tells how many of them are on

@@ -76,7 +76,7 @@ function handsOver(world: World<Raft>, actor: ProcessId, to: ProcessId): Partial
   const values = { name: nameIn(world, actor), to: nameIn(world, to) };
   if (role?.type === 'leader' && role.heir === to) {
     const because = say(areLinked(world, actor, to) ? 'because.handsOver' : 'because.noHeir', values);
-    return { says: say('claim.handsOver', values), because, about: about(actor, to) };
+    return { says: say('claim.handsOver', values), because, about: about(actor, to), chapter: say('chapter.handover') };
   }
   return {
     says: say('claim.keepsLeading', values),
