@@ -2,7 +2,6 @@ import type { ProcessId } from '../../../../kernel/ids';
 import type { Effect } from '../../../../kernel/protocol';
 import { worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
 import { toArray } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
@@ -10,7 +9,7 @@ import { agreeAt, lastIndex, termAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
 import { contextOf, stableOf } from '../cluster';
-import type { Event } from './event';
+import { arrivalIn, type Event } from './event';
 import { areLinked, overviewOf } from './overview';
 import { say } from './say';
 
@@ -22,12 +21,9 @@ const isLate = (message: RaftMessage | null): message is AppendEntries =>
 
 export const sendsLate = (effect: Effect<Raft>): boolean => effect.type === 'send' && isLate(effect.message);
 
-const arrivedIn = ({ occurrence }: Step<Raft>): RaftMessage | null =>
-  occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event.message : null;
-
 /** The answer of a server has shown its leader what it lacks. If that needs several messages, only the first one is news. */
 export function toldMissing({ step, world, actor }: Event, to: ProcessId, message: RaftMessage): Claim | null {
-  const answer = arrivedIn(step);
+  const answer = arrivalIn(step)?.message;
   const isFirst = answer?.type === 'Refused' || (answer?.type === 'Appended' && answer.count === 0);
   const { leader } = overviewOf(world);
   const server = processOf(world, to);
@@ -47,7 +43,7 @@ export function toldMissing({ step, world, actor }: Event, to: ProcessId, messag
 
 /** A follower knows again everything that is committed, after it was down or cut off. */
 export function caughtUp({ past, step, world, actor }: Event): Claim | null {
-  const message = arrivedIn(step);
+  const message = arrivalIn(step)?.message;
   const { leader } = overviewOf(world);
   const server = processOf(world, actor);
   const own = contextOf(server);

@@ -11,10 +11,10 @@ import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, stableOf, stateOf, termOf } from '../cluster';
-import { type Event, unlessOff } from './event';
+import { arrivalIn, type Event, unlessOff } from './event';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { say } from './say';
-import { afterSuccess, remedy, whyVain } from './situation';
+import { afterSuccess, ifProtected, remedy, whyVain } from './situation';
 import { rivalsIn } from './tallies';
 
 /** The page does not say that a timer has a shorter time left. The next claim says what the server does then. */
@@ -41,7 +41,11 @@ export function toldCampaign(event: Event, term: number): Claim {
   const isDecided = change !== undefined && leader !== null && change.index <= leader.context.commitIndex;
   // A learner can vote by a change in its own log that the leader does not have. Nobody has removed it.
   if (isDecided && !everyone(members).includes(actor))
-    return claim(say('claim.removed', values), news, { ...more, because: say('because.removed') });
+    return claim(say('claim.removed', values), news, {
+      ...more,
+      because: say('because.removed'),
+      next: ifProtected(world),
+    });
   const failing = keepFailing(event, actor);
   if (failing !== null) return failing;
   // Only candidates that can both win can split the votes.
@@ -220,9 +224,9 @@ export function toldWin({ step, world, actor }: Event, term: number): Claim {
 }
 
 /** Only a rule that is off lets a vote of an older term decide. */
-function byOldVote(world: World<Raft>, { occurrence }: Event['step'], term: number): Partial<Claim> {
-  const event = occurrence.type === 'event' ? occurrence.event : null;
-  return event?.kind === 'message' && event.message.type === 'Vote' && event.message.term < term
+function byOldVote(world: World<Raft>, step: Event['step'], term: number): Partial<Claim> {
+  const event = arrivalIn(step);
+  return event?.message.type === 'Vote' && event.message.term < term
     ? { because: say('because.oldVote', { voter: nameIn(world, event.from), old: event.message.term }) }
     : {};
 }
@@ -256,14 +260,12 @@ export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId |
 /** A server has a newer log than a candidate. */
 export function refusedVote(refusal: Event, facts: Facts): Claim | null {
   const { step, world, actor } = refusal;
-  const { occurrence } = step;
   if (keepFailing(refusal, Number(facts.from) as ProcessId) !== null) return null;
   // A repeated request can come after the vote.
   if (facts.votedFor === facts.from) return null;
   // A late one can come after the entries that its sender has written as the leader.
   if (stateOf(processOf(world, Number(facts.from) as ProcessId)) === 'leader') return null;
-  const event = occurrence.type === 'event' ? occurrence.event : null;
-  const asks = event?.kind === 'message' && event.message.type === 'PreVote' ? 'first' : 'now';
+  const asks = arrivalIn(step)?.message.type === 'PreVote' ? 'first' : 'now';
   const values = { ...facts, asks, voter: nameIn(world, actor), name: nameIn(world, Number(facts.from) as ProcessId) };
   const kind = facts.index === 0 ? 'empty' : facts.term === facts.ownTerm ? 'shorter' : 'older';
   return claim(say('claim.refuses', values), news, {

@@ -19,7 +19,7 @@ import { areEnough, disksWith, isUp, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
 import { ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
-import { afterSuccess } from './situation';
+import { afterSuccess, unawareIn } from './situation';
 
 /** The first entry of a leader is empty. It is news only if it commits older entries too. */
 export function commitClaim({ past, step, world, actor }: Event, index: number): Claim | null {
@@ -85,15 +85,22 @@ export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   const members = membersOf(world, id);
   const voters = votersOf(members);
   const isJoint = members.outgoing.length > 0;
-  const before = contextOf(processOf(world, id))?.stable.log.memberships.at(-2)?.members ?? members;
-  const [gone, ...others] = everyone(before).filter((each) => !everyone(members).includes(each));
   const values = { name: nameIn(world, id), count: voters.length, learners: members.learners.length, isJoint };
   return claim(say('claim.members', values), news, {
-    because: isJoint
-      ? say('because.joint')
-      : say('because.changes', { gone: gone === undefined || others.length > 0 ? 'none' : nameIn(world, gone) }),
+    because: isJoint ? say('because.joint') : say('because.changes', { gone: changeBy(world, id).gone }),
     ...{ about: about(...voters), chapter: say('chapter.members') },
   });
+}
+
+/** The server that the newest list of a log has removed, and the one to which it has given a vote. `none` unless it is exactly one. */
+function changeBy(world: World<Raft>, id: ProcessId): { readonly gone: string; readonly added: string } {
+  const now = membersOf(world, id);
+  const before = contextOf(processOf(world, id))?.stable.log.memberships.at(-2)?.members ?? now;
+  const onlyIn = (ids: readonly ProcessId[], others: readonly ProcessId[]): string => {
+    const [only, second] = ids.filter((each) => !others.includes(each));
+    return only === undefined || second !== undefined ? 'none' : nameIn(world, only);
+  };
+  return { gone: onlyIn(everyone(before), everyone(now)), added: onlyIn(now.voters, votersOf(before)) };
 }
 
 /** When a joint change is committed, the leader at once appends the members after it. */
@@ -105,7 +112,7 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
   if (isKnown || context === null || overviewOf(world).leader?.id !== actor) return null;
   return newestMembership(context.stable.log).index > context.commitIndex
     ? toldMembers(world, actor)
-    : claim(say('claim.membersCommitted'), news, {
+    : claim(say('claim.membersCommitted', changeBy(world, actor)), news, {
         because: unlessOff(world, 'nextChange'),
         about: about(actor),
         next: ifTimesOut(world),
@@ -114,10 +121,7 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
 
 /** A removed server does not hear of its removal. The run would end before it notices the silence. */
 function ifTimesOut(world: World<Raft>): WhatIf | null {
-  const { voters } = overviewOf(world);
-  const gone = world.processes.find(
-    (each) => isUp(each) && !voters.includes(each.id) && votersOf(membersOf(world, each.id)).includes(each.id),
-  );
+  const gone = unawareIn(world);
   const name = gone && nameIn(world, gone.id);
   return name ? { asks: say('ask.timesOut', { name }), commands: [`timer ${name} electionTimeout in 0ms`] } : null;
 }

@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Effect, Facts } from '../../../../kernel/protocol';
 import { worldAt } from '../../../../kernel/run';
@@ -21,12 +22,12 @@ import {
   toldWin,
 } from './election-claims';
 import { answered, commitClaim, dropped, membersCommitted, toldMembers } from './entry-claims';
-import type { Event } from './event';
+import { arrivalIn, type Event } from './event';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
 import { areLinked, isSafe, overviewOf, reachesMajority } from './overview';
 import { refusedEntries, repairRules, stepsBack } from './repair-claims';
 import { say } from './say';
-import { whyVain } from './situation';
+import { ifProtected, whyVain } from './situation';
 import { rivalsIn } from './tallies';
 
 /** An event that is worth a claim. */
@@ -168,12 +169,13 @@ function protects({ world, actor }: Event, from: ProcessId): Claim {
   return claim(say('claim.believes', { name, leader }), news, { ...more, because: say('because.believes') });
 }
 
-function stepsDown({ step, world, actor }: Event): Claim {
+function stepsDown(event: Event): Claim {
+  const { step, world, actor } = event;
   const reasons = step.effects.flatMap((effect) => (effect.type === 'because' ? [effect.rule] : []));
   const { stable, leader = null } = contextOf(processOf(world, actor)) ?? {};
   const values = { term: stable?.term ?? 0 };
   const because = reasons.includes('newer-term')
-    ? say('because.stepsDown.newerTerm', values)
+    ? heardOfTerm(event, values.term)
     : reasons.includes('majority-silent')
       ? say('because.stepsDown.alone', values)
       : // With a rule off or an empty disk, a term can have two leaders.
@@ -184,17 +186,22 @@ function stepsDown({ step, world, actor }: Event): Claim {
     because,
     about: about(actor),
     chapter: overviewOf(world).leader === null ? say('chapter.opening') : null,
+    next: ifProtected(world),
   });
 }
 
+const heardOfTerm = ({ step, world, actor }: Event, term: number): Sentence =>
+  say('because.stepsDown.newerTerm', { term, from: nameIn(world, arrivalIn(step)?.from ?? actor) });
+
 /** A candidate has heard of a newer term, perhaps although it had the votes. Once there is a leader, that matters no longer. */
-function givesUp({ past, step, world, actor }: Event, term: number): Claim | null {
+function givesUp(event: Event, term: number): Claim | null {
+  const { past, step, world, actor } = event;
   if (overviewOf(world).leader !== null) return null;
   const before = worldAt(past, step.index - 1);
   if (stateOf(processOf(before, actor)) !== 'candidate' || !rivalsIn(before).some(({ by }) => by === actor))
     return null;
   return claim(say('claim.givesUp', { name: nameIn(world, actor) }), news, {
-    ...{ because: say('because.stepsDown.newerTerm', { term }), about: about(actor) },
+    ...{ because: heardOfTerm(event, term), about: about(actor) },
   });
 }
 

@@ -193,6 +193,21 @@ export function oldEntry(world: World<Raft>): Claim | null {
 export const afterSuccess = (world: World<Raft>, leader: ProcessId): WhatIf | null =>
   hasCutLink(world) ? remedy(world) : ifDies(world, leader);
 
+/** A running server that was removed, and still counts itself as a voter. */
+export function unawareIn(world: World<Raft>): Server | undefined {
+  const { members } = overviewOf(world);
+  return world.processes.find(
+    (each) =>
+      isUp(each) && !everyone(members).includes(each.id) && votersOf(membersOf(world, each.id)).includes(each.id),
+  );
+}
+
+/** The cure for such a server. Null if the others already ignore it. */
+export const ifProtected = (world: World<Raft>): WhatIf | null =>
+  unawareIn(world) && !world.setup.config.checkQuorum
+    ? { asks: say('ask.protected'), commands: ['open raft-remove-server'] }
+    : null;
+
 /** What would help: mend the network, or start a server. */
 export function remedy(world: World<Raft>): WhatIf | null {
   if (hasCutLink(world)) return { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };

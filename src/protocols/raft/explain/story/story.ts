@@ -9,12 +9,13 @@ import { claims } from './claims';
 import { canCommit, overviewOf, reachesMajority } from './overview';
 import { place } from './place';
 import { say } from './say';
+import { ifProtected } from './situation';
 import { tallySheet } from './tallies';
 import { tokens } from './tokens';
 
 /** Tells runs of Raft. */
 export const story: Story<Raft> = {
-  ...{ claims, place, tokens, tallies: tallySheet },
+  ...{ claims, place, tokens, tallies: tallySheet, offer: ifProtected },
   period(world) {
     const { leader } = overviewOf(world);
     const role = leader?.context.role;

@@ -60,7 +60,10 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
   'raft.story.because.oldVote': inWorld(
     ({ setup }, { old, term }) => setup.rulesOff.includes('votes-of-this-term') && Number(old) < Number(term),
   ),
-  'raft.story.claim.membersCommitted': inWorld((world) => !isChanging(world)),
+  'raft.story.claim.membersCommitted': inWorld((world, { gone, added }) => {
+    const votes = (name: unknown): boolean => votersIn(world).some((id) => id === named(world, name as string)?.id);
+    return !isChanging(world) && !votes(gone) && (added === 'none' || votes(added));
+  }),
   'raft.story.because.committedJoint': inWorld((world) =>
     world.processes.some(({ id }) => membersNow(world, id).outgoing.length > 0),
   ),

@@ -24,7 +24,7 @@ it('tells that a paused candidate wins an old term, and promises a commit only f
     'x = 1 is committed at index 2. A leader of a later term needs four votes, and one of those voters has it.',
     expect.stringMatching(/^S1 continues/),
     'S1 wins term 1, but too late. It counts its votes only now, and does not know that term 2 has begun.',
-    'S1 no longer leads. It has heard of term 2.',
+    'S1 no longer leads. A message from S2 has the newer term 2.',
   ]);
 });
 

@@ -32,3 +32,29 @@ it('counts voters, not servers, if a learner is up', () => {
 it('does not say that one majority commits a write during a joint change', () => {
   expect(told(...elected, 'S1 joint add S4 add S5', 'S1 set x 1').ids.at(-1)).toBe('raft.story.because.joint');
 });
+
+it('offers to remove a dead follower, and to hand over to it', () => {
+  const { world } = told(...elected, 'crash S3');
+  const commands = world.processes.map((each) => story.moreVerbs?.(each, world).map(({ command }) => command));
+  expect(commands.slice(0, 4)).toEqual([
+    ['S1 remove S1'],
+    ['S1 remove S2', 'S1 transfer S2'],
+    ['S1 remove S3', 'S1 transfer S3'],
+    ['S1 remove S4'],
+  ]);
+});
+
+it('names the removed server that ends a term, and offers the cure', () => {
+  const { claims } = told(...elected, 'S1 remove S3', 'run settled', 'timer S3 electionTimeout in 0ms', 'run 20ms');
+  expect(claims.find(({ says }) => says.id.endsWith('membersCommitted'))?.says.values.gone).toBe('S3');
+  expect(claims.find(({ says }) => says.id.endsWith('stepsDown'))).toMatchObject({
+    because: { values: { from: 'S3' } },
+    next: { commands: ['open raft-remove-server'] },
+  });
+});
+
+it('gives up a place in the tally when its voter has refused', () => {
+  const behind = ['isolate S3', 'S1 set x 1', 'run 20ms', 'heal', 'timer S3 electionTimeout in 0ms', 'run 20ms'];
+  const [tally] = story.tallies(told(...elected, ...behind).world);
+  expect(tally?.quorums[0]?.missing.map(({ refuses }) => refuses)).toEqual([true, true]);
+});

@@ -136,7 +136,7 @@ describe('the story of a Raft run', () => {
     const trace = runOf(`---\nprotocol: raft\nservers: 7\nseed: 3\n---\n${alone}\nrun 13ms\nrun 3ms`);
     const [votes, givesUp] = toArray(tell(trace, story).scenes).slice(-2);
     expect(votes?.claim.says).toMatchObject({ id: 'raft.story.claim.enoughVotes', values: { name: 'S2' } });
-    expect(givesUp?.claim.because).toEqual({ id: 'raft.story.because.stepsDown.newerTerm', values: { term: 3 } });
+    expect(givesUp?.claim.because?.values).toEqual({ term: 3, from: 'S1' });
     // The page draws as many voters as are needed, so they must be the ones that have voted first.
     const sheet = story.tallies(worldAt(trace, (givesUp?.step ?? 0) - 1)).at(-1);
     const voters = sheet?.quorums[0]?.have.toSorted((a, b) => Number(a.coming) - Number(b.coming)).slice(0, 4);
