@@ -9,13 +9,13 @@ import {
   uncheckedSentences,
   verdictSentences,
 } from '../../player/check-words';
-import { actSentences } from './found-run';
+import { turnsOf } from './found-run';
 import type { Checker } from './job';
 import type { Planned } from './plan';
 import { harmText } from './row-words';
 import { usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { foundName, invariantText, toPlay } from './words';
+import { dangerText, foundName, invariantText, toPlay } from './words';
 
 interface AnswerProps {
   readonly plan: Planned;
@@ -131,16 +131,18 @@ function Found({
   const play = usePlay(checker);
   const { entry, question } = plan;
   const { run, what } = finding;
-  const acts = useMemo(() => (run === null ? [] : actSentences({ entry, run })), [entry, run]);
+  const acts = useMemo(() => (run === null ? [] : turnsOf({ entry, run })), [entry, run]);
   const harm = useMemo(
     () => (run === null || question?.goal ? null : harmText(plan, finding, t)),
     [plan, finding, run, question, t],
   );
   const shown = acts.length > mostActs ? acts.slice(0, mostActs - 1) : acts;
+  const danger = run === null ? '' : dangerText({ entry, run }, t);
   const count = run?.setup.rulesOff.length ?? 0;
   return (
     <>
       {question?.goal === null && <p>{t('check.promise', { text: t(invariantText(entry, what)) })}</p>}
+      {danger !== '' && <p>{t('check.danger', { danger })}</p>}
       {meaningSentences(question?.goal ?? null, plan.setup?.rulesOff ?? []).map((meaning) => (
         <p key={meaning.id}>{t(meaning)}</p>
       ))}
@@ -149,9 +151,12 @@ function Found({
       </h3>
       {run === null ? <p>{t('check.notPlayable')}</p> : acts.length === 0 && <p>{t('check.noActs')}</p>}
       <ol className="checker-acts">
-        {shown.map((act, i) => (
+        {shown.map(({ act, results }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two acts can be equal
-          <li key={i}>{t(act)}</li>
+          <li key={i}>
+            {t(act)}{' '}
+            {results.length > 0 && <small>{t('check.then', { news: results.map((each) => t(each)).join(' ') })}</small>}
+          </li>
         ))}
         {shown !== acts && <li>{t('check.moreActs', { count: acts.length - shown.length })}</li>}
         {harm !== null && (

@@ -17,7 +17,7 @@ import { openScenario } from '../../player/opening';
 import { packages } from '../../protocols/packages';
 import { withSecond } from '../story/find/use-search';
 import { assumptionsOf, type Decision, decisionTexts } from './decision';
-import { actSentences, scenarioOf, withRulesOn } from './found-run';
+import { actSentences, scenarioOf, turnsOf, withRulesOn } from './found-run';
 import type { Job, Report } from './job';
 import { inquiryAbout, planned, subjectOf, whyNot } from './plan';
 import { givenText, harmText, lengthText } from './row-words';
@@ -159,6 +159,12 @@ describe('a counterexample', () => {
     expect(actSentences(found).map((each) => t(each))).toContainEqual(
       expect.stringMatching(/^P\d crashes just after it sends VOTE/),
     );
+  });
+
+  it('says what has come of each act, but leaves the alarm to the page', () => {
+    const results = turnsOf(found).map(({ results }) => results.map((each) => t(each)));
+    expect(results.at(-1)).toContain('C decides to commit.');
+    expect(results.flat().join()).not.toContain('290');
   });
 
   it('names the rule on both sides', () => {

@@ -5,7 +5,7 @@ import type { Goal } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, repeat } from '../../kernel/run';
 import type { Recipe } from '../../kernel/trace';
-import { at, slice } from '../../kernel/vector';
+import { at, slice, toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
@@ -16,6 +16,7 @@ import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
 import { writeActs } from '../../scenario/write-acts';
+import { tell } from '../../story/telling';
 
 /** A run that the checker has found. */
 export interface FoundRun {
@@ -74,13 +75,38 @@ export function withRulesOn(
 }
 
 /** The acts of a run in plain words. */
-export function actSentences({ entry, run }: Pick<FoundRun, 'entry' | 'run'>): readonly Sentence[] {
+export const actSentences = ({ entry, run }: Pick<FoundRun, 'entry' | 'run'>): readonly Sentence[] =>
+  actsIn(entry, repeat(entry.protocol, run), run.acts);
+
+/** An act, and what has come of it by the time of the next one. */
+export interface Turn {
+  readonly act: Sentence;
+  readonly results: readonly Sentence[];
+}
+
+/** The last steps before the harm explain it, so the last act gets more of them. */
+const lastResults = 3;
+
+/** The acts of a run, each with the last news of the story before the next one. The alarm is left out. */
+export function turnsOf({ entry, run }: Pick<FoundRun, 'entry' | 'run'>): readonly Turn[] {
   const trace = repeat(entry.protocol, run);
+  const scenes = toArray(tell(trace, entry.story).scenes);
+  const end = scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? run.steps;
+  return run.acts.flatMap((done, i) => {
+    const next = run.acts[i + 1]?.step;
+    const news = scenes.filter(({ step }) => step > done.step && step < Math.min(end, next ?? end));
+    const results = news.slice(next === undefined ? -lastResults : -1).map(({ claim }) => claim.says);
+    return actsIn(entry, trace, [done]).map((act) => ({ act, results }));
+  });
+}
+
+function actsIn(entry: ProtocolEntry, trace: AnyTrace, acts: FoundRun['run']['acts']): readonly Sentence[] {
   const said = (id: string, values: Facts): Sentence => ({ id: `check.act.${id}`, values });
-  return run.acts.flatMap(({ act, step }) => {
+  return acts.flatMap(({ act, step }) => {
     const name = 'process' in act ? nameIn(trace, act.process) : '';
     if (act.type === 'start' || act.type === 'slowDisk') return said(act.type, { name });
-    if (act.type === 'timer') return said(act.after === 0 ? 'timer' : 'timerMoved', { name, ms: act.after / 1000 });
+    if (act.type === 'timer')
+      return said(act.after === 0 ? 'timer' : 'timerMoved', { name, timer: act.timer, ms: act.after / 1000 });
     if (act.type === 'heal') return said('heal', {});
     if (act.type === 'partition' && act.groups.length === 1)
       return said('cutOff', { names: act.groups.flat().map((id) => nameIn(trace, id)) });

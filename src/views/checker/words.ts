@@ -32,7 +32,7 @@ export const rulesTitle = (
 ): string => t(`check.run.${side}`, { count: setup.rulesOff.length, rules: rulesText(entry, setup.rulesOff, t) });
 
 /** How a run can go wrong without its rule. The story of a run need not say that. Empty unless exactly one rule is off. */
-export function dangerText({ entry, run }: FoundRun, t: Translate): string {
+export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: Translate): string {
   const [rule, ...others] = run.setup.rulesOff;
   const id = `${ruleText(entry, rule ?? '')}.otherwise`;
   return others.length > 0 || t(id) === id ? '' : t(id);
