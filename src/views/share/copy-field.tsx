@@ -40,8 +40,8 @@ export function CopyField({ id, label, text, isCopied = false }: CopyFieldProps)
       <span role="status" className="hint">
         {copied === 'no' ? '' : t(`share.copied.${copied}`)}
       </span>
-      <Button className="primary" data-testid={`copy-${id}`} onClick={copy}>
-        {t('share.copy', { what: label })}
+      <Button className="primary" data-testid={`copy-${id}`} aria-label={`${t('share.copy')}: ${label}`} onClick={copy}>
+        {t('share.copy')}
       </Button>
     </div>
   );
