@@ -11,6 +11,8 @@ export type Kind = 'projector' | 'laptop' | 'phone' | 'compact';
  * view boxes. So a design of 1440 by 900 fills every screen of that shape.
  */
 export interface Measures {
+  /** Whether logs always show their indexes. A question can name one at any time. */
+  readonly isNumbered?: boolean;
   readonly kind: Kind;
   readonly width: number;
   readonly height: number;

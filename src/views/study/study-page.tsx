@@ -1,4 +1,4 @@
-import { type JSX, useEffect } from 'react';
+import { type JSX, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
 import { studyWish } from '../../player/study-wish';
@@ -20,7 +20,8 @@ import './study-phone.css';
 
 /** The study mode. It takes the place of the page, whose run waits. */
 export function StudyPage({ study }: { readonly study: Study }): JSX.Element {
-  const measures = useMeasures(false);
+  const plain = useMeasures(false);
+  const measures = useMemo(() => ({ ...plain, isNumbered: true }), [plain]);
   const wish = useStore(studyWish, (state) => state.wish);
   const { main, store } = study;
   useEffect(() => {

@@ -3,11 +3,11 @@ import type { Era, Place } from '../../../kernel/story';
 import type { AnyWorld } from '../../../player/contract';
 import { usePlayer } from '../../../player/use-player';
 import { shownTally } from '../talk/places-of';
-import { useScene } from '../use-story';
+import { useScene, useStoryMeasures } from '../use-story';
 
 /** An entry of the logs. Without an era, it is whichever entry has the slot. */
 export interface Pointed {
-  readonly slot: number;
+  readonly slot: number | null;
   readonly era: Era | null;
   /** Whether the sentence has an index. Otherwise numbers above the logs would only crowd the cards. */
   readonly isNumbered: boolean;
@@ -18,10 +18,10 @@ export function usePointed(world: AnyWorld, places: readonly Place[]): Pointed |
   const story = usePlayer((state) => state.entry.story);
   const claim = useScene()?.claim;
   const { index, term } = claim?.says.values ?? {};
-  const isNumbered = (index ?? claim?.because?.values.index) !== undefined;
+  const isNumbered = useStoryMeasures().isNumbered ?? (index ?? claim?.because?.values.index) !== undefined;
   const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
   const { tally } = shownTally(needsHelp && index === undefined ? story.tallies(world) : []);
-  const slot = needsHelp && typeof index === 'number' ? index - 1 : (tally?.slot ?? null);
+  const slot = typeof index === 'number' ? index - 1 : (tally?.slot ?? null);
   const era = tally?.era ?? (typeof term === 'number' ? term : null);
-  return useMemo(() => (slot === null ? null : { slot, era, isNumbered }), [slot, era, isNumbered]);
+  return useMemo(() => (needsHelp ? { slot, era, isNumbered } : null), [needsHelp, slot, era, isNumbered]);
 }
