@@ -114,9 +114,11 @@ function numberIn(text: string): string | null {
   return other === undefined ? number : null;
 }
 
+export const isNumber = (answer: string): boolean => numberIn(plain(answer)) === plain(answer);
+
 /** If the answer is a number, a text with two or none is neither right nor wrong. */
 export const isClearFor = (right: string, answer: string): boolean =>
-  numberIn(plain(right)) !== plain(right) || numberIn(plain(answer)) !== null;
+  !isNumber(right) || numberIn(plain(answer)) !== null;
 
 export const equalTo =
   (right: string) =>

@@ -5,7 +5,7 @@ import { at } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import { worldAtPlayhead } from '../../player/selectors';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
-import type { Prompt } from '../../study/exercise';
+import { isNumber, type Prompt } from '../../study/exercise';
 import { inFlightIn } from '../../study/situation';
 import { Mark, markWidth } from '../story/stage/mark';
 import { middleOf } from '../story/stage/row';
@@ -87,7 +87,9 @@ function Question({ entry, prompt, reason, how, answer }: AskingProps): JSX.Elem
         </div>
       )}
       <div className="study-band is-future">
-        <p className="study-how">{how ?? t(`study.how.${prompt.input}`)}</p>
+        <p className="study-how">
+          {how ?? t(`study.how.${prompt.input === 'number' && isNumber(prompt.answer) ? 'numeric' : prompt.input}`)}
+        </p>
         <Inputs prompt={prompt} answer={answer} />
       </div>
     </>
