@@ -48,24 +48,19 @@ const slotsOf = (cells: readonly Cell[]): readonly string[] =>
 /** More kinds of message than this are a crowd, and no single one decides. */
 const mostKinds = 2;
 
+/** The messages that the stage shows, and that will arrive. */
+export const flightsIn = ({ story, portrait }: ProtocolEntry, { head: { world }, setup }: AnyTrace) =>
+  entries(world.agenda).flatMap((item) => {
+    if (item.type !== 'arrive' || item.parcel.type !== 'message' || !isRunning(processOf(world, item.to))) return [];
+    const tokens = story.tokens(item.parcel.message, world);
+    if (tokens.length === 0 || world.links[positionOf(world, item.from)]?.[positionOf(world, item.to)]?.cut) return [];
+    const message = portrait.message(item.parcel.message, setup).name;
+    return { message, tokens, from: nameIn(world, item.from), to: nameIn(world, item.to) };
+  });
+
 /** A message that has just left is still hidden behind its card, but can decide the answer. So the page names it. */
-export function inFlightIn(
-  { story, portrait }: ProtocolEntry,
-  { head: { world }, setup }: AnyTrace,
-): readonly Sentence[] {
-  const flights = entries(world.agenda).flatMap((item) =>
-    item.type === 'arrive' &&
-    item.parcel.type === 'message' &&
-    isRunning(processOf(world, item.to)) &&
-    !world.links[positionOf(world, item.from)]?.[positionOf(world, item.to)]?.cut &&
-    story.tokens(item.parcel.message, world).length > 0
-      ? {
-          message: portrait.message(item.parcel.message, setup).name,
-          from: nameIn(world, item.from),
-          to: nameIn(world, item.to),
-        }
-      : [],
-  );
+export function inFlightIn(entry: ProtocolEntry, past: AnyTrace): readonly Sentence[] {
+  const flights = flightsIn(entry, past);
   const kinds = flights.filter(
     (one, i) => flights.findIndex(({ message, from }) => message === one.message && from === one.from) === i,
   );

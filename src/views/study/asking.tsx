@@ -6,7 +6,7 @@ import { nameIn } from '../../kernel/world';
 import { worldAtPlayhead } from '../../player/selectors';
 import { PlayerContext, usePlayer, usePlayerStore } from '../../player/use-player';
 import { isNumber, type Prompt } from '../../study/exercise';
-import { inFlightIn } from '../../study/situation';
+import { flightsIn, inFlightIn } from '../../study/situation';
 import { Mark, markWidth } from '../story/stage/mark';
 import { middleOf } from '../story/stage/row';
 import { sceneryOf } from '../story/stage/scenery';
@@ -56,6 +56,11 @@ function Question({ entry, prompt, reason, how, answer }: AskingProps): JSX.Elem
   // A question begins in the middle of a run, so it repeats what the story explains first.
   const terms = at(useToldRun().telling.scenes, 0)?.claim.terms.slice(0, 2) ?? [];
   const aside = flying || terms.map((term) => t(term)).join('\u2003');
+  // The stage draws a message faintly until it knows that it arrives. A single one is what the question is about.
+  const [only, other] = prompt.by === undefined && prompt.input !== 'process' ? flightsIn(entry, prompt.past) : [];
+  const isLast = usePlayer(({ step }) => step === prompt.past.steps.length - 1);
+  const hasCards = usePlayer(sceneryOf) === undefined;
+  const flight = other === undefined && isLast && hasCards ? only : undefined;
   const isTapped = prompt.input === 'process';
   useEffect(() => {
     player.setState({
@@ -67,9 +72,9 @@ function Question({ entry, prompt, reason, how, answer }: AskingProps): JSX.Elem
   });
   return (
     <>
-      <div className="study-stage" data-tapped={isTapped || undefined} data-deciding={prompt.by}>
+      <div className="study-stage" data-tapped={isTapped || undefined} data-deciding={prompt.by ?? flight?.to}>
         <StoryStage />
-        <Signs prompt={prompt} />
+        {hasCards && <Signs prompt={prompt} flight={flight} />}
       </div>
       <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
       <div className="study-row">
@@ -96,20 +101,29 @@ function Question({ entry, prompt, reason, how, answer }: AskingProps): JSX.Elem
   );
 }
 
+interface SignsProps extends Pick<AskingProps, 'prompt'> {
+  readonly flight: ReturnType<typeof flightsIn>[number] | undefined;
+}
+
 /** A question mark above each card that can be the answer, or "you" above the one that the user plays. */
-function Signs({ prompt: { input, by, arrives } }: Pick<AskingProps, 'prompt'>): JSX.Element | null {
+function Signs({ prompt: { input, by, arrives }, flight }: SignsProps): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
   const world = usePlayer(worldAtPlayhead);
   const story = usePlayer(({ entry }) => entry.story);
-  const scenery = usePlayer(sceneryOf);
   const places = world.processes.map((process) => story.place(process, world));
   const { row } = useRow(world, places, useToldRun().telling.lanes, measures);
-  if (scenery !== undefined) return null;
   const radius = measures.kind === 'phone' ? 15 : 21;
   return (
     <svg className="story-stage study-signs" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
       {row.boxes.map((box, i) => {
+        const above = `translate(${middleOf(box)} ${row.top - 18})`;
+        if (nameIn(world, box.id) === flight?.to)
+          return (
+            <g key={box.id} transform={above}>
+              <Arrival {...flight} height={1.7 * radius} />
+            </g>
+          );
         if (nameIn(world, box.id) === by)
           return (
             <g key={box.id}>
@@ -125,7 +139,7 @@ function Signs({ prompt: { input, by, arrives } }: Pick<AskingProps, 'prompt'>):
                 {t('study.you')}
               </text>
               {arrives && (
-                <g transform={`translate(${middleOf(box)} ${row.top - 18})`}>
+                <g transform={above}>
                   <Arrival {...arrives} height={1.7 * radius} />
                 </g>
               )}
