@@ -66,6 +66,15 @@ function Shown(): JSX.Element {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each screen and each prompt begins at the top
   useEffect(() => void window.scrollTo(0, 0), [screen, round?.position, round?.items[round.position]?.given]);
   useEffect(() => studyWish.setState({ isInside: key !== '' && live === null }), [key, live]);
+  useEffect(() => {
+    // After an answer, the headline has the focus.
+    const goOn = ({ key: pressed, target, repeat }: KeyboardEvent): void => {
+      if (pressed === 'Enter' && !repeat && target instanceof Element && target.matches('body, h1'))
+        document.querySelector<HTMLElement>('.study-band .study-onward .study-main')?.click();
+    };
+    document.addEventListener('keydown', goOn);
+    return () => document.removeEventListener('keydown', goOn);
+  }, []);
   if (live !== null) return <LiveView key={live.asked.length} {...live} />;
   if (screen.type === 'round' && round) return <RoundView name={key} round={round} />;
   if (screen.type === 'page' && page) return <BackgroundPage page={page} />;
