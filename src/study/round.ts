@@ -7,6 +7,8 @@ const itemSchema = v.object({
   scenario: v.optional(v.string()),
   /** One answer for each prompt so far. Null means "I don't know". */
   given: v.array(v.nullable(v.string())),
+  /** The commands of a goal that the user is still working on. */
+  moves: v.optional(v.array(v.string())),
   /** The points of the explanation that the user has ticked. Absent until the page shows them. */
   said: v.optional(v.array(v.number())),
   /** The user has opened it from the list, in the middle of a round. */

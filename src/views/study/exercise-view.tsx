@@ -5,7 +5,7 @@ import { type Given, isAnswered } from '../../study/round';
 import { answerText } from '../../study/sheet';
 import { Answered, Decided } from './answered';
 import { Asking } from './asking';
-import { Striving } from './striving';
+import { type Moves, Striving } from './striving';
 import { useSay, useSpeech } from './use-study';
 
 interface ExerciseProps {
@@ -13,13 +13,14 @@ interface ExerciseProps {
   readonly given: Given;
   /** A teacher grades it, so the page gives no hints. */
   readonly isAssigned?: boolean;
+  readonly moves?: Moves;
   answer(text: string | null): void;
   /** What follows the answer. */
   readonly children: ReactNode;
 }
 
 /** One exercise: its prompts, one after another, and then the answer. */
-export function ExerciseView({ exercise, given, isAssigned, answer, children }: ExerciseProps): JSX.Element {
+export function ExerciseView({ exercise, given, isAssigned, moves, answer, children }: ExerciseProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const speech = useSpeech();
@@ -39,7 +40,7 @@ export function ExerciseView({ exercise, given, isAssigned, answer, children }: 
     );
   const prompt = isAnswered(exercise, given) ? undefined : prompts[given.length];
   if (prompt === undefined) return <Answered {...{ exercise, given }}>{children}</Answered>;
-  if (kind === 'goal') return <Striving {...{ entry, prompt, answer }} solved={isAssigned ? null : exercise} />;
+  if (kind === 'goal') return <Striving {...{ entry, prompt, answer, moves }} solved={isAssigned ? null : exercise} />;
   const [mine] = given;
   const reason =
     kind !== 'server' && mine

@@ -59,13 +59,16 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
     changeRound(study.store, name, { ...round, items: items.with(position, { ...item, said }) });
     if (source && result) record(study.store, { ...source, ...result, said: said.length });
   };
+  const save = (moves: string[]): void =>
+    changeRound(study.store, name, { ...round, items: items.with(position, { ...item, moves }) });
+  const moves = { saved: item.moves ?? [], save };
   return (
     <>
       <RoundLine exercise={exercise} right={<Return item={item} round={round} />}>
         <span>{t('study.position', { number: position + 1, all: items.length })}</span>
         {items.length <= mostDots && <Dots items={items} position={position} />}
       </RoundLine>
-      <ExerciseView {...{ exercise, given, isAssigned }} answer={(text) => answer(study, name, exercise, text)}>
+      <ExerciseView {...{ exercise, given, isAssigned, moves }} answer={(text) => answer(study, name, exercise, text)}>
         <Explain
           exercise={exercise}
           isRight={result?.isRight === true}

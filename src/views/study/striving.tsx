@@ -28,6 +28,13 @@ import { actsIn } from './verdict';
 interface StrivingProps extends AskingProps {
   /** It has one way to the goal. Null if the user gets no hints. */
   readonly solved: Exercise | null;
+  readonly moves: Moves | undefined;
+}
+
+/** The commands of the user so far. They survive a reload. */
+export interface Moves {
+  readonly saved: readonly string[];
+  save(commands: string[]): void;
 }
 
 /** Hints are on offer after the first failed attempt. */
@@ -41,14 +48,20 @@ interface Hints {
 
 /** "Make it happen": the user acts until the run meets the goal. */
 export function Striving(props: StrivingProps): JSX.Element {
+  const player = useOwnPlayer(props.entry, props.prompt.past, (shown) => {
+    const opened = openPlayer(shown);
+    for (const command of props.moves?.saved ?? []) opened.getState().command(command);
+    opened.getState().pause();
+    return opened;
+  });
   return (
-    <PlayerContext value={useOwnPlayer(props.entry, props.prompt.past, openPlayer)}>
+    <PlayerContext value={player}>
       <Goal {...props} />
     </PlayerContext>
   );
 }
 
-function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
+function Goal({ entry, prompt, answer, solved, moves }: StrivingProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const player = usePlayerStore();
@@ -82,6 +95,7 @@ function Goal({ entry, prompt, answer, solved }: StrivingProps): JSX.Element {
     return player.subscribe((state, before) => {
       // An act before the question would change what was asked.
       if (state.step < asked) return state.seekStep(asked);
+      if (state.undoable !== before.undoable) moves?.save([...commandLines(pastOf(state), entry, asked)]);
       if (state.step === before.step || !prompt.isReached?.(runUpTo(currentTrace(state), state.step))) return;
       const commands = commandLines(pastOf(state), entry, asked).join('\n');
       if (prompt.accepts(commands)) answer(commands);
