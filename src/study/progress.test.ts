@@ -11,7 +11,7 @@ import {
   withAttempt,
 } from './progress';
 import { readData } from './read-json';
-import { itemFor, type Round, withRepeat } from './round';
+import { itemFor, type Round, triesIn, withRepeat } from './round';
 
 const start = 20_000 * day;
 const attempt = (question: string, days: number, isRight = true, said = 4): Attempt => ({
@@ -77,4 +77,9 @@ describe('a missed question', () => {
 
   it('does not return in an assignment', () =>
     expect(ids(withRepeat({ ...round, assignment: { title: '', student: '' } }, 2))).toBe(ids(round)));
+});
+
+it('counts a missed question and its return as one, but a similar question after a success as another', () => {
+  const items = [false, true, false].map((isRight, i) => ({ ...itemFor(`a/${i}`), result: { at: i, isRight } }));
+  expect(triesIn({ assignment: null, items, position: 3 }).map(({ length }) => length)).toEqual([2, 1]);
 });

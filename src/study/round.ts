@@ -54,3 +54,14 @@ export function withRepeat(round: Round, seed: number): Round {
   if (assignment !== null || items.filter((item) => questionOf(item) === question).length > 1) return round;
   return { ...round, items: items.toSpliced(position + 1 + othersBetween, 0, itemFor(`${question}/${seed}`)) };
 }
+
+/** The items by question. A missed question that has come back is still one question, but a similar one after a success is a new one. */
+export function triesIn({ items, assignment }: Round): readonly (readonly Item[])[] {
+  const tries: Item[][] = [];
+  for (const item of items) {
+    const earlier = tries.findLast(([first = item]) => questionOf(first) === questionOf(item));
+    if (assignment === null && earlier?.at(-1)?.result?.isRight === false) earlier.push(item);
+    else tries.push([item]);
+  }
+  return tries;
+}

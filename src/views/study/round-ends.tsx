@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { textsOf } from '../../study/question';
-import { type Item, questionOf } from '../../study/round';
+import { questionOf, triesIn } from '../../study/round';
 import { saveData } from './files';
 import type { RoundProps } from './round-view';
 import { answersOf, beginPractice, sequelOf } from './study-actions';
@@ -58,14 +58,12 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const study = useStudy();
-  const { items, assignment } = round;
+  const { assignment } = round;
   const titleOf = (id: string): string => {
     const question = study.questions.find((each) => each.id === id);
     return question ? say(textsOf(question, 'title') ?? []) : t('study.teacher.goal');
   };
-  // A missed question has come back, but it is still one question.
-  const keyOf = (item: Item): string => (assignment ? item.id : questionOf(item));
-  const tries = [...new Set(items.map(keyOf))].map((key) => items.filter((item) => keyOf(item) === key));
+  const tries = triesIn(round);
   const right = tries.filter((each) => each.at(-1)?.result?.isRight).length;
   const { next, isBeyond } = sequelOf(study);
   const [suggested] = next;
