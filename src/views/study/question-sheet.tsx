@@ -196,7 +196,9 @@ function Assignments(): JSX.Element {
         ) : (
           <button key={key} type="button" className="study-link" onClick={() => show(store, { type: 'round', key })}>
             {t('study.assignment.state', {
-              title: assignment.title || t('study.assignment.untitled'),
+              title: [assignment.title || t('study.assignment.untitled'), assignment.student]
+                .filter(Boolean)
+                .join(' · '),
               ...{ done: items.filter(({ result }) => result !== null).length, all: items.length },
             })}
           </button>

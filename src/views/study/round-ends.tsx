@@ -4,7 +4,7 @@ import { textsOf } from '../../study/question';
 import { questionOf, triesIn } from '../../study/round';
 import { saveData } from './files';
 import type { RoundProps } from './round-view';
-import { answersOf, beginPractice, sequelOf } from './study-actions';
+import { answersOf, beginPractice, handOver, sequelOf } from './study-actions';
 import { changeRound, showList } from './study-store';
 import { useSay, useStudy } from './use-study';
 
@@ -99,6 +99,11 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
         <button type="button" className="study-link" data-testid="study-sheet" onClick={() => showList(study.store)}>
           {t('study.end.sheet')}
         </button>
+        {assignment && (
+          <button type="button" className="study-link" onClick={() => handOver(study, name, round)}>
+            {t('study.assignment.another')}
+          </button>
+        )}
         {assignment ? (
           <button
             type="button"

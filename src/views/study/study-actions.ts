@@ -95,6 +95,13 @@ export function beginAssignment({ store }: Study, { title, tasks }: Assignment):
   show(store, { type: 'round', key });
 }
 
+/** Another student takes over the device. The answers so far stay in the list of assignments. */
+export function handOver({ store }: Pick<Study, 'store'>, key: string, round: Round): void {
+  changeRound(store, `${Object.keys(store.getState().rounds).length} ${key}`, round);
+  const items = round.items.map(({ id, scenario }) => ({ ...itemFor(id), scenario }));
+  changeRound(store, key, { assignment: { title: round.assignment?.title ?? '', student: '' }, items, position: -1 });
+}
+
 export const answersOf = ({ assignment, items }: Round): Answers => ({
   ...{ format: 'ensemble-answers', name: assignment?.student ?? '' },
   answers: items.map(({ id, given }) => ({
