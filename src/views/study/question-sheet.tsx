@@ -65,7 +65,11 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
           <button type="button" className="study-main" data-testid="study-begin" onClick={begin}>
             {isOpen
               ? t('study.continue')
-              : t('study.sheet.begin', { count: round.length, minutes: minutesEach * round.length })}
+              : t('study.sheet.begin', {
+                  count: round.length,
+                  minutes: minutesEach * round.length,
+                  topic: isAll && topic ? t(`study.topic.${topic}`) : 'all',
+                })}
           </button>
         </div>
       )}
@@ -175,7 +179,7 @@ function Row({ question, standing: { attempts, mark, dueAt }, isFirst }: RowProp
             title={t('study.sheet.attempt', { isRight: attempt.isRight })}
             onClick={() => watchAttempt(study, attempt, title)}
           >
-            {attempt.isRight ? '✓' : '✕'}
+            {attempt.isRight ? '✓' : '✗'}
           </button>
         ))}
       </span>

@@ -87,7 +87,7 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
                 role="img"
                 aria-label={t(result?.isRight ? 'study.end.right' : 'study.end.wrong')}
               >
-                {result?.isRight ? '✓' : '✕'}
+                {result?.isRight ? '✓' : '✗'}
               </span>
             ))}
             {titleOf(questionOf(each[0] ?? { id: '' }))}

@@ -146,7 +146,7 @@ function Dots({ items, position }: Pick<Round, 'items' | 'position'>): JSX.Eleme
     <span className="study-dots" aria-hidden="true">
       {items.map(({ id, result }, i) => (
         <i key={id} data-right={result?.isRight} data-present={i === position || undefined}>
-          {result === null ? '' : result.isRight ? '✓' : '✕'}
+          {result === null ? '' : result.isRight ? '✓' : '✗'}
         </i>
       ))}
     </span>
