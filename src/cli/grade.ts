@@ -31,7 +31,7 @@ export async function grade({ assignment: name, answers: files, language }: Grad
   const refuseIn = (file: string, problem: Sentence): Answer =>
     'file' in problem.values
       ? refuse(language, problem.id, problem.values)
-      : refuse(language, 'cli.inFile', { file, problem: words(problem) });
+      : refuse(language, 'study.inFile', { file, problem: words(problem) });
   const assignment = await readAssignment(name);
   if (!assignment.ok) return refuseIn(name.slice(0, 60), assignment.problem);
   const { tasks } = assignment.value;

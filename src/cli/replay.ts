@@ -18,7 +18,7 @@ export function replay({ file, ...showing }: Extract<Request, { readonly type: '
   const read = readTrace(source.source.text, entries);
   if (!read.ok) {
     const { problem } = read;
-    const text = words('cli.inFile', { file, problem: traceProblemText(problem, words) });
+    const text = words('study.inFile', { file, problem: traceProblemText(problem, words) });
     return { status: problem.kind === 'differs' ? 1 : 2, output: [], errors: [text] };
   }
   const { trace, entry, engine, isOwnEngine } = read;
