@@ -91,7 +91,7 @@ test('a student reaches the hidden goal of an assignment, and the teacher grades
   await open(answers);
   await expect(page.getByTestId('study-notice')).toContainText('Open the file of the assignment');
   await open(answers, answers.replace('Ann', 'Bob').replace('crash S3', 'crash S2'), JSON.stringify(assignment));
-  await expect(page.getByTestId('study-grades')).toContainText(/1 of 2 right.*Ann: 1 of 1\s+Bob: 0 of 1/s);
+  await expect(page.getByTestId('study-grades')).toContainText(/Week 3.*Ann✓1Bob✗0.*1 of 2 right/s);
 });
 
 test('the page asks about the run of the user, and a teacher prints a sheet', async ({ page }) => {

@@ -41,6 +41,8 @@ const answerSchema = v.union([v.string(), v.number(), v.array(v.string()), v.nul
 export const answerListSchema = v.array(v.object({ id: v.string(), answer: answerSchema }));
 export const answersSchema = v.object({
   format: v.literal('ensemble-answers'),
+  /** That of the assignment. */
+  title: v.optional(v.string()),
   name: v.string(),
   answers: answerListSchema,
 });

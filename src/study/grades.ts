@@ -38,12 +38,22 @@ export const reportOf = ({ students, rows }: Grades, speech: Speech): readonly s
     ...(students.length > 1 ? mistakesIn(row, students, speech) : []).map((each) => `   ${speech.words(each)}`),
   ]),
   ...students.map((name, i) => {
-    const right = rows.filter(({ marks }) => marks[i]?.isRight).length;
-    return speech.words(line('total', { name, right, all: rows.length }));
+    return speech.words(line('total', { name, right: scoreOf(rows, i), all: rows.length }));
   }),
 ];
 
 type Row = Grades['rows'][number];
+
+const scoreOf = (rows: readonly Row[], student: number): number =>
+  rows.filter(({ marks }) => marks[student]?.isRight).length;
+
+/** A row for each student: the name, 1 or 0 for each task, and the sum. A task without an answer is empty. */
+export const tableOf = ({ students, rows }: Grades): readonly (readonly (string | number)[])[] =>
+  students.map((name, i) => [
+    name,
+    ...rows.map(({ marks }) => (marks[i] ? Number(marks[i].isRight) : '')),
+    scoreOf(rows, i),
+  ]);
 
 const line = (id: string, values: Sentence['values']): Sentence => ({ id: `study.grade.${id}`, values });
 
@@ -64,21 +74,19 @@ function lineOf({ exercise, marks }: Row, speech: Speech): Sentence {
 }
 
 /** Students with the same mistake share a line. The right answer follows. */
-function mistakesIn({ exercise, marks }: Row, students: readonly string[], speech: Speech): readonly Sentence[] {
-  const texts = marks.map((mark) =>
-    mark?.isRight
-      ? null
-      : mark === null
-        ? 'none'
-        : exercise.kind === 'goal'
-          ? 'goal'
-          : textOf(exercise, mark.answers, speech),
-  );
+export function mistakesIn({ exercise, marks }: Row, students: readonly string[], speech: Speech): readonly Sentence[] {
+  const wrong = students.flatMap((name, i) => {
+    const mark = marks[i];
+    if (mark?.isRight) return [];
+    const kind = mark ? (exercise.kind === 'goal' ? 'goal' : 'typed') : 'none';
+    return { name, kind, mine: mark && kind === 'typed' ? textOf(exercise, mark.answers, speech) : '' };
+  });
+  const mistakes = wrong.flatMap(({ kind, mine }, i) => {
+    const alike = wrong.filter((each) => each.kind === kind && each.mine === mine);
+    return alike[0] === wrong[i] ? line('mistake', { kind, mine, names: alike.map(({ name }) => name) }) : [];
+  });
   const longest = Math.max(...marks.map((mark) => mark?.answers.length ?? 1));
   const answer = rightText(exercise, longest, speech);
-  const mistakes = [...new Set(texts)].flatMap((mine) =>
-    mine === null ? [] : line('mistake', { mine, names: students.filter((_, i) => texts[i] === mine) }),
-  );
   return mistakes.length > 0 && exercise.kind !== 'goal' ? [...mistakes, line('answer', { answer })] : mistakes;
 }
 

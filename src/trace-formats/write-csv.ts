@@ -31,17 +31,17 @@ export function* writeCsv<P extends ProtocolTypes>(
   describer: Describer<P>,
   range?: StepRange,
 ): Generator<string> {
-  yield record(['step', ...columns.map(([heading]) => heading)]);
+  yield csvRow(['step', ...columns.map(([heading]) => heading)]);
   for (const change of changes(trace, range)) {
     const step = compactStep(change, describer);
     const { occurrence, index } = change.step;
     // A trace file lists the acts separately. Here they must fit into the table.
     const told = occurrence.type === 'act' ? { ...step, n: actText(trace, occurrence.act, describer) } : step;
-    yield record([String(index + 1), ...columns.map(([, key]) => cell(trace, told, key))]);
+    yield csvRow([String(index + 1), ...columns.map(([, key]) => cell(trace, told, key))]);
   }
 }
 
-const record = (fields: readonly string[]): string => `${fields.map(quoted).join(',')}\r\n`;
+export const csvRow = (fields: readonly string[]): string => `${fields.map(quoted).join(',')}\r\n`;
 
 const quoted = (field: string): string => (/[",\r\n]/.test(field) ? `"${field.replaceAll('"', '""')}"` : field);
 

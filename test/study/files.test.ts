@@ -1,36 +1,57 @@
 import { expect, it } from 'vitest';
+import { speechIn } from '../../src/cli/ask';
 import { noMemory } from '../../src/player/memory';
+import { reportOf, tableOf } from '../../src/study/grades';
 import { noProgress } from '../../src/study/progress';
+import { csvOf } from '../../src/views/export/csv-of';
 import { openData } from '../../src/views/study/files';
 import { createStudyStore, show } from '../../src/views/study/study-store';
 import type { Study } from '../../src/views/study/use-study';
 import { library } from './fixture';
 
 const sheet = (name: string, id = 'who-leads/1'): string =>
-  JSON.stringify({ format: 'ensemble-answers', name, answers: [{ id, answer: ['S3', 'log'] }] });
+  JSON.stringify({ format: 'ensemble-answers', title: 'Week 3', name, answers: [{ id, answer: ['S3', 'log'] }] });
 
-/** The state after the teacher has graded Eve, and then opened these files. */
-async function opened(...texts: readonly string[]) {
+/** The state after the teacher has opened these files, one batch after another. */
+async function afterBatches(...batches: readonly (readonly string[])[]) {
   const study = { ...library, store: createStudyStore(noMemory) } as unknown as Study;
   show(study.store, { type: 'teacher' });
-  for (const each of [[sheet('Eve')], texts])
+  for (const each of batches)
     await openData(
       study,
       each.map((text, i) => new File([text], `${i}.json`)),
     );
   return study.store.getState();
 }
+const opened = (...texts: readonly string[]) => afterBatches(texts);
 
 it('grades a file that has come twice only once', async () => {
-  const { grades } = await opened(sheet('Ann'), sheet('Ann'), sheet('Bob'));
-  expect(grades).toMatchObject({ students: ['Ann', 'Bob'], rows: [{ marks: [{ isRight: true }, { isRight: true }] }] });
+  const { graded } = await opened(sheet('Ann'), sheet('Ann'), sheet('Bob'));
+  expect(graded).toMatchObject({ students: ['Ann', 'Bob'], rows: [{ marks: [{ isRight: true }, { isRight: true }] }] });
+});
+
+it('adds a late file to the class, and keeps the class after a wrong one', async () => {
+  const { graded } = await afterBatches([sheet('Eve')], [sheet('Ann')], [sheet('Bob', 'who-leads/2')], ['']);
+  expect(graded).toMatchObject({ title: 'Week 3', students: ['Ann', 'Eve'], skipped: ['0.json'] });
+});
+
+it('exports a name that begins like a formula as text', async () => {
+  const { graded } = await opened(sheet('=SUM(1,2)'));
+  expect(graded && csvOf(tableOf(graded))).toBe(`"'=SUM(1,2)",1,1\r\n`);
+});
+
+it('quotes the typed answer “none”, which differs from no answer', async () => {
+  const typed = (name: string, answer: string | null): string =>
+    JSON.stringify({ format: 'ensemble-answers', name, answers: [{ id: 'late-append/1', answer }] });
+  const { graded } = await opened(typed('Ann', 'none'), typed('Bob', null));
+  const lines = graded && reportOf(graded, speechIn('en')).map((line) => line.trim());
+  expect(lines?.slice(1, 3)).toEqual(['Ann: “none”', 'Bob: no answer']);
 });
 
 it('grades the class although some files do not belong, and names those', async () => {
   const files = [sheet('Ann'), '', sheet('Bob', 'who-leads/2'), JSON.stringify(noProgress), sheet('Cy')];
   expect(await opened(...files)).toMatchObject({
-    grades: { students: ['Ann', 'Cy'] },
-    notice: { values: { files: ['1.json', '2.json', '3.json'] } },
+    graded: { students: ['Ann', 'Cy'], skipped: ['1.json', '2.json', '3.json'] },
   });
 });
 
@@ -38,8 +59,7 @@ it.each([0, 2])('leaves out a file with only some of the tasks, also at place %i
   const answers = ['who-leads/1', 'who-leads/2'].map((id) => ({ id, answer: null }));
   const own = ['Ann', 'Bob'].map((name) => JSON.stringify({ format: 'ensemble-answers', name, answers }));
   expect(await opened(...own.toSpliced(place, 0, sheet('Aaron')))).toMatchObject({
-    grades: { students: ['Ann', 'Bob'] },
-    notice: { values: { files: [`${place}.json`] } },
+    graded: { students: ['Ann', 'Bob'], skipped: [`${place}.json`] },
   });
 });
 
@@ -47,5 +67,5 @@ it.each([
   [[''], { id: 'study.file.notJson', values: { what: 'answers' }, file: '0.json' }],
   [['{"format": "ensemble-assignment", "title": "", "tasks": [{"id": "a"}]}'], { id: 'study.grade.noAnswers' }],
 ])('shows no grades for files that do not fit, and says why: %#', async (texts, notice) => {
-  expect(await opened(...texts)).toMatchObject({ grades: null, notice });
+  expect(await opened(...texts)).toMatchObject({ graded: null, notice });
 });

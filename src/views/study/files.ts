@@ -17,10 +17,13 @@ import { beginAssignment } from './study-actions';
 import { show } from './study-store';
 import type { Study } from './use-study';
 
-/** The name of a student keeps the files of a class apart. */
-export const saveData = (kind: keyof typeof schemas, data: object, student = ''): void =>
+/** The words of `about`, such as a title and a name, keep the files of a class apart. */
+export const fileName = (kind: string, about: string): string =>
+  ['ensemble', kind, ...(about.match(/[\p{L}\d]+/gu) ?? [])].join('-');
+
+export const saveData = (kind: keyof typeof schemas, data: object, about = ''): void =>
   saveFile(
-    `${['ensemble', kind, ...(student.match(/[\p{L}\d]+/gu) ?? [])].join('-')}.json`,
+    `${fileName(kind, about)}.json`,
     new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }),
   );
 
@@ -58,9 +61,8 @@ export async function openData(study: Study, files: readonly File[]): Promise<vo
   store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count }, isError: false } });
 }
 
-/** Old grades would look like the result. */
 const refuse = ({ store }: Study, problem: Sentence, file = ''): void =>
-  store.setState({ grades: null, notice: { ...problem, isError: true, file } });
+  store.setState({ notice: { ...problem, isError: true, file } });
 
 interface Opened {
   readonly file: string;
@@ -70,25 +72,31 @@ interface Opened {
 const isFor = (tasks: readonly Task[], sheet: Answers | null | undefined): boolean =>
   sheet?.answers.length === tasks.length && sheet.answers.every(({ id }, i) => id === tasks[i]?.id);
 
-/** The questions are those that most students have answered. Only a goal of the teacher needs the file of the assignment. */
+/**
+ * Late files join the open class. Without one, the questions are those that most students have answered. Only a goal of the teacher
+ * needs the file of the assignment.
+ */
 function grade(study: Study, opened: readonly Opened[], assignment: Assignment | undefined): void {
   show(study.store, { type: 'teacher' });
+  const earlier = study.store.getState().graded;
   const sent = opened.map(({ file, read }) =>
     read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : null,
   );
   // A file that was sent twice is still one student.
-  const all = [...new Map(sent.flatMap((sheet) => (sheet ? [[JSON.stringify(sheet), sheet] as const] : []))).values()];
+  const each = [...(earlier?.sheets ?? []), ...sent.flatMap((sheet) => sheet ?? [])];
+  const all = [...new Map(each.map((sheet) => [JSON.stringify(sheet), sheet])).values()];
   const answering = (tasks: readonly Task[]) => all.filter((sheet) => isFor(tasks, sheet));
   const [usual] = all.toSorted((a, b) => answering(b.answers).length - answering(a.answers).length);
-  const tasks = assignment?.tasks ?? usual?.answers.slice(0, mostTasks).map(({ id }) => ({ id })) ?? [];
+  const tasks =
+    earlier?.tasks ?? assignment?.tasks ?? usual?.answers.slice(0, mostTasks).map(({ id }) => ({ id })) ?? [];
   const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
   if (!posed.ok) return refuse(study, { id: 'study.grade.unknown', values: { hasFile: assignment !== undefined } });
   const files = opened.flatMap(({ file, read }, i) =>
     isFor(tasks, sent[i]) || (read.ok && read.value === assignment) ? [] : file,
   );
-  const sheets = answering(tasks);
-  study.store.setState({
-    grades: sheets.length === 0 ? null : gradesOf(tasks, posed.value, sheets, []),
-    notice: files.length === 0 ? null : { id: 'study.grade.skipped', values: { files }, isError: true },
-  });
+  const sheets = answering(tasks).toSorted((a, b) => a.name.localeCompare(b.name));
+  if (sheets.length === 0) return refuse(study, { id: 'study.grade.skipped', values: { files } });
+  const title = assignment?.title || earlier?.title || sheets.find((sheet) => sheet.title)?.title || '';
+  const skipped = [...new Set([...(earlier?.skipped ?? []), ...files])];
+  study.store.setState({ graded: { title, tasks, sheets, skipped, ...gradesOf(tasks, posed.value, sheets, []) } });
 }

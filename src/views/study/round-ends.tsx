@@ -109,7 +109,7 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
             type="button"
             className="study-main"
             data-testid="study-save-answers"
-            onClick={() => saveData('answers', answersOf(round), assignment.student)}
+            onClick={() => saveData('answers', answersOf(round), `${assignment.title} ${assignment.student}`)}
           >
             {t('study.assignment.save')}
           </button>

@@ -103,7 +103,7 @@ export function handOver({ store }: Pick<Study, 'store'>, key: string, round: Ro
 }
 
 export const answersOf = ({ assignment, items }: Round): Answers => ({
-  ...{ format: 'ensemble-answers', name: assignment?.student ?? '' },
+  ...{ format: 'ensemble-answers', title: assignment?.title ?? '', name: assignment?.student ?? '' },
   answers: items.map(({ id, given }) => ({
     id,
     answer: (given[0] ?? null) === null ? null : given.map((each) => each ?? ''),

@@ -7,6 +7,7 @@ import { useMeasures } from '../story/measures';
 import { LanguageButton, Logo } from '../story/talk/story-head';
 import { MeasuresContext } from '../story/use-story';
 import { BackgroundList, BackgroundPage } from './background-view';
+import { ClassReport } from './class-report';
 import { openData } from './files';
 import { QuestionSheet } from './question-sheet';
 import { LiveView, RoundView } from './round-view';
@@ -16,6 +17,7 @@ import { Teacher } from './teacher';
 import { type Study, StudyContext, useStudy, useStudyState } from './use-study';
 import './study.css';
 import './exercise.css';
+import './teacher.css';
 import './study-phone.css';
 
 /** The study mode. It takes the place of the page, whose run waits. */
@@ -60,7 +62,7 @@ export function StudyPage({ study }: { readonly study: Study }): JSX.Element {
 
 function Shown(): JSX.Element {
   const { pages } = useStudy();
-  const { screen, rounds, live } = useStudyState((state) => state);
+  const { screen, rounds, live, graded } = useStudyState((state) => state);
   const key = 'key' in screen ? screen.key : '';
   const [round, page] = [rounds[key], pages.find(({ id }) => id === key)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: each screen and each prompt begins at the top
@@ -78,7 +80,7 @@ function Shown(): JSX.Element {
   if (live !== null) return <LiveView key={live.asked.length} {...live} />;
   if (screen.type === 'round' && round) return <RoundView name={key} round={round} />;
   if (screen.type === 'page' && page) return <BackgroundPage page={page} />;
-  if (screen.type === 'teacher') return <Teacher />;
+  if (screen.type === 'teacher') return graded ? <ClassReport graded={graded} /> : <Teacher />;
   return screen.type === 'background' ? (
     <BackgroundList />
   ) : (

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Sentence } from '../../kernel/describe';
 import type { Memory } from '../../player/memory';
+import type { Answers, Task } from '../../study/assignment';
 import type { Exercise } from '../../study/exercise';
 import type { Grades } from '../../study/grades';
 import type { LiveExercise } from '../../study/live';
@@ -34,6 +35,14 @@ const deskSchema = v.object({
 });
 type Desk = v.InferOutput<typeof deskSchema>;
 
+export interface Graded extends Grades {
+  readonly title: string;
+  readonly tasks: readonly Task[];
+  readonly sheets: readonly Answers[];
+  /** The names of the files that do not belong to this assignment. */
+  readonly skipped: readonly string[];
+}
+
 export interface StudyState extends Desk {
   readonly progress: Progress;
   /** A question about the user's own run. It covers the screen, and is not saved. */
@@ -43,7 +52,7 @@ export interface StudyState extends Desk {
   /** Whether the user has come back to a list from a round, and not through its tab. */
   readonly hasReturned: boolean;
   /** The answers of a class that the teacher has opened. */
-  readonly grades: Grades | null;
+  readonly graded: Graded | null;
   readonly notice: (Sentence & { readonly isError: boolean; readonly file?: string }) | null;
 }
 export type StudyStore = StoreApi<StudyState>;
@@ -66,7 +75,7 @@ export function createStudyStore(memory: Memory): StudyStore {
       live: null,
       notice: null,
       filter: '',
-      grades: null,
+      graded: null,
       hasReturned: false,
     },
   }));

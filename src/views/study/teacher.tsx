@@ -6,21 +6,21 @@ import { frontMatterText } from '../../player/front-matter-text';
 import { commandLines } from '../../player/scenario-text';
 import { currentTrace } from '../../player/selectors';
 import { problemText } from '../../scenario/transcript';
-import { type Assignment, poseGoal, type Task, taskId } from '../../study/assignment';
+import { type Assignment, poseGoal, poseTask, type Task, taskId } from '../../study/assignment';
 import { linkTo } from '../../study/assignment-link';
-import { reportOf } from '../../study/grades';
 import { textsOf, topics } from '../../study/question';
 import { fitsOnPaper } from '../../study/sheet';
 import { Check, verbatim } from '../controls';
 import { CopyField } from '../share/copy-field';
 import { isLocal } from '../share/is-local';
+import { AsAsked } from './class-report';
 import { saveData } from './files';
 import { OpenFiles } from './open-files';
 import { PrintedSheet } from './printed-sheet';
 import { KindTag } from './question-sheet';
 import { beginAssignment } from './study-actions';
 import type { StudyState } from './study-store';
-import { useSay, useSpeech, useStudy, useStudyState } from './use-study';
+import { useSay, useStudy, useStudyState } from './use-study';
 
 type Draft = StudyState['draft'];
 
@@ -38,7 +38,9 @@ export function Teacher(): JSX.Element {
     <div className="study-paper study-teacher">
       <h1>{t('study.teacher.title')}</h1>
       <p className="study-lead">{t('study.teacher.about')}</p>
-      <Grading />
+      <p className="study-grades">
+        <OpenFiles label={t('study.teacher.grade')} />
+      </p>
       <Choice chosen={draft.questions} choose={(questions) => change({ questions })} />
       <div>
         <label className="study-field">
@@ -78,17 +80,6 @@ export function Teacher(): JSX.Element {
         )}
       </div>
     </div>
-  );
-}
-
-function Grading(): JSX.Element {
-  const speech = useSpeech();
-  const grades = useStudyState((state) => state.grades);
-  return (
-    <p className="study-grades" data-testid="study-grades">
-      <OpenFiles label={useWords()('study.teacher.grade')} />
-      <output>{grades && reportOf(grades, speech).join('\n')}</output>
-    </p>
   );
 }
 
@@ -156,7 +147,7 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
   const actions = {
     try: () => beginAssignment(study, assignment),
     ...(onPaper > 0 && { print: () => setPrinting(true) }),
-    save: () => saveData('assignment', assignment),
+    save: () => saveData('assignment', assignment, assignment.title),
     mix,
   };
   return (
@@ -172,7 +163,19 @@ function Handout({ assignment, mix }: { readonly assignment: Assignment; mix(): 
         ))}
       </div>
       {onPaper < assignment.tasks.length && <p className="study-how">{t('study.teacher.noPaper')}</p>}
+      <ol className="study-tasks">
+        {assignment.tasks.map((task) => (
+          <Preview key={task.id} {...task} />
+        ))}
+      </ol>
       {isPrinting && <PrintedSheet assignment={assignment} done={() => setPrinting(false)} />}
     </>
   );
+}
+
+/** A task as the students will get it. */
+function Preview({ id, scenario }: Task): JSX.Element {
+  const study = useStudy();
+  const posed = useMemo(() => poseTask({ id, scenario }, study, ''), [id, scenario, study]);
+  return <li>{posed.ok && <AsAsked exercise={posed.value} />}</li>;
 }

@@ -1,0 +1,97 @@
+import type { JSX } from 'react';
+import { useWords } from '../../i18n/use-words';
+import type { Exercise } from '../../study/exercise';
+import { mistakesIn, tableOf } from '../../study/grades';
+import { csvOf } from '../export/csv-of';
+import { saveFile } from '../export/save-file';
+import { fileName } from './files';
+import { OpenFiles } from './open-files';
+import type { Graded } from './study-store';
+import { useSay, useSpeech, useStudy } from './use-study';
+
+/** The marks of a class, and for each task the mistakes that the teacher should go through. */
+export function ClassReport({ graded }: { readonly graded: Graded }): JSX.Element {
+  const t = useWords();
+  const speech = useSpeech();
+  const { store } = useStudy();
+  const { title, students, rows, skipped } = graded;
+  const head = [t('study.grade.student'), ...rows.map((_, i) => i + 1), t('study.grade.sum', { all: rows.length })];
+  const table = tableOf(graded);
+  // With this mark, Excel reads the names as UTF-8.
+  const save = (): void =>
+    saveFile(`${fileName('grades', title)}.csv`, new Blob(['\ufeff', csvOf([head, ...table])], { type: 'text/csv' }));
+  return (
+    <div className="study-paper study-report" data-testid="study-grades">
+      <h1>{title || t('study.assignment.untitled')}</h1>
+      <div className="study-tools">
+        <OpenFiles label={t('study.grade.add')} />
+        <button type="button" className="study-link" onClick={save}>
+          {t('study.grade.save')}
+        </button>
+        <button type="button" className="study-link" onClick={() => store.setState({ graded: null })}>
+          {t('study.grade.close')}
+        </button>
+      </div>
+      {skipped.length > 0 && <p role="alert">{t('study.grade.skipped', { files: skipped })}</p>}
+      <Marks head={head} table={table} />
+      <ol className="study-tasks">
+        {rows.map((row, i) => (
+          <li key={graded.tasks[i]?.id}>
+            <AsAsked exercise={row.exercise} />
+            <p>
+              {t('study.grade.count', {
+                right: row.marks.filter((mark) => mark?.isRight).length,
+                all: students.length,
+              })}
+            </p>
+            {mistakesIn(row, students, speech).map((mistake) => (
+              <p key={t(mistake)}>{t(mistake)}</p>
+            ))}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+type Cells = readonly (string | number)[];
+
+function Marks({ head, table }: { readonly head: Cells; readonly table: readonly Cells[] }): JSX.Element {
+  const lines = table.map((cells, position) => ({ cells, position }));
+  return (
+    <table>
+      <thead>
+        <tr>
+          {head.map((text) => (
+            <th key={text}>{text}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map(({ cells: [name, ...marks], position }) => (
+          <tr key={position}>
+            <th scope="row">{name}</th>
+            {marks.slice(0, -1).map((mark, i) => (
+              <td key={head[i + 1]} data-right={mark === 1}>
+                {mark === '' ? '–' : mark ? '✓' : '✗'}
+              </td>
+            ))}
+            <td>{marks.at(-1)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** The title of a task, and its question with the names and numbers of its run. */
+export function AsAsked({ exercise: { title, prompts } }: { readonly exercise: Exercise }): JSX.Element {
+  const say = useSay();
+  const [{ asks, hint }] = prompts;
+  return (
+    <>
+      <strong>{say(title)}</strong>
+      {asks !== title && <p className="study-how">{`${say(asks)} ${say(hint)}`}</p>}
+    </>
+  );
+}
