@@ -30,7 +30,9 @@ export function useQuorumNote(tally: Tally | null, world: AnyWorld): QuorumNote 
   const t = useWords();
   if (tally === null) return { note: '', isGeneral: true };
   const lacking = tally.quorums.flatMap(({ need, have, missing }) => {
-    const unable = missing.filter(({ id, refuses }) => refuses || !canAnswer(world, id, tally.by));
+    const unable = missing.filter(
+      ({ id, refuses }) => (refuses && tally.by !== 'nobody') || !canAnswer(world, id, tally.by),
+    );
     return have.length + missing.length - unable.length < need ? unable : [];
   });
   const [first, second] = together(lacking.map(({ why }) => why)).map(({ sentence }) => t(sentence));
