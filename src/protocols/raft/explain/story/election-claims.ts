@@ -14,7 +14,7 @@ import { contextOf, membersOf, stableOf, stateOf, termOf } from '../cluster';
 import { arrivalIn, type Event, unlessOff } from './event';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { say } from './say';
-import { afterSuccess, ifProtected, remedy, whyVain } from './situation';
+import { aboutRemoved, afterSuccess, remedy, whyVain } from './situation';
 import { rivalsIn } from './tallies';
 
 /** The page does not say that a timer has a shorter time left. The next claim says what the server does then. */
@@ -44,7 +44,7 @@ export function toldCampaign(event: Event, term: number): Claim {
     return claim(say('claim.removed', values), news, {
       ...more,
       because: say('because.removed'),
-      next: ifProtected(world),
+      next: aboutRemoved(world),
     });
   const failing = keepFailing(event, actor);
   if (failing !== null) return failing;
@@ -69,9 +69,10 @@ export function toldCampaign(event: Event, term: number): Claim {
   return claim(say(last === undefined ? 'claim.campaigns' : 'claim.again', values), news, {
     ...{ ...more, chapter: say('chapter.campaign') },
     because:
+      (cause && ownList(world, actor, 'vain')) ??
       vain ??
       unprotected ??
-      ownList(world, actor) ??
+      ownList(world, actor, 'able') ??
       (isHurried(event) ? say('because.hurried') : unlessOff(world, 'campaigns', { first })),
     next: vain && remedy(world),
     terms: [say('term.roles')],
@@ -79,11 +80,11 @@ export function toldCampaign(event: Event, term: number): Claim {
 }
 
 /** The page counts other voters than this candidate, which could be one that was removed. */
-function ownList(world: World<Raft>, id: ProcessId): Sentence | null {
+function ownList(world: World<Raft>, id: ProcessId, kind: 'vain' | 'able'): Sentence | null {
   const own = votersOf(membersOf(world, id));
   const differs = (voters: readonly ProcessId[]): boolean => voters.join() !== own.join();
   const hasOther = world.processes.some((each) => differs(votersOf(membersOf(world, each.id))));
-  return hasOther && differs(overviewOf(world).voters) ? say('because.ownList', { count: own.length }) : null;
+  return hasOther && differs(overviewOf(world).voters) ? say('because.ownList', { count: own.length, kind }) : null;
 }
 
 /** A server that has missed an election can ask for a term that others have begun before it. */

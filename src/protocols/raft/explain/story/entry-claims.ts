@@ -19,7 +19,7 @@ import { areEnough, disksWith, isUp, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
 import { ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
-import { afterSuccess, unawareIn } from './situation';
+import { aboutRemoved, afterSuccess } from './situation';
 
 /** The first entry of a leader is empty. It is news only if it commits older entries too. */
 export function commitClaim({ past, step, world, actor }: Event, index: number): Claim | null {
@@ -39,7 +39,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   if (!isWrite(command)) {
     const since = Number(before?.facts.entryTerm ?? 0);
     const lost = since < entryTerm ? lostWrites({ past, step, world, actor }, log, since) : null;
-    if (lost !== null || !isOlder) return lost;
+    if (lost !== null || !isOlder) return lost ?? ownCommit(world, actor, log, index);
   }
   const have = disksWith(world, log, index);
   const { voters, members } = overviewOf(world);
@@ -71,6 +71,16 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
     ...more,
     because,
     terms: [...more.terms, say('term.commitIndex')],
+  });
+}
+
+/** With a rule off, a run can lose even this entry. So the reader must have heard of its commit. */
+function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: number): Claim | null {
+  const have = disksWith(world, log, index).map((id) => nameIn(world, id));
+  if (world.setup.rulesOff.length === 0 || termAt(log, index - 1) === termAt(log, index) || have.length === 0)
+    return null;
+  return claim(say('claim.ownCommit', { name: nameIn(world, leader), term: termAt(log, index) }), news, {
+    ...{ because: say('because.ownCommit', { have }), about: about(leader), isKey: true },
   });
 }
 
@@ -115,15 +125,8 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
     : claim(say('claim.membersCommitted', changeBy(world, actor)), news, {
         because: unlessOff(world, 'nextChange'),
         about: about(actor),
-        next: ifTimesOut(world),
+        next: aboutRemoved(world),
       });
-}
-
-/** A removed server does not hear of its removal. The run would end before it notices the silence. */
-function ifTimesOut(world: World<Raft>): WhatIf | null {
-  const gone = unawareIn(world);
-  const name = gone && nameIn(world, gone.id);
-  return name ? { asks: say('ask.timesOut', { name }), commands: [`timer ${name} electionTimeout in 0ms`] } : null;
 }
 
 /** The request that a step has answered last. A snapshot can hide its entry, and a lost one is in no log. */

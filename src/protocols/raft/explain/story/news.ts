@@ -4,7 +4,7 @@ import type { Effect, Facts } from '../../../../kernel/protocol';
 import { worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
-import { at } from '../../../../kernel/vector';
+import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import type { Raft } from '../../model/state';
@@ -27,7 +27,7 @@ import { newcomerRules, toldNewcomers } from './newcomer-claims';
 import { areLinked, isSafe, overviewOf, reachesMajority } from './overview';
 import { refusedEntries, repairRules, stepsBack } from './repair-claims';
 import { say } from './say';
-import { ifProtected, whyVain } from './situation';
+import { aboutRemoved, afterSuccess, whyVain } from './situation';
 import { rivalsIn } from './tallies';
 
 /** An event that is worth a claim. */
@@ -54,7 +54,10 @@ export function latestNews(past: Past<Raft>): News | null {
     if (told !== null) found = { claim: told, step: step.index };
   }
   const newest = steps.length - 1;
-  const current = found && isOutdated(head.world, found.claim) ? { claim: standing(head.world), step: newest } : found;
+  const current =
+    found && isOutdated(head.world, found.claim)
+      ? { claim: followsAgain(past, found) ?? standing(head.world), step: newest }
+      : found;
   for (const step of passed)
     latest.set(step, ((step.index === newest ? current : found) as News | null | undefined) ?? null);
   return (current as News | null | undefined) ?? null;
@@ -186,7 +189,7 @@ function stepsDown(event: Event): Claim {
     because,
     about: about(actor),
     chapter: overviewOf(world).leader === null ? say('chapter.opening') : null,
-    next: ifProtected(world),
+    next: aboutRemoved(world),
   });
 }
 
@@ -202,6 +205,20 @@ function givesUp(event: Event, term: number): Claim | null {
     return null;
   return claim(say('claim.givesUp', { name: nameIn(world, actor) }), news, {
     ...{ because: heardOfTerm(event, term), about: about(actor) },
+  });
+}
+
+/** A candidate has found the leader that it has missed. Telling who leads would sound like a new election. */
+function followsAgain({ head: { world }, milestones }: Past<Raft>, { claim: { says }, step }: News): Claim | null {
+  const { leader } = overviewOf(world);
+  const server = world.processes.find((each) => nameIn(world, each.id) === says.values.name);
+  const isNew = toArray(milestones).some((each) => each.milestone === 'leaderElected' && each.step >= step);
+  if (!/campaigns|again|asksFirst/.test(says.id) || leader === null || isNew || stateOf(server) !== 'follower')
+    return null;
+  const name = nameIn(world, leader.id);
+  return claim(say('claim.followsAgain', { name: says.values.name ?? '' }), news, {
+    because: say('because.followsAgain', { leader: name, term: leader.context.stable.term }),
+    ...{ chapter: say('chapter.leads', { name }), next: afterSuccess(world, leader.id) },
   });
 }
 
@@ -228,6 +245,8 @@ function isOutdated(world: World<Raft>, { says: { id, values }, because }: Claim
     case 'raft.story.claim.votes':
     case 'raft.story.claim.enoughVotes':
       return state !== 'candidate' || contextOf(server)?.stable.term !== values.term;
+    case 'raft.story.claim.followsAgain':
+      return state !== 'follower' || overviewOf(world).leader?.context.stable.term !== because?.values.term;
     case 'raft.story.claim.winsLate':
       return state !== 'leader';
     case 'raft.story.claim.believes':

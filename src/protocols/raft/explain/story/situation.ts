@@ -191,22 +191,25 @@ export function oldEntry(world: World<Raft>): Claim | null {
 
 /** What to try once a leader works: first end a partition, because the old leader or its followers are still behind it. */
 export const afterSuccess = (world: World<Raft>, leader: ProcessId): WhatIf | null =>
-  hasCutLink(world) ? remedy(world) : ifDies(world, leader);
+  hasCutLink(world) ? remedy(world) : (aboutRemoved(world) ?? ifDies(world, leader));
 
-/** A running server that was removed, and still counts itself as a voter. */
-export function unawareIn(world: World<Raft>): Server | undefined {
-  const { members } = overviewOf(world);
-  return world.processes.find(
+/**
+ * What to ask about a removed server that still counts itself as a voter. A run would end before it notices the silence. Once it has
+ * begun a newer term, the cure is next.
+ */
+export function aboutRemoved(world: World<Raft>): WhatIf | null {
+  const { members, committed } = overviewOf(world);
+  const gone = world.processes.find(
     (each) =>
       isUp(each) && !everyone(members).includes(each.id) && votersOf(membersOf(world, each.id)).includes(each.id),
   );
+  const removal = committed.log?.memberships.findLast(({ index }) => index <= committed.index);
+  if (gone === undefined || !committed.log || !removal || everyone(removal.members).includes(gone.id)) return null;
+  const name = nameIn(world, gone.id);
+  if (termOf(gone) <= (termAt(committed.log, removal.index) ?? committed.log.base.term))
+    return { asks: say('ask.timesOut', { name }), commands: [`timer ${name} electionTimeout in 0ms`] };
+  return world.setup.config.checkQuorum ? null : { asks: say('ask.protected'), commands: ['open raft-remove-server'] };
 }
-
-/** The cure for such a server. Null if the others already ignore it. */
-export const ifProtected = (world: World<Raft>): WhatIf | null =>
-  unawareIn(world) && !world.setup.config.checkQuorum
-    ? { asks: say('ask.protected'), commands: ['open raft-remove-server'] }
-    : null;
 
 /** What would help: mend the network, or start a server. */
 export function remedy(world: World<Raft>): WhatIf | null {

@@ -9,13 +9,13 @@ import { claims } from './claims';
 import { canCommit, overviewOf, reachesMajority } from './overview';
 import { place } from './place';
 import { say } from './say';
-import { ifProtected } from './situation';
+import { aboutRemoved } from './situation';
 import { tallySheet } from './tallies';
 import { tokens } from './tokens';
 
 /** Tells runs of Raft. */
 export const story: Story<Raft> = {
-  ...{ claims, place, tokens, tallies: tallySheet, offer: ifProtected },
+  ...{ claims, place, tokens, tallies: tallySheet, offer: aboutRemoved },
   period(world) {
     const { leader } = overviewOf(world);
     const role = leader?.context.role;

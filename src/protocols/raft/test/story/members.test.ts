@@ -21,7 +21,7 @@ it('names the server that is removed, and no follower that is just a message beh
 it('says that a candidate counts other voters than the leader', () => {
   const removals = ['S1', 'S2', 'S3'].map((name) => `S5 remove ${name}\nrun 30ms`).join('\n');
   expect(saidAfter(`run 240ms\ncrash S4\n${removals}\nrun 500ms`)).toContainEqual(
-    expect.stringContaining('voters in its own log'),
+    expect.stringContaining('Its own log lists'),
   );
 });
 

@@ -57,6 +57,18 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
     const own = votersIn(world, named(world, name)?.id);
     return own.length === count && world.processes.some(({ id }) => `${votersIn(world, id)}` !== `${own}`);
   }),
+  'raft.story.claim.followsAgain': inWorld(
+    (world, { name, leader, term }) =>
+      contextOf(world, name)?.role.type === 'follower' &&
+      contextOf(world, leader)?.role.type === 'leader' &&
+      contextOf(world, leader)?.stable.term === term,
+  ),
+  'raft.story.claim.ownCommit': inWorld((world, { name, term, have }) => {
+    const own = contextOf(world, name);
+    const index = own?.commitIndex ?? 0;
+    const logs = [own?.stable.log, ...(have as readonly string[]).map((each) => named(world, each)?.disk.stable.log)];
+    return logs.every((log) => log !== undefined && (index <= log.base.index || termAt(log, index) === term));
+  }),
   'raft.story.because.oldVote': inWorld(
     ({ setup }, { old, term }) => setup.rulesOff.includes('votes-of-this-term') && Number(old) < Number(term),
   ),

@@ -58,3 +58,9 @@ it('gives up a place in the tally when its voter has refused', () => {
   const [tally] = story.tallies(told(...elected, ...behind).world);
   expect(tally?.quorums[0]?.missing.map(({ refuses }) => refuses)).toEqual([true, true]);
 });
+
+it('says that a candidate has found its leader, and not that the leader has won again', () => {
+  const missed = ['crash S3', 'timer S2 electionTimeout in 0ms', 'run 20ms', 'start S3'];
+  const { ids } = told(...elected, ...missed, 'timer S3 electionTimeout in 0ms', 'run 60ms');
+  expect(ids.slice(ids.lastIndexOf('raft.story.claim.campaigns'))[2]).toBe('raft.story.claim.followsAgain');
+});
