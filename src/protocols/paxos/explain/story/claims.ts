@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
 import { actorOf, worldAt } from '../../../../kernel/run';
@@ -27,7 +28,12 @@ export function claims(past: PaxosPast): readonly Claim[] {
           writeRequest,
         );
   const now = latest === null ? opening(past) : endOfDuel(past, latest);
-  return [...brokenClaims(past), now, ...refusals(past), ...backOffs(past)];
+  return [
+    ...brokenClaims(past).map((each) => ({ ...each, because: whyOther(past, each) ?? each.because })),
+    now,
+    ...refusals(past),
+    ...backOffs(past),
+  ];
 }
 
 /** The proposers that wait after a refusal while a rival is at work. */
@@ -219,6 +225,16 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   const because = say('because.mustPropose', { ...values, from: nameIn(past, heard.from) });
   const isOther = facts.wanted !== null && facts.wanted !== facts.value;
   return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because });
+}
+
+/** How a proposer has come to propose another value than the chosen one, if one rule about the reports of phase 1 is off. */
+function whyOther({ head, setup }: PaxosPast, { says: { id, values } }: Claim): Sentence | null {
+  const promises = contextOf(processOf(head.world, values.process as ProcessId))?.proposer.promises ?? [];
+  if (!id.endsWith('later-ballots-agree') || promises.length === 0) return null;
+  const reporter = promises.find(({ accepted }) => accepted?.value === values.chosen);
+  const rule = reporter ? 'takes-newest-value' : 'reports-accepted';
+  const from = reporter ? nameIn(head.world, reporter.from) : 'none';
+  return setup.rulesOff.join() === rule ? say('because.ignoresReport', { ...values, from }) : null;
 }
 
 /** Only the first event of a kind needs its reason. */

@@ -67,3 +67,17 @@ it('shows a vote above the promise, and tells when an older one replaces it', ()
   expect(told('run 100ms')[0]).toBe('2: x');
   expect(told('run 300ms')).toEqual(['1: x', 'A3 replaces “2: x” with the older “1: x”.']);
 });
+
+it.each([
+  ['takes-newest-value', /^The promise of A\d has reported x\. With the rule off, P2 ignores that\.$/],
+  ['reports-accepted', /^With the rule off, no promise has told P2 of x\.$/],
+])('says how a second value has come about without %s', (rule, reason) => {
+  const both = 'run 1ms\nP1 propose x\nrun settled\nP2 propose y\nrun 50ms\n';
+  const script = scriptOf(
+    `---\nprotocol: paxos\nconfig: {timeout: 10000}\nproposers: 2\nrules: {${rule}: off}\n---\n${both}`,
+    entries,
+  );
+  const scenes = toArray(tell(perform(script).trace, script.entry.story).scenes);
+  const because = scenes.find(({ claim }) => claim.tone === 'broken')?.claim.because;
+  expect(because && t(because)).toMatch(reason);
+});
