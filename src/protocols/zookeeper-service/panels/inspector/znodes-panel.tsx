@@ -9,6 +9,7 @@ import { shortZxid } from '../../../zookeeper/model/zxid';
 import { ZnodeTree } from '../../../zookeeper/panels/znodes-panel';
 import { ownerOf, withoutZeros } from '../../explain/overview';
 import { linkAt, servingOf } from '../../model/server/turn';
+import { serverOf } from '../../model/servers-only';
 import { askerOf, type Service } from '../../model/state';
 import { aclText } from '../../model/tree/acl';
 import { usePanelWords } from '../use-panel-words';
@@ -22,6 +23,7 @@ export function ZnodesPanel({
   wanted = '/',
 }: Pick<ServerProps, 'server' | 'earlier' | 'world'> & { readonly wanted?: string }): JSX.Element {
   const say = usePanelWords();
+  const servers = world.processes.flatMap((process) => serverOf(process) ?? []);
   const lifeOf = ({ ephemeralOwner, cleanup }: DataNode): string | null => {
     if (ephemeralOwner !== 0) return say('znodes.ephemeral', { client: ownerOf(world, ephemeralOwner) });
     if (typeof cleanup === 'number') return `TTL ${cleanup} ms`;
@@ -37,7 +39,13 @@ export function ZnodesPanel({
       <p>{lifeOf(node) ?? say('znodes.persistent')}</p>
       <p>ACL {aclText(node.acl)}</p>
       <h3>◉ {say('znodes.watches')}</h3>
-      <Items lines={watchesOn(path, server, world).map(({ client, kind }) => `${client}: ${say(`watch.${kind}`)}`)} />
+      <Items
+        lines={servers.flatMap((each) =>
+          watchesOn(path, each, world).map(({ client, kind }) =>
+            say('znodes.watch', { client, server: nameIn(world, each.self), kind: say(`watch.${kind}`) }),
+          ),
+        )}
+      />
     </>
   );
   const deletions = deletionsIn(server, world).map(({ cause, values }) => say(`znodes.deleted.${cause}`, values));
