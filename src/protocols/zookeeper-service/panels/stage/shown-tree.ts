@@ -6,7 +6,7 @@ import { type DataNode, emptyTree, findNode, type TxnBody } from '../../../zooke
 import { childPath, parentPath } from '../../../zookeeper/model/data/znode-path';
 import type { Transaction } from '../../../zookeeper/model/messages';
 import type { ServerContext } from '../../../zookeeper/model/state';
-import { clipped, lastKnown, ownerOf, shortPath, tellerIn } from '../../explain/overview';
+import { clipped, hasLost, lastKnown, ownerOf, shortPath, tellerIn } from '../../explain/overview';
 import { say } from '../../explain/story/say';
 import type { ClientContext } from '../../model/client/state';
 import { linkAt, servingOf } from '../../model/server/turn';
@@ -86,7 +86,9 @@ export function shownTree(world: World<Service>, teller: ServerContext, room: nu
     return {
       ...{ path, node, ...placeAmong(paths, path, root) },
       owner: session ? ownerOf(world, session) : null,
-      isHeld: node !== null && world.processes.some((process) => holdsThrough(lastKnown(process), path, node)),
+      isHeld:
+        node !== null &&
+        world.processes.some((process) => holdsThrough(lastKnown(process), path, node) && !hasLost(world, process)),
       watchers: [...new Set(servers.flatMap((server) => watchersOf(world, server, path)))].toSorted(),
       behind: node && behindIn(world, servers, path, node),
       cause: deletion === undefined ? null : causeOf(world, deletion),
