@@ -16,9 +16,11 @@ import { writeRequest } from '../dialect/request-words';
 import { clipped, lastKnown, sessionOf, shortPath, withoutZeros } from '../overview';
 import { answerClaim, requestClaim } from './call-claims';
 import { type Event, told } from './event';
+import { unawareHolder } from './lock-claims';
 import { milestoneClaim } from './milestone-claims';
 import { say } from './say';
 import { decisionClaim, serverDeath, toldRules } from './server-claims';
+import { waitingEventClaim } from './watch-claims';
 
 /** What is broken, and the latest event. */
 export function claims(past: Past<Service>): readonly Claim[] {
@@ -40,7 +42,8 @@ function broken(past: Past<Service>): readonly Claim[] {
   if (!promises.test(invariant)) return [brokenClaim(past as unknown as Past<ZooKeeper>) ?? []].flat();
   const id = (facts.client ?? facts.sid ?? 0) as ProcessId;
   const values = { ...facts, name: nameIn(past, id), path: shortPath(String(facts.path ?? facts.lock ?? '')) };
-  const because = ruleOff(past.setup.rulesOff) ?? { id: 'zookeeper.story.because.broken', values: { invariant } };
+  const because = ruleOff(past.setup.rulesOff) ??
+    unawareHolder(past.head.world, facts) ?? { id: 'zookeeper.story.because.broken', values: { invariant } };
   return [claim(say(`broken.${invariant}`, values), alarm, { because, tone: 'broken', about: about(id) })];
 }
 
@@ -77,7 +80,9 @@ function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
   const { occurrence, index } = step;
   const decided = step.effects.find((effect) => effect.type === 'because' && toldRules.includes(effect.rule));
   const answered = step.effects.find((effect) => effect.type === 'reply');
-  if (reached.length === 0 && decided === undefined && answered === undefined && occurrence.type !== 'act') return null;
+  const isEvent =
+    occurrence.type === 'event' && occurrence.event.kind === 'message' && occurrence.event.message.type === 'EVENT';
+  if (reached.length === 0 && !decided && !answered && !isEvent && occurrence.type !== 'act') return null;
   const past = rewind(
     whole,
     index,
@@ -90,6 +95,7 @@ function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
     found ??= event && milestoneClaim(event, milestone, facts);
   if (event !== null && decided?.type === 'because') found ??= decisionClaim(event, decided.rule, decided.facts);
   if (event !== null && answered !== undefined) found ??= answerClaim(event, answered.request, answered.result);
+  if (event !== null && isEvent) found ??= waitingEventClaim(event);
   found ??= occurrence.type === 'act' ? actClaim(past, event) : null;
   return found && { ...found, step: index };
 }

@@ -1,9 +1,11 @@
 import type { Sentence } from '../../../../kernel/describe';
 import { mapEntries } from '../../../../kernel/persistent-map';
+import type { Facts } from '../../../../kernel/protocol';
 import type { Claim } from '../../../../kernel/story';
-import { nameIn } from '../../../../kernel/world';
+import { nameIn, type World } from '../../../../kernel/world';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { clientOf, clientsIn } from '../../model/servers-only';
+import type { Service } from '../../model/state';
 import { clipped, hasLost, ownerOf, sessionOf, shortPath, tellerIn } from '../overview';
 import { clientIn, type Event, told } from './event';
 import { recipeIn, say } from './say';
@@ -42,4 +44,12 @@ export function robbedHolder({ world }: Event, path: string): Sentence | null {
     return isThere && sessionOf(world, each).state === 'open' && hasLost(world, each);
   });
   return robbed === undefined ? null : say('because.robbed', { other: nameIn(world, robbed.id) });
+}
+
+/** Of the holders of one lock, one has lost its node although its session is open. */
+export function unawareHolder(world: World<Service>, { holders }: Facts): Sentence | null {
+  const robbed = clientsIn(world).find(
+    (each) => Array.isArray(holders) && holders.includes(each.id) && hasLost(world, each),
+  );
+  return robbed === undefined ? null : say('because.unaware', { other: nameIn(world, robbed.id) });
 }

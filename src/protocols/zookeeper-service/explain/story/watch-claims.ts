@@ -24,6 +24,9 @@ const isNodeEvent = ({ milestone, facts }: Pick<Milestone, 'milestone' | 'facts'
 /** In these recipes each event matters. The others show what they make of it. */
 const competing = ['lock', 'shared_lock', 'herd_lock', 'master', 'own'];
 
+/** A watcher that takes this many milliseconds is what a run is about. */
+const slowCallback = 100;
+
 export function eventClaim(event: Event, facts: Facts): Claim | null {
   const client = clientIn(event);
   if (client === null || !isNodeEvent({ milestone: 'notified', facts })) return null;
@@ -39,6 +42,7 @@ export function eventClaim(event: Event, facts: Facts): Claim | null {
     late: isLate,
     queued: occurrence.type === 'event' && occurrence.event.kind === 'timer',
     replaced: isLasting(client, path) && facts.event !== 'NodeChildrenChanged' && isReplaced(event, client, path),
+    slow: options.callbacks >= slowCallback && program === null,
     lasting: isLasting(client, path),
     inLine: (recipe === 'lock' || recipe === 'shared_lock') && program?.shows?.key === 'waits',
   };
@@ -46,12 +50,20 @@ export function eventClaim(event: Event, facts: Facts): Claim | null {
   const together = eventsTogether(event, isLate);
   const paths = [...new Set(together.map((each) => shortPath(String(each.facts.path), 8)))];
   const values = {
-    ...{ event: facts.event ?? null, kind, count: together.length, isLate },
+    ...{ event: facts.event ?? null, kind, count: together.length, isLate, ms: options.callbacks },
     path: shortPath(String(facts.path), facts.event === 'NodeChildrenChanged' ? 10 : 12),
   };
   const named = paths.slice(0, paths.join().length > 16 ? 2 : 3);
   const because = say('because.events', { isLate, paths: named, more: named.length < paths.length });
   return told(event, 'notified', values, together.length > 1 ? { because } : {});
+}
+
+/** An event has arrived while the watcher still handles an earlier one. */
+export function waitingEventClaim(event: Event): Claim | null {
+  const [running, ...waiting] = clientIn(event)?.waitingEvents ?? [];
+  const path = waiting.at(-1)?.path;
+  if (!running?.path || !path) return null;
+  return told(event, 'eventWaits', { path: shortPath(path), running: shortPath(running.path) }, { isKey: true });
 }
 
 /** The late events since the actor has reconnected, or else its events of this instant. Of those, the page shows only the last claim. */
