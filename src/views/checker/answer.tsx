@@ -9,10 +9,9 @@ import {
   uncheckedSentences,
   verdictSentences,
 } from '../../player/check-words';
-import { turnsOf } from './found-run';
+import { type Turn, turnsOf } from './found-run';
 import type { Checker } from './job';
 import type { Planned } from './plan';
-import { harmText } from './row-words';
 import { usePlay } from './use-play';
 import { useSearch } from './use-search';
 import { dangerText, foundName, invariantText, toPlay } from './words';
@@ -131,37 +130,35 @@ function Found({
   const play = usePlay(checker);
   const { entry, question } = plan;
   const { run, what } = finding;
-  const acts = useMemo(() => (run === null ? [] : turnsOf({ entry, run })), [entry, run]);
-  const harm = useMemo(
-    () => (run === null || question?.goal ? null : harmText(plan, finding, t)),
-    [plan, finding, run, question, t],
-  );
+  const { turns: acts = [], alarm } =
+    useMemo(() => (run === null ? null : turnsOf({ entry, run })), [entry, run]) ?? {};
+  // A reason that only names the rule is in the heading already.
+  const why = alarm?.because && !/\boff\b|ruleOff|broken/.test(alarm.because.id) ? t(alarm.because) : '';
   const shown = acts.length > mostActs ? acts.slice(0, mostActs - 1) : acts;
   const danger = run === null ? '' : dangerText({ entry, run }, t);
   const count = run?.setup.rulesOff.length ?? 0;
   return (
     <>
-      {question?.goal === null && <p>{t('check.promise', { text: t(invariantText(entry, what)) })}</p>}
-      {danger !== '' && <p>{t('check.danger', { danger })}</p>}
+      <p>
+        {question?.goal === null && t('check.promise', { text: t(invariantText(entry, what)) })}{' '}
+        {danger !== '' && t('check.danger', { danger })}
+      </p>
       {meaningSentences(question?.goal ?? null, plan.setup?.rulesOff ?? []).map((meaning) => (
         <p key={meaning.id}>{t(meaning)}</p>
       ))}
       <h3>
         {t(verdictSentences(finding)[0])} {plan.hasOpening && t('check.afterOpening')}
       </h3>
-      {run === null ? <p>{t('check.notPlayable')}</p> : acts.length === 0 && <p>{t('check.noActs')}</p>}
+      {run === null ? <p>{t('check.notPlayable')}</p> : run.acts.length === 0 && <p>{t('check.noActs')}</p>}
       <ol className="checker-acts">
-        {shown.map(({ act, results }, i) => (
+        {shown.map((turn, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two acts can be equal
-          <li key={i}>
-            {t(act)}{' '}
-            {results.length > 0 && <small>{t('check.then', { news: results.map((each) => t(each)).join(' ') })}</small>}
-          </li>
+          <TurnItem key={i} {...turn} />
         ))}
         {shown !== acts && <li>{t('check.moreActs', { count: acts.length - shown.length })}</li>}
-        {harm !== null && (
+        {alarm && (
           <li>
-            <strong>{harm}</strong>
+            <strong>{t(alarm.says)}</strong> <small>{why}</small>
           </li>
         )}
       </ol>
@@ -183,5 +180,18 @@ function Found({
         </footer>
       )}
     </>
+  );
+}
+
+function TurnItem({ act, results }: Turn): JSX.Element {
+  const t = useWords();
+  const news = results.map((each) => t(each)).join(' ');
+  if (act === null) return <li>{news}</li>;
+  // A request ends with its command, and not with a full stop.
+  const done = t(act).replace(/\w$/, '$&.');
+  return (
+    <li>
+      {done} {news !== '' && <small>{t('check.then', { news })}</small>}
+    </li>
   );
 }

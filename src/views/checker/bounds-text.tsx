@@ -132,14 +132,14 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
       )}{' '}
       {notes.join(' ')}
       {setup !== null && plan.rulesAsked.length === 0 && ` ${t('check.ruleOff', { count: 0 })}`}{' '}
-      {setup?.rulesOff.length === 0 && (
+      {(setup?.rulesOff.length === 0 || rule !== null) && (
         <select
           className="checker-link"
-          aria-label={t('check.to.rules')}
+          aria-label={t('check.to.rules', { count: setup?.rulesOff.length ?? 0 })}
           value=""
           onChange={({ target }) => change({ rule: target.value, hasAllRules: false, isOwn: false })}
         >
-          <option value="">{t('check.to.rules')}</option>
+          <option value="">{t('check.to.rules', { count: setup?.rulesOff.length ?? 0 })}</option>
           {entry.protocol.rules
             .filter(({ isSwitch }) => isSwitch)
             .map(({ id }) => (

@@ -162,7 +162,7 @@ describe('a counterexample', () => {
   });
 
   it('says what has come of each act, but leaves the alarm to the page', () => {
-    const results = turnsOf(found).map(({ results }) => results.map((each) => t(each)));
+    const results = turnsOf(found).turns.map(({ results }) => results.map((each) => t(each)));
     expect(results.at(-1)).toContain('C decides to commit.');
     expect(results.flat().join()).not.toContain('290');
   });

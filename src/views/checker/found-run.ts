@@ -78,26 +78,38 @@ export function withRulesOn(
 export const actSentences = ({ entry, run }: Pick<FoundRun, 'entry' | 'run'>): readonly Sentence[] =>
   actsIn(entry, repeat(entry.protocol, run), run.acts);
 
-/** An act, and what has come of it by the time of the next one. */
+/** An act, and what has come of it by the time of the next one. A run can begin with news and without an act. */
 export interface Turn {
-  readonly act: Sentence;
+  readonly act: Sentence | null;
   readonly results: readonly Sentence[];
 }
 
-/** The last steps before the harm explain it, so the last act gets more of them. */
-const lastResults = 3;
+/** Of the news after an act, a turn has the last ones, and before them at most this many key moments. */
+const mostKeys = 2;
 
-/** The acts of a run, each with the last news of the story before the next one. The alarm is left out. */
-export function turnsOf({ entry, run }: Pick<FoundRun, 'entry' | 'run'>): readonly Turn[] {
+/** A run in a few lines: its acts with the news of the story between them, and the alarm with which it ends. */
+export function turnsOf({ entry, run }: Pick<FoundRun, 'entry' | 'run'>) {
   const trace = repeat(entry.protocol, run);
   const scenes = toArray(tell(trace, entry.story).scenes);
-  const end = scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? run.steps;
-  return run.acts.flatMap((done, i) => {
+  const alarm = scenes.find(({ claim }) => claim.tone === 'broken');
+  const newsIn = (after: number, before: number, last: number): readonly Sentence[] => {
+    const news = scenes.filter(({ step }) => step > after && step < Math.min(before, alarm?.step ?? before));
+    const split = Math.max(0, news.length - last);
+    const keys = news.slice(0, split).filter(({ claim }) => claim.isKey);
+    return [...keys.slice(-mostKeys), ...news.slice(split)].map(({ claim }) => claim.says);
+  };
+  const first = newsIn(-1, run.acts[0]?.step ?? run.steps, run.acts.length === 0 ? 2 : 0);
+  const turns = run.acts.flatMap((done, i): readonly Turn[] => {
     const next = run.acts[i + 1]?.step;
-    const news = scenes.filter(({ step }) => step > done.step && step < Math.min(end, next ?? end));
-    const results = news.slice(next === undefined ? -lastResults : -1).map(({ claim }) => claim.says);
-    return actsIn(entry, trace, [done]).map((act) => ({ act, results }));
+    // The last steps before the harm explain it.
+    const results = newsIn(done.step, next ?? run.steps, next === undefined ? 2 : 1);
+    // A story can say more about a crash: “C tells only P1, and dies.”
+    const told = done.act.type === 'crash' ? scenes.find(({ step }) => step === done.step)?.claim.says : undefined;
+    const acts =
+      told && !told.id.startsWith('story.act.') && alarm?.step !== done.step ? [told] : actsIn(entry, trace, [done]);
+    return acts.map((act) => ({ act, results }));
   });
+  return { turns: [...(first.length > 0 ? [{ act: null, results: first }] : []), ...turns], alarm: alarm?.claim };
 }
 
 function actsIn(entry: ProtocolEntry, trace: AnyTrace, acts: FoundRun['run']['acts']): readonly Sentence[] {

@@ -53,14 +53,15 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const off = inquiry.hasAllRules ? [] : asked;
   return (
     <>
-      <h1 tabIndex={-1}>{t(isAboutRule ? 'check.show.rule' : askSentence(goal))}</h1>
-      {!isAboutRule && (
+      <div className="checker-head">
+        <h1 tabIndex={-1}>{t(isAboutRule ? 'check.show.rule' : askSentence(goal))}</h1>
         <ProtocolChoice
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
           chosen={protocol}
+          isList={isAboutRule}
           choose={choose}
         />
-      )}
+      </div>
       {entry && asked.length > 0 && (
         <p className="checker-reason" data-testid="rules-off">
           {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}

@@ -31,7 +31,7 @@ export function NoModel({ entry, checker, rule, choose }: NoModelProps): JSX.Ele
   });
   return (
     <section className="checker-answer">
-      <h2>{t('check.noModel')}</h2>
+      <h2>{t('check.noModel', { name: t(protocolName(entry)) })}</h2>
       {plain && <p>{t('check.noModel.why')}</p>}
       {runs.length > 0 && <h3>{t('check.noModel.runs', { count: runs.length })}</h3>}
       <ul className="checker-small">
