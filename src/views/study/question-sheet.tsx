@@ -36,6 +36,9 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const questions = isAll ? topics.flatMap((each) => chosen.filter((question) => question.topic === each)) : chosen;
   const standings = questions.map(({ id }) => standingOf(progress, id));
   const due = standings.filter(({ dueAt }) => dueAt !== null && dueAt <= study.now()).length;
+  const hours = Math.ceil(
+    (Math.min(...standings.map(({ dueAt }) => dueAt ?? Number.POSITIVE_INFINITY)) - study.now()) / (day / 24),
+  );
   const isNew = standings.every(({ mark }) => mark === 'unseen');
   const round = nextRound(study, questions);
   const isOpen =
@@ -58,7 +61,11 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
         {isNew ? t('study.sheet.new') : t('study.sheet.title', { explained, all: questions.length })}
       </h1>
       <p className="study-lead">
-        {t(`study.sheet.${isNew ? 'how' : explained === 0 && count > 0 ? 'untold' : 'due'}`, { due, count })}
+        {t(`study.sheet.${isNew ? 'how' : explained === 0 && count > 0 ? 'untold' : 'due'}`, {
+          due,
+          count,
+          hours: hours < 24 ? hours : 0,
+        })}
       </p>
       {(isOpen || round.length > 0) && (
         <div className="study-onward is-top">
@@ -164,7 +171,9 @@ function Row({ question, standing: { attempts, mark, dueAt }, isFirst }: RowProp
         ) : (
           <>
             <i style={{ width: lengthOf(days) }} />
-            {t('study.sheet.days', { days: Math.ceil(days) })}
+            {days < 1
+              ? t('study.sheet.hours', { hours: Math.ceil(days * 24) })
+              : t('study.sheet.days', { days: Math.ceil(days) })}
           </>
         )}
       </span>
