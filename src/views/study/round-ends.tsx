@@ -64,12 +64,18 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
     return question ? say(textsOf(question, 'title') ?? []) : t('study.teacher.goal');
   };
   const tries = triesIn(round);
-  const right = tries.filter((each) => each.at(-1)?.result?.isRight).length;
+  const right = tries.filter((each) => each.at(-1)?.result?.isRight);
   const { next, isBeyond } = sequelOf(study);
   const [suggested] = next;
   return (
     <div className="study-paper">
-      <h1 data-testid="study-claim">{t('study.end.title', { right, all: tries.length })}</h1>
+      <h1 data-testid="study-claim">
+        {t('study.end.title', {
+          right: right.length,
+          all: tries.length,
+          second: right.filter(({ length }) => length > 1).length,
+        })}
+      </h1>
       <p className="study-lead">
         {assignment
           ? t('study.assignment.send')
