@@ -128,7 +128,7 @@ describe('ensemble grade', () => {
   it('groups the students by their mistake', async () => {
     const sheets = ['Ann', 'Bob'].map((name) => sheet(name, 'S4', solution));
     expect((await ensemble('grade', file('task.json', assignment), ...sheets)).output).toMatch(
-      /Ann.*Bob: “S4”\n +The run says “S3”/,
+      /Ann.*Bob: “S4”\n +Right answer: “S3”/,
     );
   });
 

@@ -4,7 +4,7 @@ import { noMemory } from '../../src/player/memory';
 import { reportOf, tableOf } from '../../src/study/grades';
 import { noProgress } from '../../src/study/progress';
 import { csvOf } from '../../src/views/export/csv-of';
-import { openData } from '../../src/views/study/files';
+import { gradesIn, openData } from '../../src/views/study/files';
 import { createStudyStore, show } from '../../src/views/study/study-store';
 import type { Study } from '../../src/views/study/use-study';
 import { library } from './fixture';
@@ -12,16 +12,23 @@ import { library } from './fixture';
 const sheet = (name: string, id = 'who-leads/1'): string =>
   JSON.stringify({ format: 'ensemble-answers', title: 'Week 3', name, answers: [{ id, answer: ['S3', 'log'] }] });
 
-/** The state after the teacher has opened these files, one batch after another. */
+/** The state after the teacher has opened these files, with a reload before each batch. */
 async function afterBatches(...batches: readonly (readonly string[])[]) {
-  const study = { ...library, store: createStudyStore(noMemory) } as unknown as Study;
-  show(study.store, { type: 'teacher' });
-  for (const each of batches)
+  const saved = new Map<string, string>();
+  const memory = { ...noMemory, read: (key: string) => saved.get(key) ?? null, write: saved.set.bind(saved) };
+  let store = createStudyStore(memory);
+  for (const each of batches) {
+    store = createStudyStore(memory);
+    const study = { ...library, store } as unknown as Study;
+    show(store, { type: 'teacher' });
     await openData(
       study,
       each.map((text, i) => new File([text], `${i}.json`)),
     );
-  return study.store.getState();
+  }
+  const { graded, notice } = store.getState();
+  const grades = graded && gradesIn(graded, library);
+  return { notice, graded: grades && { ...graded, ...grades } };
 }
 const opened = (...texts: readonly string[]) => afterBatches(texts);
 

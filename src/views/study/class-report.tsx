@@ -1,10 +1,10 @@
-import type { JSX } from 'react';
+import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Exercise } from '../../study/exercise';
 import { mistakesIn, tableOf } from '../../study/grades';
 import { csvOf } from '../export/csv-of';
 import { saveFile } from '../export/save-file';
-import { fileName } from './files';
+import { fileName, gradesIn } from './files';
 import { OpenFiles } from './open-files';
 import type { Graded } from './study-store';
 import { useSay, useSpeech, useStudy } from './use-study';
@@ -12,14 +12,18 @@ import { useSay, useSpeech, useStudy } from './use-study';
 /** The marks of a class, and for each task the mistakes that the teacher should go through. */
 export function ClassReport({ graded }: { readonly graded: Graded }): JSX.Element {
   const t = useWords();
+  const say = useSay();
   const speech = useSpeech();
-  const { store } = useStudy();
-  const { title, students, rows, skipped } = graded;
+  const study = useStudy();
+  const { title, skipped } = graded;
+  const grades = useMemo(() => gradesIn(graded, study), [graded, study]);
+  const { students = [], rows = [] } = grades ?? {};
   const head = [t('study.grade.student'), ...rows.map((_, i) => i + 1), t('study.grade.sum', { all: rows.length })];
-  const table = tableOf(graded);
+  const table = tableOf({ students, rows });
+  const titles = head.map((each, i) => (rows[i - 1] ? `${each}. ${say(rows[i - 1]?.exercise.title ?? [])}` : each));
   // With this mark, Excel reads the names as UTF-8.
   const save = (): void =>
-    saveFile(`${fileName('grades', title)}.csv`, new Blob(['\ufeff', csvOf([head, ...table])], { type: 'text/csv' }));
+    saveFile(`${fileName('grades', title)}.csv`, new Blob(['\ufeff', csvOf([titles, ...table])], { type: 'text/csv' }));
   return (
     <div className="study-paper study-report" data-testid="study-grades">
       <h1>{title || t('study.assignment.untitled')}</h1>
@@ -28,10 +32,11 @@ export function ClassReport({ graded }: { readonly graded: Graded }): JSX.Elemen
         <button type="button" className="study-link" onClick={save}>
           {t('study.grade.save')}
         </button>
-        <button type="button" className="study-link" onClick={() => store.setState({ graded: null })}>
+        <button type="button" className="study-link" onClick={() => study.store.setState({ graded: null })}>
           {t('study.grade.close')}
         </button>
       </div>
+      {grades === null && <p role="alert">{t('study.grade.unknown', { hasFile: true })}</p>}
       {skipped.length > 0 && <p role="alert">{t('study.grade.skipped', { files: skipped })}</p>}
       <Marks head={head} table={table} />
       <ol className="study-tasks">

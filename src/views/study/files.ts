@@ -4,17 +4,18 @@ import {
   type Assignment,
   answersSchema,
   assignmentSchema,
+  type Library,
   mostTasks,
   poseTask,
   type Task,
 } from '../../study/assignment';
-import { gradesOf } from '../../study/grades';
+import { type Grades, gradesOf } from '../../study/grades';
 import { tryEach } from '../../study/mistake';
 import { joined, type Progress, progressSchema } from '../../study/progress';
 import { readData } from '../../study/read-json';
 import { saveFile } from '../export/save-file';
 import { beginAssignment } from './study-actions';
-import { show } from './study-store';
+import { type Graded, show } from './study-store';
 import type { Study } from './use-study';
 
 /** The words of `about`, such as a title and a name, keep the files of a class apart. */
@@ -89,8 +90,8 @@ function grade(study: Study, opened: readonly Opened[], assignment: Assignment |
   const [usual] = all.toSorted((a, b) => answering(b.answers).length - answering(a.answers).length);
   const tasks =
     earlier?.tasks ?? assignment?.tasks ?? usual?.answers.slice(0, mostTasks).map(({ id }) => ({ id })) ?? [];
-  const posed = tryEach(tasks, (task) => poseTask(task, study, ''));
-  if (!posed.ok) return refuse(study, { id: 'study.grade.unknown', values: { hasFile: assignment !== undefined } });
+  if (gradesIn({ tasks, sheets: [] }, study) === null)
+    return refuse(study, { id: 'study.grade.unknown', values: { hasFile: assignment !== undefined } });
   const files = opened.flatMap(({ file, read }, i) =>
     isFor(tasks, sent[i]) || (read.ok && read.value === assignment) ? [] : file,
   );
@@ -98,5 +99,11 @@ function grade(study: Study, opened: readonly Opened[], assignment: Assignment |
   if (sheets.length === 0) return refuse(study, { id: 'study.grade.skipped', values: { files } });
   const title = assignment?.title || earlier?.title || sheets.find((sheet) => sheet.title)?.title || '';
   const skipped = [...new Set([...(earlier?.skipped ?? []), ...files])];
-  study.store.setState({ graded: { title, tasks, sheets, skipped, ...gradesOf(tasks, posed.value, sheets, []) } });
+  study.store.setState({ graded: { title, tasks, sheets, skipped } });
+}
+
+/** Null if this version can no longer ask one of the tasks. */
+export function gradesIn({ tasks, sheets }: Pick<Graded, 'tasks' | 'sheets'>, library: Library): Grades | null {
+  const posed = tryEach(tasks, (task) => poseTask(task, library, ''));
+  return posed.ok ? gradesOf(tasks, posed.value, sheets, []) : null;
 }

@@ -207,7 +207,12 @@ function Assignments(): JSX.Element {
         assignment === null ? (
           []
         ) : (
-          <button key={key} type="button" className="study-link" onClick={() => show(store, { type: 'round', key })}>
+          <button
+            key={key}
+            type="button"
+            className="study-link study-assigned"
+            onClick={() => show(store, { type: 'round', key })}
+          >
             {t('study.assignment.state', {
               title: [assignment.title || t('study.assignment.untitled'), assignment.student]
                 .filter(Boolean)

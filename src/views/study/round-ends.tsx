@@ -103,7 +103,7 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
       <Student name={name} round={round} />
       <div className="study-onward">
         <button type="button" className="study-link" data-testid="study-sheet" onClick={() => showList(study.store)}>
-          {t('study.end.sheet')}
+          {t(assignment ? 'study.assignment.practise' : 'study.end.sheet')}
         </button>
         {assignment && (
           <button type="button" className="study-link" onClick={() => handOver(study, name, round)}>

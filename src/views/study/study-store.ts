@@ -2,9 +2,8 @@ import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Sentence } from '../../kernel/describe';
 import type { Memory } from '../../player/memory';
-import type { Answers, Task } from '../../study/assignment';
+import { answersSchema, assignmentSchema } from '../../study/assignment';
 import type { Exercise } from '../../study/exercise';
-import type { Grades } from '../../study/grades';
 import type { LiveExercise } from '../../study/live';
 import { joined, noProgress, type Progress, progressSchema } from '../../study/progress';
 import { topics } from '../../study/question';
@@ -17,6 +16,14 @@ const screenSchema = v.variant('type', [
 ]);
 export type Screen = v.InferOutput<typeof screenSchema>;
 
+/** The answers of a class that the teacher has opened, and the names of the files that do not belong to them. */
+const gradedSchema = v.object({
+  ...v.pick(assignmentSchema, ['title', 'tasks']).entries,
+  sheets: v.array(answersSchema),
+  skipped: v.array(v.string()),
+});
+export type Graded = v.InferOutput<typeof gradedSchema>;
+
 const deskSchema = v.object({
   screen: screenSchema,
   /** The list to which a round returns, and the topic to which the long one is limited. */
@@ -24,6 +31,7 @@ const deskSchema = v.object({
   topic: v.optional(v.nullable(v.picklist(topics)), null),
   /** The round of practice, and one for each assignment. */
   rounds: v.record(v.string(), roundSchema),
+  graded: v.optional(v.nullable(gradedSchema), null),
   /** The assignment that a teacher is making. */
   draft: v.object({
     title: v.string(),
@@ -35,14 +43,6 @@ const deskSchema = v.object({
 });
 type Desk = v.InferOutput<typeof deskSchema>;
 
-export interface Graded extends Grades {
-  readonly title: string;
-  readonly tasks: readonly Task[];
-  readonly sheets: readonly Answers[];
-  /** The names of the files that do not belong to this assignment. */
-  readonly skipped: readonly string[];
-}
-
 export interface StudyState extends Desk {
   readonly progress: Progress;
   /** A question about the user's own run. It covers the screen, and is not saved. */
@@ -51,8 +51,6 @@ export interface StudyState extends Desk {
   readonly filter: string;
   /** Whether the user has come back to a list from a round, and not through its tab. */
   readonly hasReturned: boolean;
-  /** The answers of a class that the teacher has opened. */
-  readonly graded: Graded | null;
   readonly notice: (Sentence & { readonly isError: boolean; readonly file?: string }) | null;
 }
 export type StudyStore = StoreApi<StudyState>;
@@ -62,6 +60,7 @@ export const practice = 'practice';
 const emptyDesk: Desk = {
   ...{ screen: { type: 'first' }, list: 'first', topic: null },
   rounds: {},
+  graded: null,
   draft: { title: '', questions: [], goal: '', hidden: '', seed: 0 },
 };
 
@@ -75,13 +74,13 @@ export function createStudyStore(memory: Memory): StudyStore {
       live: null,
       notice: null,
       filter: '',
-      graded: null,
       hasReturned: false,
     },
   }));
-  store.subscribe(({ progress, screen, list, topic, rounds, draft }, before) => {
-    if (screen !== before.screen || topic !== before.topic || rounds !== before.rounds || draft !== before.draft)
-      memory.write('study', JSON.stringify({ screen, list, topic, rounds, draft }));
+  store.subscribe(({ progress, screen, list, topic, rounds, graded, draft }, before) => {
+    const desk: Desk = { screen, list, topic, rounds, graded, draft };
+    if (Object.entries(desk).some(([key, value]) => value !== before[key as keyof Desk]))
+      memory.write('study', JSON.stringify(desk));
     if (progress === before.progress) return;
     // Another tab may have added attempts.
     const text = JSON.stringify({ ...joined(stored(), progress), interviewAt: progress.interviewAt });
