@@ -21,10 +21,17 @@ export function compiledCatalogues() {
       const part = found[1];
       if (part === undefined) return { code: compiled(code), map: null };
       const texts = compiled(code, (key) => part === 'all' || firstTexts.test(key) === (part === 'first'));
-      return { code: `export default ${texts};`, map: null, moduleType: 'js' };
+      return { code: part === 'first' ? `export default ${texts};` : apart(JSON.parse(texts)), map: null, moduleType: 'js' };
     },
   };
 }
+
+/**
+ * A module with all keys in one string and then all texts, because that compresses better.
+ * @type {(texts: object) => string}
+ */
+const apart = (texts) => `const texts = ${JSON.stringify(Object.values(texts))};
+export default Object.fromEntries(${JSON.stringify(Object.keys(texts).join('|'))}.split('|').map((key, i) => [key, texts[i]]));`;
 
 /**
  * The name of a chunk that contains texts, such as `zookeeper-en-later`; null for other chunks.
