@@ -10,7 +10,7 @@ import { about, claim, news } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
-import { contextOf, membersOf, stableOf, stateOf, termOf } from '../cluster';
+import { contextOf, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
 import { arrivalIn, type Event, unlessOff } from './event';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { say } from './say';
@@ -232,16 +232,31 @@ function byOldVote(world: World<Raft>, step: Event['step'], term: number): Parti
     : {};
 }
 
+/** A replaced leader that cannot hear of the new one. */
+export const cutOffLeader = (world: World<Raft>, id: ProcessId): Server | undefined =>
+  world.processes.find(
+    (each) =>
+      world.setup.rulesOff.length === 0 &&
+      each.status === 'up' &&
+      overviewOf(world).stale.includes(each.id) &&
+      !areLinked(world, each.id, id),
+  );
+
 export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
   const { voters, outgoing } = membersOf(world, id);
   const name = nameIn(world, id);
   const more = { about: about(id), chapter: say('chapter.leads', { name }), next: afterSuccess(world, id) };
   const terms = [say('term.block')];
+  const { term = 0 } = contextOf(processOf(world, id))?.stable ?? {};
+  const old = cutOffLeader(world, id);
+  if (old !== undefined) {
+    const because = say('because.twoLeaders', { old: nameIn(world, old.id), older: termOf(old) });
+    return claim(say('claim.leads', { name, term }), news, { ...more, because, terms, isKey: true });
+  }
   if (hasFirstEntry(world, id))
     return claim(say('claim.firstEntry', { name }), news, { ...more, because: say('because.firstEntry'), terms });
   const values = { need: majority(voters.length), count: voters.length };
   const because = outgoing.length > 0 ? unlessOff(world, 'leadsJoint') : unlessOff(world, 'leads', values);
-  const { term = 0 } = contextOf(processOf(world, id))?.stable ?? {};
   return claim(say('claim.leads', { name, term }), news, { ...more, because, terms, isKey: true });
 }
 

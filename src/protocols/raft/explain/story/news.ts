@@ -12,6 +12,7 @@ import { contextOf, newcomersOf, stateOf } from '../cluster';
 import { actClaim } from './act-claim';
 import { caughtUp, sendsLate, toldMissing } from './catch-up-claims';
 import {
+  cutOffLeader,
   hasFirstEntry,
   keptVote,
   refusedVote,
@@ -95,7 +96,7 @@ function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim |
   }
   const { actor } = event;
   const begins = savesFirstEntry(past, step) && overviewOf(world).leader?.id === actor && hasFirstEntry(world, actor);
-  return begins ? toldLeader(world, actor) : null;
+  return begins && !cutOffLeader(world, actor) ? toldLeader(world, actor) : null;
 }
 
 /** If one step does several things, the first of these is the news. */
@@ -236,6 +237,7 @@ function isOutdated(world: World<Raft>, { says: { id, values }, because }: Claim
     return leader === null || nameIn(world, leader.id) !== because.values.name;
   }
   const server = world.processes.find((each) => nameIn(world, each.id) === values.name);
+  if (because?.id === 'raft.story.because.twoLeaders' && !(server && cutOffLeader(world, server.id))) return true;
   const state = stateOf(server);
   switch (id) {
     case 'raft.story.claim.campaigns':

@@ -64,3 +64,8 @@ it('says that a candidate has found its leader, and not that the leader has won 
   const { ids } = told(...elected, ...missed, 'timer S3 electionTimeout in 0ms', 'run 60ms');
   expect(ids.slice(ids.lastIndexOf('raft.story.claim.campaigns'))[2]).toBe('raft.story.claim.followsAgain');
 });
+
+it('ends a split with the two servers that think they lead', () => {
+  const { claims } = told(...elected, 'isolate S1', 'timer S2 electionTimeout in 0ms', 'run 100ms');
+  expect(claims.at(-1)).toMatchObject({ says: { values: { name: 'S2' } }, because: { values: { old: 'S1' } } });
+});
