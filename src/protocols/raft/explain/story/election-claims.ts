@@ -69,7 +69,7 @@ export function toldCampaign(event: Event, term: number): Claim {
   return claim(say(last === undefined ? 'claim.campaigns' : 'claim.again', values), news, {
     ...{ ...more, chapter: say('chapter.campaign') },
     because:
-      (cause && ownList(world, actor, 'vain')) ??
+      (cause && membersOf(world, actor).outgoing.length === 0 ? ownList(world, actor, 'vain') : null) ??
       vain ??
       unprotected ??
       ownList(world, actor, 'able') ??

@@ -76,11 +76,11 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
 
 /** With a rule off, a run can lose even this entry. So the reader must have heard of its commit. */
 function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: number): Claim | null {
-  const have = disksWith(world, log, index).map((id) => nameIn(world, id));
-  if (world.setup.rulesOff.length === 0 || termAt(log, index - 1) === termAt(log, index) || have.length === 0)
-    return null;
+  const disks = disksWith(world, log, index);
+  const isSafe = areEnough(overviewOf(world).members, disks);
+  if (world.setup.rulesOff.length === 0 || termAt(log, index - 1) === termAt(log, index) || !isSafe) return null;
   return claim(say('claim.ownCommit', { name: nameIn(world, leader), term: termAt(log, index) }), news, {
-    ...{ because: say('because.ownCommit', { have }), about: about(leader), isKey: true },
+    ...{ because: say('because.ownCommit', { count: disks.length }), about: about(leader), isKey: true },
   });
 }
 

@@ -205,6 +205,8 @@ export function aboutRemoved(world: World<Raft>): WhatIf | null {
   );
   const removal = committed.log?.memberships.findLast(({ index }) => index <= committed.index);
   if (gone === undefined || !committed.log || !removal || everyone(removal.members).includes(gone.id)) return null;
+  // With pre-vote, it only asks, and its term never rises.
+  if (world.setup.config.preVote) return null;
   const name = nameIn(world, gone.id);
   if (termOf(gone) <= (termAt(committed.log, removal.index) ?? committed.log.base.term))
     return { asks: say('ask.timesOut', { name }), commands: [`timer ${name} electionTimeout in 0ms`] };

@@ -63,11 +63,16 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
       contextOf(world, leader)?.role.type === 'leader' &&
       contextOf(world, leader)?.stable.term === term,
   ),
-  'raft.story.claim.ownCommit': inWorld((world, { name, term, have }) => {
-    const own = contextOf(world, name);
-    const index = own?.commitIndex ?? 0;
-    const logs = [own?.stable.log, ...(have as readonly string[]).map((each) => named(world, each)?.disk.stable.log)];
-    return logs.every((log) => log !== undefined && (index <= log.base.index || termAt(log, index) === term));
+  'raft.story.because.twoLeaders': inWorld(
+    (world, { old, older, term }) =>
+      contextOf(world, old)?.role.type === 'leader' &&
+      contextOf(world, old)?.stable.term === older &&
+      Number(older) < Number(term),
+  ),
+  'raft.story.claim.ownCommit': inWorld((world, { name, term, count }) => {
+    const index = contextOf(world, name)?.commitIndex ?? 0;
+    const logs = world.processes.map(({ disk }) => disk.stable.log);
+    return logs.filter((log) => index <= log.base.index || termAt(log, index) === term).length >= Number(count);
   }),
   'raft.story.because.oldVote': inWorld(
     ({ setup }, { old, term }) => setup.rulesOff.includes('votes-of-this-term') && Number(old) < Number(term),
