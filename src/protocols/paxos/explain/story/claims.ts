@@ -139,7 +139,7 @@ function brokenPromise(past: PaxosPast, { process, facts: { ballot = 0 }, step }
   });
   const promised = (arrival && contextOf(processOf(worldAt(past, arrival.index - 1), process))?.stable.promised) ?? 0;
   return promised > Number(ballot)
-    ? claimOf('breaksPromise', process, { name: nameIn(past, process), ballot, promised })
+    ? claimOf('breaksPromise', process, { name: nameIn(past, process), ballot, promised }, { isKey: true })
     : null;
 }
 
@@ -149,7 +149,12 @@ function goesBack(past: PaxosPast, { process, step }: Milestone): Claim | null {
   const { accepted, earlier } = processOf(worldAt(past, step), process)?.disk.stable ?? {};
   const newer = earlier?.at(-1);
   return accepted && newer && newer.ballot > accepted.ballot
-    ? claimOf('goesBack', process, { name: nameIn(past, process), newer: textOf(newer), older: textOf(accepted) })
+    ? claimOf(
+        'goesBack',
+        process,
+        { name: nameIn(past, process), newer: textOf(newer), older: textOf(accepted) },
+        { isKey: true },
+      )
     : null;
 }
 
