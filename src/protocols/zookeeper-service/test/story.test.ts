@@ -228,13 +228,13 @@ describe('the story in corner cases', () => {
 
 it('tells that an event waits for a slow watcher', () => {
   expect(shipped('watch-slow-callback').text).toMatch(
-    /will take 1000 ms.*The event for \/b has reached A, but must wait/s,
+    /will take 1000 ms.*so A has already heard of it.*The event for \/b has reached A, but must wait/s,
   );
 });
 
 it('says why two clients hold a lock after a delete by hand', () => {
   const line = 'A recipe lock\nrun settled\nB recipe lock\nrun settled\nA delete /lock/n-0000000000\nrun settled';
   expect(toldIn(`---\nservers: 3\n${clients}\n---\nrun settled\n${line}\n`).text).toContain(
-    'hold /lock at once. The lock program of A does not know',
+    'hold /lock at once. A does not know that its node',
   );
 });

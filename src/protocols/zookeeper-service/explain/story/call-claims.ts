@@ -21,7 +21,7 @@ import { inVainClaim, linesUpWithOthers, startedTogether } from './crowds';
 import { clientIn, type Event, lastBefore, reaches, told } from './event';
 import { blockedLineClaim, freeLockClaim, robbedHolder } from './lock-claims';
 import { failure, recipeIn, say } from './say';
-import { usedUpWatch } from './watch-claims';
+import { firedWatch, usedUpWatch } from './watch-claims';
 
 const shortValue = (value: unknown): string => clipped(withoutZeros(String(value ?? '')), 10);
 
@@ -161,7 +161,8 @@ export function replyClaim(event: Event, facts: Facts): Claim | null {
   const path = `${clientIn(event)?.options.chroot}${facts.path}`;
   const usedUp = call === 'setData' && request !== undefined ? usedUpWatch(event, path, request.at) : null;
   const because = call === 'delete' ? robbedHolder(event, path) : usedUp;
-  return because === null ? done : { ...done, because, isKey: true };
+  if (because !== null) return { ...done, because, isKey: true };
+  return { ...done, because: (way === 'write' && firedWatch(event, zxid)) || done.because };
 }
 
 /** A call that was still waiting for a connection ends with the same error as one that was sent. */

@@ -111,6 +111,12 @@ export function usedUpWatch(event: Event, path: string, askedAt: Instant): Sente
   return deaf === undefined ? null : say('because.usedUp', { other: nameIn(event.world, deaf.id) });
 }
 
+/** Names a client that has already heard of a write. Otherwise the answer to the write would hide that. */
+export function firedWatch(event: Event, zxid: unknown): Sentence | null {
+  const heard = lastBefore(event, (each) => isNodeEvent(each) && each.facts.zxid === zxid);
+  return heard ? say('because.fired', { other: nameIn(event.world, heard.process) }) : null;
+}
+
 /** What a client that has just reconnected will never hear of. */
 export function missedWhileAway(event: Event): Sentence | null {
   const client = clientIn(event);
