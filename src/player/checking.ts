@@ -43,10 +43,13 @@ interface Remembered {
 export const lastInquiry = createStore<Remembered | null>()(() => null);
 
 /** Opens the checker with a cluster, and with a rule that is off in it. */
-export function openCheck(player: PlayerStore, own: Setup<ProtocolTypes>, rule: RuleId | null): void {
+export const openCheck = (player: PlayerStore, own: Setup<ProtocolTypes>, rule: RuleId | null): void =>
+  openInquiry(player, { protocol: own.protocol, own, goal: null, rule });
+
+export function openInquiry(player: PlayerStore, inquiry: Inquiry): void {
   const { scenario, openDialog } = player.getState();
-  const dialog = rule === null ? checkDialogs.cluster : checkDialogs.rule;
-  lastInquiry.setState({ inquiry: { protocol: own.protocol, own, goal: null, rule }, dialog, scenarios: [scenario] });
+  const dialog = inquiry.rule === null ? checkDialogs.cluster : checkDialogs.rule;
+  lastInquiry.setState({ inquiry, dialog, scenarios: [scenario] });
   openDialog(dialog);
 }
 

@@ -185,10 +185,13 @@ function Found({
 
 function TurnItem({ act, results }: Turn): JSX.Element {
   const t = useWords();
-  const news = results.map((each) => t(each)).join(' ');
+  const news = results
+    .map((each) => t(each))
+    .join(' ')
+    .replaceAll('。 ', '。');
   if (act === null) return <li>{news}</li>;
   // A request ends with its command, and not with a full stop.
-  const done = t(act).replace(/\w$/, '$&.');
+  const done = t(act).replace(/\w$/, `$&${t('check.stop')}`);
   return (
     <li>
       {done} {news !== '' && <small>{t('check.then', { news })}</small>}

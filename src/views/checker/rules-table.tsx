@@ -2,7 +2,7 @@ import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Question } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
 import type { RuleId } from '../../kernel/protocol';
-import { lastInquiry, openCheck } from '../../player/checking';
+import { lastInquiry, openCheck, openInquiry } from '../../player/checking';
 import type { ScenarioSource } from '../../player/contract';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Chevron } from '../story/talk/chevron';
@@ -71,6 +71,7 @@ interface RowsProps {
 
 function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
   const t = useWords();
+  const player = usePlayerStore();
   const { entry, model } = subject;
   const rows = useMemo(() => rowsOf(subject), [subject]);
   const [reports, setReports] = useState<ReadonlyMap<Question, Report>>(new Map());
@@ -105,7 +106,14 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
             data-testid={`rule-${rule}`}
           >
             <th scope="row">
-              {t(ruleText(entry, rule))} <small>{bugs.join(', ')}</small>
+              <button
+                type="button"
+                title={t('check.show.rule')}
+                onClick={() => openInquiry(player, { protocol: entry.protocol.id, own: null, goal: null, rule })}
+              >
+                <span>{t(ruleText(entry, rule))}</span>
+              </button>{' '}
+              <small>{bugs.join(', ')}</small>
             </th>
             <td data-heading={t('check.table.without')}>
               {plan?.question ? (
