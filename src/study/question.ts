@@ -32,7 +32,7 @@ export interface Question {
   readonly place: Place;
   readonly topic: Topic;
   readonly kind: Kind;
-  /** Its place among the questions that a newcomer gets first. */
+  /** Up to 12, its place among the questions that a newcomer gets first. A larger number only puts it early in its topic. */
   readonly first: number | null;
   readonly covers: readonly string[];
   readonly vary: readonly Named[];

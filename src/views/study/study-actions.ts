@@ -8,22 +8,27 @@ import { type Answers, type Assignment, poseTask, taskId } from '../../study/ass
 import type { Exercise } from '../../study/exercise';
 import { liveExercise } from '../../study/live';
 import { type Attempt, roundOf, withAttempt } from '../../study/progress';
-import type { Question } from '../../study/question';
+import { type Question, topics } from '../../study/question';
 import { isAnswered, itemFor, questionOf, type Round, verdictsOf, withRepeat } from '../../study/round';
 import { isStartByHand } from '../open-and-play';
 import { changeRound, practice, type StudyState, show } from './study-store';
 import type { Study } from './use-study';
 
-/** The first twelve, then the others in the order of the sheet. */
+const shortList = 12;
+
+/** The first twelve, then the others in the order of the sheet. A topic begins with its basics. */
 export const inStudyOrder = (questions: readonly Question[]): readonly Question[] =>
-  questions.toSorted((a, b) => (a.first ?? 99) - (b.first ?? 99));
+  questions.toSorted((a, b) => placeOf(a) - placeOf(b));
+
+const placeOf = ({ first, topic }: Question): number =>
+  first !== null && first <= shortList ? first : 100 * (1 + topics.indexOf(topic)) + (first ?? 99);
 
 /** The questions that the user has chosen: the short list, a topic, or all. */
 export const chosenOf = (
   { list, topic }: Pick<StudyState, 'list' | 'topic'>,
   questions: readonly Question[],
 ): readonly Question[] =>
-  questions.filter((each) => (list === 'first' ? each.first !== null : each.topic === (topic ?? each.topic)));
+  questions.filter((each) => (list === 'first' ? placeOf(each) <= shortList : each.topic === (topic ?? each.topic)));
 
 /**
  * What follows a round. The user finishes the chosen questions first, and hears when the short list is done. The questions of this
