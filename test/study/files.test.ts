@@ -3,9 +3,11 @@ import { speechIn } from '../../src/cli/ask';
 import { noMemory } from '../../src/player/memory';
 import { reportOf, tableOf } from '../../src/study/grades';
 import { noProgress } from '../../src/study/progress';
+import type { Round } from '../../src/study/round';
 import { csvOf } from '../../src/views/export/csv-of';
 import { gradesIn, openData } from '../../src/views/study/files';
-import { createStudyStore, show } from '../../src/views/study/study-store';
+import { beginAs, beginAssignment, handOver } from '../../src/views/study/study-actions';
+import { changeRound, createStudyStore, show } from '../../src/views/study/study-store';
 import type { Study } from '../../src/views/study/use-study';
 import { library } from './fixture';
 
@@ -75,4 +77,21 @@ it.each([
   [['{"format": "ensemble-assignment", "title": "", "tasks": [{"id": "a"}]}'], { id: 'study.grade.noAnswers' }],
 ])('shows no grades for files that do not fit, and says why: %#', async (texts, notice) => {
   expect(await opened(...texts)).toMatchObject({ graded: null, notice });
+});
+
+it('gives a student who returns to a shared device the first answers back', () => {
+  const study = { store: createStudyStore(noMemory) } as Study;
+  const roundNow = () => {
+    const { screen, rounds } = study.store.getState();
+    const key = 'key' in screen ? screen.key : '';
+    return [key, rounds[key] as Round] as const;
+  };
+  beginAssignment(study, { format: 'ensemble-assignment', title: '', tasks: [{ id: 'a/1' }] });
+  const [key, round] = roundNow();
+  const done = { assignment: { title: '', student: 'Ann' }, position: 1 };
+  changeRound(study.store, key, { ...round, ...done });
+  handOver(study, ...roundNow());
+  expect(roundNow()[1].position).toBe(-1);
+  beginAs(study.store, key, { ...round, assignment: done.assignment });
+  expect(roundNow()[1]).toMatchObject(done);
 });

@@ -4,7 +4,7 @@ import { textsOf } from '../../study/question';
 import { questionOf, triesIn } from '../../study/round';
 import { saveData } from './files';
 import type { RoundProps } from './round-view';
-import { answersOf, beginPractice, handOver, sequelOf } from './study-actions';
+import { answersOf, beginAs, beginPractice, handOver, sequelOf } from './study-actions';
 import { changeRound, showList } from './study-store';
 import { useSay, useStudy } from './use-study';
 
@@ -17,7 +17,7 @@ export function RoundStart({ name, round }: RoundProps): JSX.Element {
       className="study-paper"
       onSubmit={(event) => {
         event.preventDefault();
-        changeRound(store, name, { ...round, position: 0 });
+        beginAs(store, name, round);
       }}
     >
       <h1>{round.assignment?.title || t('study.assignment.untitled')}</h1>

@@ -101,10 +101,26 @@ export function beginAssignment({ store }: Study, { title, tasks }: Assignment):
 }
 
 /** Another student takes over the device. The answers so far stay in the list of assignments. */
-export function handOver({ store }: Pick<Study, 'store'>, key: string, round: Round): void {
-  changeRound(store, `${Object.keys(store.getState().rounds).length} ${key}`, round);
+export function handOver({ store }: Pick<Study, 'store'>, name: string, round: Round): void {
+  // A round that was put aside has a number before the key of its assignment.
+  const key = name.replace(/^\d+ /, '');
+  const { rounds } = store.getState();
+  if (key !== name && (rounds[key]?.position ?? -1) < 0) return show(store, { type: 'round', key });
+  changeRound(store, `${Object.keys(rounds).length} ${key}`, rounds[key] ?? round);
   const items = round.items.map(({ id, scenario }) => ({ ...itemFor(id), scenario }));
   changeRound(store, key, { assignment: { title: round.assignment?.title ?? '', student: '' }, items, position: -1 });
+  show(store, { type: 'round', key });
+}
+
+/** A student who has already answered on this device gets those answers back, because the first ones count. */
+export function beginAs(store: Study['store'], key: string, round: Round): void {
+  const student = round.assignment?.student.trim();
+  const [earlier] =
+    Object.entries(store.getState().rounds).find(
+      ([each, { assignment }]) => each.endsWith(` ${key}`) && student && assignment?.student.trim() === student,
+    ) ?? [];
+  if (earlier === undefined) changeRound(store, key, { ...round, position: 0 });
+  else show(store, { type: 'round', key: earlier });
 }
 
 export const answersOf = ({ assignment, items }: Round): Answers => ({
