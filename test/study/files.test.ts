@@ -22,7 +22,7 @@ async function afterBatches(...batches: readonly (readonly string[])[]) {
   for (const each of batches) {
     store = createStudyStore(memory);
     const study = { ...library, store } as unknown as Study;
-    show(store, { type: 'teacher' });
+    if (store.getState().graded === null) show(store, { type: 'teacher' });
     await openData(
       study,
       each.map((text, i) => new File([text], `${i}.json`)),

@@ -6,7 +6,7 @@ import { csvOf } from '../export/csv-of';
 import { saveFile } from '../export/save-file';
 import { fileName, gradesIn } from './files';
 import { OpenFiles } from './open-files';
-import type { Graded } from './study-store';
+import { type Graded, show } from './study-store';
 import { useSay, useSpeech, useStudy } from './use-study';
 
 /** The marks of a class, and for each task the mistakes that the teacher should go through. */
@@ -31,6 +31,9 @@ export function ClassReport({ graded }: { readonly graded: Graded }): JSX.Elemen
         <OpenFiles label={t('study.grade.add')} />
         <button type="button" className="study-link" onClick={save}>
           {t('study.grade.save')}
+        </button>
+        <button type="button" className="study-link" onClick={() => show(study.store, { type: 'teacher' })}>
+          {t('study.grade.back')}
         </button>
         <button type="button" className="study-link" onClick={() => study.store.setState({ graded: null })}>
           {t('study.grade.close')}

@@ -43,7 +43,7 @@ async function readFile(file: File, wanted: keyof typeof schemas) {
 /** Grades the answers of a class, opens an assignment, or adds the progress of other devices to that of this one. */
 export async function openData(study: Study, files: readonly File[]): Promise<void> {
   const { store } = study;
-  const isGrading = store.getState().screen.type === 'teacher';
+  const isGrading = ['teacher', 'grades'].includes(store.getState().screen.type);
   const opened = await Promise.all(
     files.map(async (file) => ({ file: file.name, read: await readFile(file, isGrading ? 'answers' : 'progress') })),
   );
@@ -74,15 +74,17 @@ const isFor = (tasks: readonly Task[], sheet: Answers | null | undefined): boole
   sheet?.answers.length === tasks.length && sheet.answers.every(({ id }, i) => id === tasks[i]?.id);
 
 /**
- * Late files join the open class. Without one, the questions are those that most students have answered. Only a goal of the teacher
+ * Late files join their class. For a new class, the questions are those that most students have answered. Only a goal of the teacher
  * needs the file of the assignment.
  */
 function grade(study: Study, opened: readonly Opened[], assignment: Assignment | undefined): void {
-  show(study.store, { type: 'teacher' });
-  const earlier = study.store.getState().graded;
+  const { graded, screen } = study.store.getState();
+  if (screen.type !== 'grades') show(study.store, { type: 'teacher' });
   const sent = opened.map(({ file, read }) =>
     read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : null,
   );
+  const isSame = screen.type === 'grades' || sent.some((sheet) => graded && isFor(graded.tasks, sheet));
+  const earlier = isSame ? graded : null;
   // A file that was sent twice is still one student.
   const each = [...(earlier?.sheets ?? []), ...sent.flatMap((sheet) => sheet ?? [])];
   const all = [...new Map(each.map((sheet) => [JSON.stringify(sheet), sheet])).values()];
@@ -97,9 +99,10 @@ function grade(study: Study, opened: readonly Opened[], assignment: Assignment |
   );
   const sheets = answering(tasks).toSorted((a, b) => a.name.localeCompare(b.name));
   if (sheets.length === 0) return refuse(study, { id: 'study.grade.skipped', values: { files } });
-  const title = assignment?.title || earlier?.title || sheets.find((sheet) => sheet.title)?.title || '';
+  const title = (earlier ?? assignment)?.title || sheets.find((sheet) => sheet.title)?.title || '';
   const skipped = [...new Set([...(earlier?.skipped ?? []), ...files])];
   study.store.setState({ graded: { title, tasks, sheets, skipped } });
+  show(study.store, { type: 'grades' });
 }
 
 /** Null if this version can no longer ask one of the tasks. */

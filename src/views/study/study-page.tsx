@@ -80,7 +80,8 @@ function Shown(): JSX.Element {
   if (live !== null) return <LiveView key={live.asked.length} {...live} />;
   if (screen.type === 'round' && round) return <RoundView name={key} round={round} />;
   if (screen.type === 'page' && page) return <BackgroundPage page={page} />;
-  if (screen.type === 'teacher') return graded ? <ClassReport graded={graded} /> : <Teacher />;
+  if (screen.type === 'grades' && graded) return <ClassReport graded={graded} />;
+  if (screen.type === 'teacher' || screen.type === 'grades') return <Teacher />;
   return screen.type === 'background' ? (
     <BackgroundList />
   ) : (
@@ -111,7 +112,11 @@ function Head(): JSX.Element {
             key={type}
             type="button"
             data-testid={`study-tab-${type}`}
-            aria-current={type === (present === 'page' ? 'background' : present) ? 'page' : undefined}
+            aria-current={
+              type === (present === 'page' ? 'background' : present === 'grades' ? 'teacher' : present)
+                ? 'page'
+                : undefined
+            }
             onClick={() => show(store, { type })}
           >
             {t(`study.tab.${type}`)}

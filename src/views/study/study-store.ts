@@ -11,7 +11,7 @@ import { readData } from '../../study/read-json';
 import { type Given, type Round, roundSchema } from '../../study/round';
 
 const screenSchema = v.variant('type', [
-  v.object({ type: v.picklist(['first', 'all', 'background', 'teacher']) }),
+  v.object({ type: v.picklist(['first', 'all', 'background', 'teacher', 'grades']) }),
   v.object({ type: v.picklist(['round', 'page']), key: v.string() }),
 ]);
 export type Screen = v.InferOutput<typeof screenSchema>;

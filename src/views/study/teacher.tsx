@@ -19,7 +19,7 @@ import { OpenFiles } from './open-files';
 import { PrintedSheet } from './printed-sheet';
 import { KindTag } from './question-sheet';
 import { beginAssignment } from './study-actions';
-import type { StudyState } from './study-store';
+import { type StudyState, show } from './study-store';
 import { useSay, useStudy, useStudyState } from './use-study';
 
 type Draft = StudyState['draft'];
@@ -29,6 +29,7 @@ export function Teacher(): JSX.Element {
   const t = useWords();
   const study = useStudy();
   const draft = useStudyState((state) => state.draft);
+  const hasGrades = useStudyState(({ graded }) => graded !== null);
   const change = (changes: Partial<Draft>): void => study.store.setState({ draft: { ...draft, ...changes } });
   const scenario = draft.goal === '' && draft.hidden === '' ? null : goalScenario(study.main.getState(), draft);
   const goal = useMemo(() => (scenario === null ? null : poseGoal(scenario, study.entries, '')), [scenario, study]);
@@ -40,6 +41,15 @@ export function Teacher(): JSX.Element {
       <p className="study-lead">{t('study.teacher.about')}</p>
       <p className="study-grades">
         <OpenFiles label={t('study.teacher.grade')} />
+        {hasGrades && (
+          <button
+            type="button"
+            className="study-link study-assigned"
+            onClick={() => show(study.store, { type: 'grades' })}
+          >
+            {t('study.grade.open')}
+          </button>
+        )}
       </p>
       <Choice chosen={draft.questions} choose={(questions) => change({ questions })} />
       <div>
