@@ -46,7 +46,7 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   expect(await violationsIn(page)).toEqual([]);
   await page.getByRole('button', { name: 'To the question sheet' }).click();
   const entry = page.getByTestId('question-who-leads');
-  await expect(entry).toContainText(/now.*understood/);
+  await expect(entry).toContainText(/nowseen/);
   expect(await violationsIn(page)).toEqual([]);
   const file = await saved(page, 'study-save');
   await page.evaluate(() => localStorage.clear());
@@ -57,7 +57,7 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   await toEnd(page);
   await expect(leaders(page)).toHaveAttribute('data-process', 'S3');
   await page.goBack();
-  await expect(entry).toContainText('understood');
+  await expect(entry).toHaveAttribute('data-mark', 'understood');
 });
 
 test('a student reaches the hidden goal of an assignment, and the teacher grades the saved commands', async ({
