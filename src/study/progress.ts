@@ -92,3 +92,9 @@ export function roundOf(progress: Progress, questions: readonly string[], now: n
   const fresh = known.filter(({ dueAt }) => dueAt === null);
   return [...due.toSorted((a, b) => a.dueAt - b.dueAt), ...fresh].slice(0, roundLength).map(({ id }) => id);
 }
+
+/** When the next of these questions becomes due. Null if none is waiting. */
+export function nextDue(progress: Progress, questions: readonly string[], now: number): number | null {
+  const ahead = questions.flatMap((id) => standingOf(progress, id).dueAt ?? []).filter((at) => at > now);
+  return ahead.length === 0 ? null : Math.min(...ahead);
+}

@@ -1,7 +1,7 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { findIn } from '../../study/find';
-import { day, type Standing, standingOf } from '../../study/progress';
+import { day, nextDue, type Standing, standingOf } from '../../study/progress';
 import { type Question, textsOf, topics } from '../../study/question';
 import { questionOf } from '../../study/round';
 import { PageList } from './background-view';
@@ -19,6 +19,7 @@ import {
 } from './study-actions';
 import { show } from './study-store';
 import { type Study, useSay, useStudy, useStudyState } from './use-study';
+import { useWhen } from './use-when';
 
 /** A prediction and its explanation take about this long. */
 const minutesEach = 2;
@@ -36,8 +37,11 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const questions = isAll ? topics.flatMap((each) => chosen.filter((question) => question.topic === each)) : chosen;
   const standings = questions.map(({ id }) => standingOf(progress, id));
   const due = standings.filter(({ dueAt }) => dueAt !== null && dueAt <= study.now()).length;
-  const hours = Math.ceil(
-    (Math.min(...standings.map(({ dueAt }) => dueAt ?? Number.POSITIVE_INFINITY)) - study.now()) / (day / 24),
+  const when = useWhen();
+  const next = nextDue(
+    progress,
+    questions.map(({ id }) => id),
+    study.now(),
   );
   const isNew = standings.every(({ mark }) => mark === 'unseen');
   const round = nextRound(study, questions);
@@ -64,7 +68,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
         {t(`study.sheet.${isNew ? 'how' : explained === 0 && count > 0 ? 'untold' : 'due'}`, {
           due,
           count,
-          hours: hours < 24 ? hours : 0,
+          when: next === null ? 'never' : when(next),
         })}
       </p>
       {(isOpen || round.length > 0) && (
@@ -152,6 +156,7 @@ function Row({ question, standing: { attempts, mark, dueAt }, isFirst }: RowProp
   const t = useWords();
   const study = useStudy();
   const title = useSay()(textsOf(question, 'title') ?? []);
+  const when = useWhen();
   const days = dueAt === null ? null : (dueAt - study.now()) / day;
   return (
     <div
@@ -171,9 +176,7 @@ function Row({ question, standing: { attempts, mark, dueAt }, isFirst }: RowProp
         ) : (
           <>
             <i style={{ width: lengthOf(days) }} />
-            {days < 1
-              ? t('study.sheet.hours', { hours: Math.ceil(days * 24) })
-              : t('study.sheet.days', { days: Math.ceil(days) })}
+            {t('study.sheet.days', { when: when(dueAt ?? 0) })}
           </>
         )}
       </span>

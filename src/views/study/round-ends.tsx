@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { nextDue } from '../../study/progress';
 import { textsOf } from '../../study/question';
 import { questionOf, triesIn } from '../../study/round';
 import { saveData } from './files';
@@ -7,6 +8,7 @@ import type { RoundProps } from './round-view';
 import { answersOf, beginAs, beginPractice, handOver, sequelOf } from './study-actions';
 import { changeRound, showList } from './study-store';
 import { useSay, useStudy } from './use-study';
+import { useWhen } from './use-when';
 
 /** Before an assignment. */
 export function RoundStart({ name, round }: RoundProps): JSX.Element {
@@ -67,6 +69,8 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
   const right = tries.filter((each) => each.at(-1)?.result?.isRight);
   const { next, isBeyond } = sequelOf(study);
   const [suggested] = next;
+  const when = useWhen();
+  const due = nextDue(study.store.getState().progress, round.items.map(questionOf), study.now());
   return (
     <div className="study-paper">
       <h1 data-testid="study-claim">
@@ -77,6 +81,7 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
         })}
       </h1>
       <p className="study-lead">
+        {!assignment && due !== null && t('study.end.again', { when: when(due) })}{' '}
         {assignment
           ? t('study.assignment.send')
           : suggested

@@ -3,7 +3,7 @@ import { useWords } from '../../i18n/use-words';
 import { problemText } from '../../scenario/transcript';
 import { poseTask, taskId } from '../../study/assignment';
 import type { Exercise } from '../../study/exercise';
-import { day, standingOf } from '../../study/progress';
+import { standingOf } from '../../study/progress';
 import { type Item, itemFor, questionOf, type Round } from '../../study/round';
 import { protocolNameIn } from '../story/talk/protocol-name';
 import { ExerciseView } from './exercise-view';
@@ -11,7 +11,8 @@ import { Explain } from './explain';
 import { RoundEnd, RoundStart } from './round-ends';
 import { answer, askAboutRun, otherSeed, record } from './study-actions';
 import { changeRound, type StudyState } from './study-store';
-import { useSpeech, useStudy, useStudyState } from './use-study';
+import { useStudy, useStudyState } from './use-study';
+import { useWhen } from './use-when';
 
 export interface RoundProps {
   readonly name: string;
@@ -156,14 +157,11 @@ function Dots({ items, position }: Pick<Round, 'items' | 'position'>): JSX.Eleme
 /** When the user last missed this question, or when it comes back. */
 function Return({ item, round }: { readonly item: Item; readonly round: Round }): JSX.Element | null {
   const t = useWords();
-  const { language } = useSpeech();
-  const now = useStudy().now();
+  const when = useWhen();
   const { attempts, dueAt } = standingOf(
     useStudyState((state) => state.progress),
     questionOf(item),
   );
-  const when = (at: number): string =>
-    new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(Math.round((at - now) / day), 'day');
   const last = attempts.at(-1);
   if (last === undefined || dueAt === null || round.assignment !== null) return null;
   const isRepeated = round.items.slice(round.position + 1).some((other) => questionOf(other) === questionOf(item));
