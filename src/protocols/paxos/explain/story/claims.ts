@@ -170,12 +170,14 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
       const chosen = chosenIn(past);
       const broken = brokenPromise(past, reached) ?? goesBack(past, reached);
       if (chosen?.step !== step) return broken;
-      return claimOf(
+      const told = claimOf(
         'chosen',
         process,
         { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
-        { about: about(...chosen.by), ...(broken && { because: broken.says }) },
+        { about: about(...chosen.by) },
       );
+      // If a broken rule has decided it, that is the news.
+      return broken === null ? told : { ...told, says: broken.says, because: told.says, isKey: true };
     }
     case 'learned': {
       const next = another(past, process);
