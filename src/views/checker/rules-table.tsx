@@ -111,7 +111,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
                 title={t('check.show.rule')}
                 onClick={() => openInquiry(player, { protocol: entry.protocol.id, own: null, goal: null, rule })}
               >
-                <span>{t(ruleText(entry, rule))}</span>
+                {t(ruleText(entry, rule))} <Chevron />
               </button>{' '}
               <small>{bugs.join(', ')}</small>
             </th>
