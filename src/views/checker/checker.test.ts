@@ -301,3 +301,11 @@ it('says the danger of each switch in a text that needs no values', () => {
   );
   expect(texts.filter((text) => text.includes('⚠'))).toEqual([]);
 });
+
+it('assumes no setting that the rules forbid once they are all on', () => {
+  const { subject, inquiry } = clusterOf('paxos', {});
+  const assumed = [false, true].map(
+    (hasAllRules) => planned(subject, { ...inquiry, rule: 'quorums-meet', hasAllRules }).prepared,
+  );
+  expect(assumed.map((each) => 'quorums' in each)).toEqual([true, false]);
+});

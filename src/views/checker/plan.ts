@@ -50,7 +50,8 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const numbers = Object.entries({ ...model.small, ...usual.fields }).filter(([key]) => model.small[key]);
   const sizes = { ...Object.fromEntries(numbers.filter(isSize)), ...inquiry.sizes };
   const asked = isOwn ? own : small({ entry, model }, inquiry, { ...usual.fields, ...sizes });
-  const setup = asked !== null && inquiry.hasAllRules ? withAllRules(entry, asked) : asked;
+  const { setup, forbidden } =
+    asked !== null && inquiry.hasAllRules ? withAllRules(entry, asked) : { setup: asked, forbidden: [] };
   const isSettled = inquiry.isSettled ?? usual.isSettled ?? false;
   const growth = { ...usual.bounds?.growth, ...inquiry.bounds?.growth };
   // An opening names processes and waits for their messages, so it fits only its own cluster.
@@ -74,19 +75,23 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     hasOpening: opening.length > 0,
     isLarge: setup !== null && setup.processes.length > reach,
     /** The settings and disks that were chosen for this rule. */
-    prepared: Object.fromEntries(Object.entries(usual.fields ?? {}).filter(([key]) => !isOwn && !(key in sizes))),
+    prepared: Object.fromEntries(
+      Object.entries(usual.fields ?? {}).filter(
+        ([key]) => !isOwn && !(key in sizes) && !forbidden.some((each) => each === key),
+      ),
+    ),
   };
 }
 
 /** A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it. */
-function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>): Setup<Any> | null {
+function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
   const fields = asRead(dialect.writeSetup({ ...setup, rulesOff: [] }));
   const first = dialect.readSetup(fields);
   const forbidden = first.ok ? [] : first.problems.map(({ path }) => path[0]);
   const read = dialect.readSetup(
     Object.fromEntries(Object.entries(fields).filter(([key]) => !forbidden.includes(key))),
   );
-  return read.ok ? read.value : null;
+  return { setup: read.ok ? read.value : null, forbidden };
 }
 
 const isSize = (field: readonly [string, unknown]): field is [string, number] => typeof field[1] === 'number';
