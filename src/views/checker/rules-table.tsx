@@ -111,7 +111,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
                 title={t('check.show.rule')}
                 onClick={() => openInquiry(player, { protocol: entry.protocol.id, own: null, goal: null, rule })}
               >
-                {t(ruleText(entry, rule))} <Chevron />
+                {t(ruleText(entry, rule))}
               </button>{' '}
               <small>{bugs.join(', ')}</small>
             </th>
