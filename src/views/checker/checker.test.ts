@@ -309,3 +309,8 @@ it('assumes no setting that the rules forbid once they are all on', () => {
   );
   expect(assumed.map((each) => 'quorums' in each)).toEqual([true, false]);
 });
+
+it('searches at once in the cluster for a rule about quorums', () => {
+  const { subject, inquiry } = clusterOf('paxos', {});
+  expect(planned(subject, { ...inquiry, rule: 'quorums-meet' }).isLarge).toBe(false);
+});

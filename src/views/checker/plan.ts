@@ -44,7 +44,7 @@ export type Planned = ReturnType<typeof planned>;
 export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const { own, goal, rule } = inquiry;
   const usual = usualPlan(model, inquiry);
-  const reach = reachOf({ entry, model }, usual);
+  const reach = reachOf({ entry, model }, usual, rule);
   const isOwnLarge = own !== null && own.processes.length > reach;
   const isOwn = own !== null && (inquiry.isOwn ?? (rule === null && !isOwnLarge));
   const numbers = Object.entries({ ...model.small, ...usual.fields }).filter(([key]) => model.small[key]);
@@ -111,8 +111,9 @@ function usualPlan(model: Model, { goal, rule, own }: Inquiry): Plan<Any> {
 const isPlain = ({ fields, opening, goal }: Plan<Any>): boolean => !fields && !opening && !goal;
 
 /** The most processes with which a search usually ends. Without counters, a protocol has far fewer runs. */
-export function reachOf({ entry, model }: Subject, plan: Plan<Any> = {}): number {
-  const read = smallSetup(entry, model, plan, []);
+export function reachOf({ entry, model }: Subject, plan: Plan<Any> = {}, rule: string | null = null): number {
+  // The plan for a rule can have settings that only its absence allows.
+  const read = smallSetup(entry, model, plan, rule === null ? [] : [rule]);
   return (read.ok ? read.value.processes.length : 0) + (model.counters === undefined ? 2 : 0);
 }
 
