@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { cutScenario } from '../src/scenario/front-matter';
 import { compiled } from './vite-catalogues.mjs';
-import { moduleOf } from './vite-scenarios.mjs';
+import { moduleOf, studyModule } from './vite-scenarios.mjs';
 
 describe('a scenario as a module', () => {
   it('contains its front matter as text, and its lines without comments', () => {
@@ -12,6 +12,17 @@ describe('a scenario as a module', () => {
       firstLine: 5,
       lines: ['note "x"', '', 'run 1s', ''],
     });
+  });
+
+  it('has the same parts in the module of the study mode, which keeps the languages apart', async () => {
+    const cuts = ['a', 'b'].map((name) =>
+      cutScenario({ file: name, text: `---\ntopic: ${name}\n---\n[en]\nask: ${name}?\n\n[zh-CN]\nask: 甲${name}\n` }),
+    );
+    const run = async (code: string) => (await import(`data:text/javascript,${encodeURIComponent(code)}`)).default;
+    const code = studyModule(['a', 'b'], cuts);
+    const [a, b] = await Promise.all(cuts.map((cut) => run(moduleOf(cut))));
+    expect(await run(code)).toEqual({ a, b });
+    expect(code).toMatch(/ask: b\?.*甲a/s);
   });
 
   it('fails with the place of a mistake in the front matter', () => {

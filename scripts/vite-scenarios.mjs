@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { runnerImport } from 'vite';
 
@@ -8,10 +8,13 @@ import { runnerImport } from 'vite';
 /** @typedef {{ readonly entries: readonly import('../src/kernel/entry').ProtocolEntry[] }} Entries */
 
 const scenario = /^(.*\.txt)\?(parts|recording)$/;
+const studyFiles = 'virtual:study-files';
+const protocols = fileURLToPath(new URL('../src/protocols', import.meta.url));
 
 /**
  * Turns `story.txt?parts` into a module with the parsed front matter and the lines of the scenario. `story.txt?recording`
  * also has what the scenario did, so that the first picture needs neither the scenario language nor a second run.
+ * `virtual:study-files` has the parts of all questions and background pages.
  * @type {() => import('vite').Plugin}
  */
 export function scenarioParts() {
@@ -20,15 +23,24 @@ export function scenarioParts() {
   return {
     name: 'scenario-parts',
     enforce: 'pre',
+    resolveId: (id) => (id === studyFiles ? `\0${id}` : null),
     async load(id) {
+      const cut = async (/** @type {string} */ path) => {
+        this.addWatchFile(path);
+        reader ??= load('../src/scenario/front-matter.ts');
+        return (await reader).cutScenario({ file: basename(path), text: readFileSync(path, 'utf8') });
+      };
+      if (id === `\0${studyFiles}`) {
+        const files = readdirSync(protocols, { recursive: true, encoding: 'utf8' })
+          .map((file) => file.replaceAll(sep, '/'))
+          .filter((file) => /^[^/]+\/(?:questions|background)\/[^/]+\.txt$/.test(file))
+          .sort();
+        return studyModule(files, await Promise.all(files.map((file) => cut(join(protocols, file)))));
+      }
       const [, path, wanted] = scenario.exec(id) ?? [];
       if (path === undefined) return null;
       if (wanted === 'recording' && basename(path, '.txt') !== (await firstScenario())) return 'export {};';
-      this.addWatchFile(path);
-      reader ??= load('../src/scenario/front-matter.ts');
-      const { cutScenario } = await reader;
-      const cut = cutScenario({ file: basename(path), text: readFileSync(path, 'utf8') });
-      return wanted === 'parts' ? moduleOf(cut) : recordingModule(path, cut);
+      return wanted === 'parts' ? moduleOf(await cut(path)) : recordingModule(path, await cut(path));
     },
   };
 }
@@ -53,13 +65,30 @@ async function load(path) {
  * The code of the module. The build fails if the front matter has a mistake.
  * @type {(cut: import('../src/scenario/cut').Cut) => string}
  */
-export const moduleOf = (cut) => {
+export const moduleOf = (cut) => `export default ${JSON.stringify(shownOf(cut))};`;
+
+/**
+ * The code of a module with the parts of these files, by their paths. It has all front matter first, then all English, and
+ * then the other languages, because similar texts compress better if they are close.
+ * @type {(files: readonly string[], cuts: readonly import('../src/scenario/cut').Cut[]) => string}
+ */
+export function studyModule(files, cuts) {
+  const all = cuts.map(shownOf);
+  const sections = all.map(({ lines }) => lines.join('\n').split(/^(?=\[(?!en\])[\w-]+\]$)/m));
+  return `const heads = ${JSON.stringify(all.map(({ lines: _, ...head }) => head))};
+const english = ${JSON.stringify(sections.map(([first]) => first))};
+const others = ${JSON.stringify(sections.map(([, ...rest]) => rest.join('')))};
+const entry = (file, i) => [file, { ...heads[i], lines: (english[i] + others[i]).split('\\n') }];
+export default Object.fromEntries(${JSON.stringify(files)}.map(entry));`;
+}
+
+/** @type {(cut: import('../src/scenario/cut').Cut) => import('../src/scenario/parts').Parts} */
+function shownOf(cut) {
   const { fields, lines, ...parts } = partsOf(cut);
   // What a scenario covers is for tests, and a comment is for authors. An empty line keeps the numbers of the others.
   const { covers: _, ...shown } = fields;
-  const commands = lines.map((line) => line.replace(/^#.*/, ''));
-  return `export default ${JSON.stringify({ fields: shown, ...parts, lines: commands })};`;
-};
+  return { fields: shown, ...parts, lines: lines.map((line) => line.replace(/^#.*/, '')) };
+}
 
 /** @type {(cut: import('../src/scenario/cut').Cut) => import('../src/scenario/parts').Parts} */
 function partsOf(cut) {

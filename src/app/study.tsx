@@ -1,10 +1,10 @@
+import files from 'virtual:study-files';
 import type { JSX } from 'react';
 import { assert } from '../kernel/assert';
 import type { Registry } from '../player/contract';
 import { memoryOver } from '../player/memory';
 import { player } from '../player/player';
 import { packages } from '../protocols/packages';
-import type { Parts } from '../scenario/parts';
 import type { CutSource } from '../scenario/script';
 import { readBackground } from '../study/background';
 import type { Tried } from '../study/mistake';
@@ -15,24 +15,11 @@ import type { Study } from '../views/study/use-study';
 import { browserClock } from './browser-clock';
 import { partsOf } from './protocol-parts';
 
-type Files = Readonly<Record<string, Parts>>;
-
-const questions: Files = import.meta.glob('../protocols/*/questions/*.txt', {
-  query: '?parts',
-  import: 'default',
-  eager: true,
-});
-const pages: Files = import.meta.glob('../protocols/*/background/*.txt', {
-  query: '?parts',
-  import: 'default',
-  eager: true,
-});
-
 /** In the order of the course. */
-const readAll = <T,>(files: Files, read: (source: CutSource) => Tried<T>): readonly T[] =>
+const readAll = <T,>(folder: string, read: (source: CutSource) => Tried<T>): readonly T[] =>
   packages.flatMap(({ name }) =>
     Object.entries(files)
-      .filter(([file]) => file.split('/')[2] === name)
+      .filter(([file]) => file.startsWith(`${name}/${folder}/`))
       .map(([file, parts]) => {
         const tried = read({ file, parts });
         assert(tried.ok, `the shipped file ${file} can be read`);
@@ -45,8 +32,8 @@ export async function studyOver({ entries }: Registry): Promise<() => JSX.Elemen
   const study: Study = {
     entries,
     explainers: new Map(await Promise.all(explainers)),
-    questions: readAll(questions, readQuestion),
-    pages: readAll(pages, readBackground).toSorted((a, b) => a.place - b.place),
+    questions: readAll('questions', readQuestion),
+    pages: readAll('background', readBackground).toSorted((a, b) => a.place - b.place),
     store: createStudyStore(memoryOver(() => window.localStorage)),
     main: player,
     clock: browserClock(window),
