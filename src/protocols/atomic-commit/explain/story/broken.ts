@@ -21,13 +21,17 @@ const order = [
 /** A property that this transaction has broken. It is the heaviest claim, until the user does something else. */
 export function brokenClaims(past: CommitPast, course: Course): readonly Claim[] {
   const broken = [...slice(past.violations)].filter(({ step }) => step >= course.from);
-  const found = order.flatMap((id) => broken.find(({ invariant }) => invariant === id) ?? [])[0];
-  if (found === undefined) return [];
+  const [first, ...others] = order.flatMap((id) => broken.find(({ invariant }) => invariant === id) ?? []);
+  if (first === undefined) return [];
+  // The coordinator may have begun the next transaction since.
+  const its = courseOf(past, Number(first.facts.tx)) ?? course;
+  const { commits, aborts } = sidesOf(past, its);
+  // A process that has lost its decision can disagree only with itself.
+  const isAlone = first.invariant === 'uniform-agreement' && (commits.length === 0 || aborts.length === 0);
+  const found = (isAlone && others.find(({ invariant }) => invariant === 'stable-decisions')) || first;
   const weight = newlyBroken(past).includes(found) ? alarm : news;
   const { process, without, before, now, told, decision } = found.facts;
   const name = typeof process === 'number' ? nameIn(past, process) : '';
-  // The coordinator may have begun the next transaction since.
-  const its = courseOf(past, Number(found.facts.tx)) ?? course;
   if (found.invariant === 'uniform-agreement') return [{ ...disagreement(past, its), weight, tone: 'broken' }];
   const values = {
     ...{ name, before: before ?? 0, now: now ?? 0, told: told ?? '', decision: decision ?? '' },

@@ -1,8 +1,10 @@
 import type { Claim } from '../../../../kernel/story';
+import type { Step } from '../../../../kernel/trace';
 import { at } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
 import { type CommitProcess, isInDoubt } from '../../model/processes';
+import type { AtomicCommit } from '../../model/state';
 import { chapter, claimOf, whatIf } from './claim';
 import { arrivalIn, type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
 import { namesFor, say } from './parts';
@@ -87,12 +89,19 @@ function factsOf(past: CommitPast, reached: Milestone) {
   const isHasty = rules.has('some-precommitted') && reached.milestone === 'aborted';
   if (reached.milestone === 'committed' && Number(rules.get('last-to-fail-decides')?.precommitted) > 0)
     return { from: null, balance, reason: 'last.precommitted' };
+  const from = arrivalIn(choice)?.from ?? null;
+  if (from === past.setup.config.coordinator && wasPresumed(past, reached))
+    return { from, balance, reason: 'answered.presumed' };
   const rule = isHasty ? 'hasty' : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
-  return {
-    from: arrivalIn(choice)?.from ?? null,
-    balance,
-    reason: rule === undefined ? null : `leads.${rule}`,
-  };
+  return { from, balance, reason: rule === undefined ? null : `leads.${rule}` };
+}
+
+/** Whether the coordinator had no record when it sent the decision that this participant has got. */
+function wasPresumed(past: CommitPast, reached: Milestone): boolean {
+  const causeOf = (step?: Step<AtomicCommit>) => at(past.steps, step?.cause ?? -1);
+  // The answer waits in the outbox, so it leaves one step later.
+  const rules = rulesIn(causeOf(causeOf(choiceBefore(past, reached))));
+  return rules.has('presumes-abort') || rules.has('presumes-commit');
 }
 
 /** Whether no running participant is left without a decision. */

@@ -43,6 +43,20 @@ describe('the story of a transaction after rare crashes', () => {
     expect(saidAfter(skeen, 'run until C receives ACK', 'wipe C', later, 'start C')).toContain(because);
   });
 
+  it('says that an answer was presumed if the coordinator had no record', () => {
+    const early = ['run until C sends QUERY-TO-COMMIT\n'.repeat(2), 'crash C', 'run 5ms', 'start C', 'run aborted P1'];
+    expect(saidAfter('protocol: two-phase-commit', ...early)).toContain(
+      'C has no record of the transfer, so it has answered abort.',
+    );
+  });
+
+  it('names no side of a disagreement if a process contradicts only itself', () => {
+    const early = ['run until C receives ACK\n'.repeat(3), 'crash C', 'start C'];
+    expect(saidAfter(`${book}\nrules: {decision-before-sent: off}`, ...early)).toContain(
+      'C had decided, and now decides the opposite.',
+    );
+  });
+
   it('knows that no participant has committed without PreCommit, even if another rule is off', () => {
     const skeen = 'protocol: three-phase-commit\nconfig: {variant: skeen}\nrules: {recovered-asks: off}';
     const said = saidAfter(skeen, votes, 'crash C', 'start C', 'run until C sends Abort');

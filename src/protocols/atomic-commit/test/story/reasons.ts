@@ -122,6 +122,12 @@ const hasCommitRecord = (trace: CommitTrace): boolean =>
   0;
 
 const checks: Readonly<Record<string, Check>> = {
+  // The coordinator answers from a record if it has one that is not ended.
+  'answered.presumed': (trace, { name }) => {
+    const tx = awaited(trace, { who1: name ?? '' });
+    const log = processOf(trace.head.world, trace.setup.config.coordinator)?.disk.stable.log ?? [];
+    return !isDecided(log, tx) || log.some((record) => record.tx === tx && record.type === 'end');
+  },
   'abort.no': (trace, values) =>
     names(trace, values, 'who', refusing(trace)) && talking(trace, /YES.* NO/).length === 0,
   'abort.late': (trace, values) => names(trace, values, 'who', talking(trace, /PreCommit.* NO/)),
