@@ -121,7 +121,9 @@ export function checkedSentences({ entry, model, bounds }: Scope, goal: string |
     say({ id: `${entry.portrait.catalogue}.invariant.${id}.name`, values: {} }),
   );
   return [
-    ...(goal === null ? [said('checked.properties', { names: names.map((name) => `“${name}”`) })] : []),
+    goal === null
+      ? said('checked.properties', { names: names.map((name) => `“${name}”`) })
+      : said('checked.goal', { goal: say(reachedSentence(goal)) }),
     ...(model.choices === undefined ? [] : [said('checked.votes')]),
     ...(bounds.crashes > 0 ? [said('checked.crashes')] : []),
   ];

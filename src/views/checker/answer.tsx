@@ -6,15 +6,18 @@ import {
   checkedSentences,
   doubtSentences,
   meaningSentences,
+  rulesText,
   uncheckedSentences,
   verdictSentences,
 } from '../../player/check-words';
-import { type Turn, turnsOf } from './found-run';
 import type { Checker } from './job';
 import type { Planned } from './plan';
+import { harmText, linesOf } from './row-words';
+import { RunList } from './run-list';
 import { usePlay } from './use-play';
 import { useSearch } from './use-search';
 import { dangerText, foundName, invariantText, toPlay } from './words';
+import type { Row } from './written-run';
 
 interface AnswerProps {
   readonly plan: Planned;
@@ -29,6 +32,7 @@ export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProp
   const isChosen = choice?.question === question;
   const isOn = isChosen ? choice.isOn : !isLarge;
   const { progress, finding, failure } = useSearch(checker.start, question, isOn);
+  const rows = useMemo(() => linesOf(plan, finding), [plan, finding]);
   const toggle = (id: string): JSX.Element => (
     <footer>
       <button
@@ -44,13 +48,9 @@ export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProp
     if (question === null) return ['impossible', t('check.impossible'), null];
     if (failure !== null) return ['failure', t('check.failure'), <p key="why">{failure || t('check.failure.load')}</p>];
     if (finding?.type === 'found') {
-      const name = foundName(plan, finding.what, t);
-      const headline = t(question.goal === null ? 'check.broken' : 'check.yes', {
-        name,
-        isRule: plan.isRule,
-        off: setup?.rulesOff.length ?? 0,
-      });
-      return ['found', headline, <Found key="found" {...{ plan, checker, finding }} />];
+      const name = harmText(plan, finding.what, rows, t);
+      const headline = t('check.yes', { name, isRule: plan.isRule, off: setup?.rulesOff.length ?? 0 });
+      return ['found', headline, <Found key="found" {...{ plan, checker, finding, rows }} />];
     }
     if (finding !== null)
       return [
@@ -118,50 +118,43 @@ function Unchecked({
   );
 }
 
-/** A longer list is easier to watch than to read. */
-const mostActs = 8;
-
 function Found({
   plan,
   checker,
   finding,
-}: AnswerProps & { readonly finding: Finding & { readonly type: 'found' } }): JSX.Element {
+  rows,
+}: AnswerProps & {
+  readonly finding: Finding & { readonly type: 'found' };
+  readonly rows: readonly Row[];
+}): JSX.Element {
   const t = useWords();
   const play = usePlay(checker);
   const { entry, question } = plan;
   const { run, what } = finding;
-  const { turns: acts = [], alarm } =
-    useMemo(() => (run === null ? null : turnsOf({ entry, run })), [entry, run]) ?? {};
-  // A reason that only names the rule is in the heading already.
-  const why = alarm?.because && !/\boff\b|ruleOff|broken/.test(alarm.because.id) ? t(alarm.because) : '';
-  const shown = acts.length > mostActs ? acts.slice(0, mostActs - 1) : acts;
   const danger = run === null ? '' : dangerText({ entry, run }, t);
   const count = run?.setup.rulesOff.length ?? 0;
   return (
     <>
       <p>
-        {question?.goal === null && t('check.promise', { text: t(invariantText(entry, what)) })}{' '}
+        {question?.goal === null &&
+          t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
         {danger !== '' && t('check.danger', { danger })}
       </p>
       {meaningSentences(question?.goal ?? null, plan.setup?.rulesOff ?? []).map((meaning) => (
         <p key={meaning.id}>{t(meaning)}</p>
       ))}
       <h3>
-        {t(verdictSentences(finding)[0])} {plan.hasOpening && t('check.afterOpening')}
+        {t(verdictSentences(finding)[0])} {run !== null && <small>{t('check.cards')}</small>}
       </h3>
-      {run === null ? <p>{t('check.notPlayable')}</p> : run.acts.length === 0 && <p>{t('check.noActs')}</p>}
-      <ol className="checker-acts">
-        {shown.map((turn, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two acts can be equal
-          <TurnItem key={i} {...turn} />
-        ))}
-        {shown !== acts && <li>{t('check.moreActs', { count: acts.length - shown.length })}</li>}
-        {alarm && (
-          <li>
-            <strong>{t(alarm.says)}</strong> <small>{why}</small>
-          </li>
-        )}
-      </ol>
+      {run === null ? (
+        <p>{t('check.notPlayable')}</p>
+      ) : (
+        <RunList
+          rows={rows}
+          names={run.setup.processes.map(({ name }) => name)}
+          known={rulesText(entry, run.setup.rulesOff, t)}
+        />
+      )}
       {run !== null && (
         <footer>
           {count > 0 && (
@@ -180,21 +173,5 @@ function Found({
         </footer>
       )}
     </>
-  );
-}
-
-function TurnItem({ act, results }: Turn): JSX.Element {
-  const t = useWords();
-  const news = results
-    .map((each) => t(each))
-    .join(' ')
-    .replaceAll('。 ', '。');
-  if (act === null) return <li>{news}</li>;
-  // A request ends with its command, and not with a full stop.
-  const done = t(act).replace(/\w$/, `$&${t('check.stop')}`);
-  return (
-    <li>
-      {done} {news !== '' && <small>{t('check.then', { news })}</small>}
-    </li>
   );
 }

@@ -13,10 +13,10 @@ import {
   timersSentence,
 } from '../../player/check-words';
 import type { Inquiry } from '../../player/checking';
-import { actSentences } from './found-run';
 import type { Planned } from './plan';
 import { preparedIn } from './row-words';
-import { protocolName, ruleText } from './words';
+import { protocolName } from './words';
+import { actSentences } from './written-run';
 
 interface BoundsProps {
   readonly plan: Planned;
@@ -127,27 +127,9 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
       {isOwnLarge && !isOwn && rule === null && `${t('check.cluster.tooLarge', values)} `}
+      {notes.join(' ')}{' '}
       {own !== null && (rule === null || own.rulesOff.includes(rule)) && (
         <Link id={`check.to.${isOwn ? 'small' : 'own'}`} act={() => change({ isOwn: !isOwn })} />
-      )}{' '}
-      {notes.join(' ')}
-      {setup !== null && plan.rulesAsked.length === 0 && ` ${t('check.ruleOff', { count: 0 })}`}{' '}
-      {(setup?.rulesOff.length === 0 || rule !== null) && (
-        <select
-          className="checker-link"
-          aria-label={t('check.to.rules', { count: setup?.rulesOff.length ?? 0 })}
-          value=""
-          onChange={({ target }) => change({ rule: target.value, hasAllRules: false, isOwn: false })}
-        >
-          <option value="">{t('check.to.rules', { count: setup?.rulesOff.length ?? 0 })}</option>
-          {entry.protocol.rules
-            .filter(({ isSwitch }) => isSwitch)
-            .map(({ id }) => (
-              <option key={id} value={id}>
-                {t(ruleText(entry, id))}
-              </option>
-            ))}
-        </select>
       )}
     </p>
   );

@@ -17,12 +17,13 @@ import { openScenario } from '../../player/opening';
 import { packages } from '../../protocols/packages';
 import { withSecond } from '../story/find/use-search';
 import { assumptionsOf, type Decision, decisionTexts } from './decision';
-import { actSentences, scenarioOf, turnsOf, withRulesOn } from './found-run';
+import { scenarioOf, withRulesOn } from './found-run';
 import type { Job, Report } from './job';
 import { inquiryAbout, planned, subjectOf, whyNot } from './plan';
-import { givenText, harmText, lengthText } from './row-words';
+import { givenText, harmText, linesOf, needsText } from './row-words';
 import { searchAll } from './rules-table';
 import { rulesTitle, ruleText, toPlay } from './words';
+import { actSentences } from './written-run';
 
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
 const t = createTranslator('en');
@@ -123,7 +124,7 @@ describe('the words of an answer', () => {
     const checked = (goal: string | null) =>
       checkedSentences(planOf('two-phase-commit'), goal, t).map((each) => t(each));
     expect(checked(null).join()).toMatch(/Sum of accounts.*Yes or No/);
-    expect(checked('blocked').join()).not.toContain('Sum of accounts');
+    expect(checked('blocked')[0]).toBe('It looked only for this: “All running participants are blocked.”');
   });
 
   it('say which process gets a request', () => {
@@ -161,12 +162,6 @@ describe('a counterexample', () => {
     );
   });
 
-  it('says what has come of each act, but leaves the alarm to the page', () => {
-    const results = turnsOf(found).turns.map(({ results }) => results.map((each) => t(each)));
-    expect(results.at(-1)).toContain('C decides to commit.');
-    expect(results.flat().join()).not.toContain('290');
-  });
-
   it('names the rule on both sides', () => {
     const rule = t(`${entry.portrait.catalogue}.rule.prepared-before-yes`);
     expect([toPlay(plan, finding.what, found.run, t)[1], rulesTitle(found, 'with', t)]).toEqual([
@@ -188,10 +183,12 @@ describe('a counterexample', () => {
     expect(openScenario(source, { entries })).toMatchObject({ notes: Array(count).fill({ step: seen.run.steps - 1 }) });
   });
 
-  it('has a row in the table that says what goes wrong, and where the steps begin', () => {
-    expect(harmText(plan, finding, t)).toBe('All accounts had 200 together. Now they have 190.');
-    expect(harmText(plan, { ...finding, run: null }, t)).toMatch(/^Broken: /);
-    expect(lengthText({ ...plan, isSettled: true }, finding, t)).toContain('after the cluster has settled');
+  it('has a row in the table that says what goes wrong, and what that takes', () => {
+    expect(harmText(plan, finding.what, linesOf(plan, finding), t)).toBe(
+      'All accounts had 200 together. Now they have 190.',
+    );
+    expect(harmText(plan, finding.what, [], t)).toMatch(/^Broken: /);
+    expect(needsText(plan, finding, t)).toBe('2 participants, 1 crash');
   });
 
   it('says of a decision only what the searches have tried', () => {
@@ -258,11 +255,8 @@ describe('a goal in the search', () => {
 describe('the table of rules', () => {
   it.each([
     ['epoch-promise', null],
-    ['new-leader-quorum', 'The search assumes disks that already have data'],
-    [
-      'resign-before-rollover',
-      'The search assumes a counter in the zxid that is about to overflow, one order of messages',
-    ],
+    ['new-leader-quorum', 'With disks that already have data'],
+    ['resign-before-rollover', 'With a counter in the zxid that is about to overflow'],
   ])('says what the trial of %s takes for granted', (rule, given) => {
     const { subject, inquiry } = clusterOf('zookeeper', {});
     expect(givenText(planned(subject, { ...inquiry, rule }), t)).toBe(given);

@@ -11,10 +11,10 @@ import { currentTrace } from '../../player/selectors';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { assumptionsOf, type Decision, decisionTexts, useDeciding, useDecision } from './decision';
-import { actSentences } from './found-run';
 import { type Checker, longPatience } from './job';
 import { reachOf, type Subject, subjectOf } from './plan';
 import { usePlay } from './use-play';
+import { actSentences } from './written-run';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {

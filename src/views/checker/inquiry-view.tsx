@@ -1,5 +1,7 @@
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
+import type { ProtocolEntry } from '../../kernel/entry';
+import type { RuleId } from '../../kernel/protocol';
 import { askSentence, rulesText } from '../../player/check-words';
 import { checkDialogs, goalDialog, type Inquiry, lastInquiry } from '../../player/checking';
 import type { OverviewId, PlayerState } from '../../player/contract';
@@ -11,6 +13,7 @@ import type { Checker } from './job';
 import { NoModel } from './no-model';
 import { inquiryAbout, modelsWith, planned, subjectOf, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
+import { ruleText } from './words';
 
 interface InquiryViewProps {
   readonly dialog: OverviewId;
@@ -54,7 +57,9 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   return (
     <>
       <div className="checker-head">
-        <h1 tabIndex={-1}>{t(isAboutRule ? 'check.show.rule' : askSentence(goal))}</h1>
+        <h1 tabIndex={-1}>
+          {t(isAboutRule && off.length > 0 ? 'check.show.rule' : askSentence(plan?.question?.goal ?? goal))}
+        </h1>
         <ProtocolChoice
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
           chosen={protocol}
@@ -62,18 +67,18 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           choose={choose}
         />
       </div>
-      {entry && asked.length > 0 && (
+      {entry && (plan !== null || asked.length > 0) && (
         <p className="checker-reason" data-testid="rules-off">
           {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}
-          {plan !== null && (
+          {plan !== null && asked.length > 0 && (
             <button type="button" className="checker-link" onClick={() => change({ hasAllRules: off.length > 0 })}>
               {t(off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', { count: asked.length })}
             </button>
           )}{' '}
-          {rule !== null && own?.rulesOff.some((each) => each !== rule) && (
-            <Link
-              id="check.nextRule"
-              act={() => setInquiry({ protocol, goal, own, rule: after(own.rulesOff, rule) })}
+          {plan !== null && (
+            <RuleChoice
+              {...{ entry, own, asked }}
+              choose={(next) => change({ rule: next, hasAllRules: false, isOwn: false })}
             />
           )}
         </p>
@@ -98,8 +103,28 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   );
 }
 
-const after = (rules: readonly string[] = [], rule: string): string =>
-  rules[rules.indexOf(rule) + 1] ?? rules[0] ?? rule;
+interface RuleChoiceProps extends Pick<Inquiry, 'own'> {
+  readonly entry: ProtocolEntry;
+  readonly asked: readonly RuleId[];
+  choose(rule: RuleId): void;
+}
+
+/** The rules that are off in the user's cluster come first. */
+function RuleChoice({ entry, own, asked, choose }: RuleChoiceProps): JSX.Element {
+  const t = useWords();
+  const label = t('check.to.rules', { count: asked.length });
+  const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);
+  return (
+    <select className="checker-link" aria-label={label} value="" onChange={({ target }) => choose(target.value)}>
+      <option value="">{label}</option>
+      {[...new Set([...(own?.rulesOff ?? []), ...switches])].map((id) => (
+        <option key={id} value={id}>
+          {t(ruleText(entry, id))}
+        </option>
+      ))}
+    </select>
+  );
+}
 
 const forget = (inquiry: Inquiry): void => lastInquiry.setState((last) => (last?.inquiry === inquiry ? null : last));
 

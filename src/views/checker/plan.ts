@@ -71,7 +71,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     start: question?.start,
     /** The rules that are off, unless the user turns them on for this check. */
     rulesAsked: asked?.rulesOff ?? [],
-    isRule: rule !== null && goal === null,
+    isRule: rule !== null && goal === null && !inquiry.hasAllRules,
     hasOpening: opening.length > 0,
     isLarge: setup !== null && setup.processes.length > reach,
     /** The settings and disks that were chosen for this rule. */

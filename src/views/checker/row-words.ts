@@ -1,21 +1,21 @@
 import type { Finding } from '../../checker/check';
 import type { Translate } from '../../i18n/translator';
-import { repeat } from '../../kernel/run';
-import { toArray } from '../../kernel/vector';
 import { type Fault, faultPhrase } from '../../player/check-words';
-import { tell } from '../../story/telling';
 import type { Planned } from './plan';
 import { foundName } from './words';
+import { type Row, writtenRun } from './written-run';
 
 type Found = Extract<Finding, { readonly type: 'found' }>;
 
+/** The run of a finding, written out. Empty if there is none. */
+export const linesOf = ({ entry }: Planned, finding: Finding | null): readonly Row[] =>
+  finding?.type === 'found' && finding.run !== null ? writtenRun({ entry, run: finding.run }) : [];
+
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */
-export function harmText(plan: Planned, { what, run }: Found, t: Translate): string {
-  const { entry, question } = plan;
-  if (question?.goal) return foundName(plan, what, t);
-  const scenes = run === null ? [] : toArray(tell(repeat(entry.protocol, run), entry.story).scenes);
-  const alarm = scenes.find(({ claim }) => claim.tone === 'broken');
-  return alarm === undefined ? t('check.table.broken', { name: foundName(plan, what, t) }) : t(alarm.claim.says);
+export function harmText(plan: Planned, what: string, rows: readonly Row[], t: Translate): string {
+  if (plan.question?.goal) return foundName(plan, what, t);
+  const alarm = rows.find(({ kind }) => kind === 'alarm');
+  return alarm ? t(alarm.says) : t('check.table.broken', { name: foundName(plan, what, t) });
 }
 
 /** The acts that are faults. */
@@ -24,12 +24,11 @@ const faultOfAct: Readonly<Record<string, Fault>> = {
   ...{ drop: 'losses', duplicate: 'copies', partition: 'cuts' },
 };
 
-/** “14 steps after a fixed opening, with 1 crash” */
-export function lengthText({ model, hasOpening, isSettled }: Planned, { steps, run }: Found, t: Translate): string {
+/** “3 servers, 1 crash” */
+export function needsText({ model, sizes }: Planned, { run }: Found, t: Translate): string {
   const faults = run?.acts.flatMap(({ act }) => faultOfAct[act.type] ?? []) ?? [];
   return t('check.table.after', {
-    steps,
-    start: hasOpening ? 'opening' : isSettled ? 'settled' : 'boot',
+    sizes: Object.entries(sizes).map(([kind, count]) => t(`check.size.${kind}`, { count })),
     faults: [...new Set(faults)].map((fault) =>
       t(faultPhrase(model, fault, faults.filter((each) => each === fault).length)),
     ),
@@ -37,10 +36,9 @@ export function lengthText({ model, hasOpening, isSettled }: Planned, { steps, r
   });
 }
 
-/** What the trial of a rule takes for granted. Null if it is an ordinary cluster, and messages come in any order. */
+/** What the trial of a rule takes for granted. Null if it is an ordinary cluster. */
 export function givenText(plan: Planned, t: Translate): string | null {
-  const count = plan.bounds.detours;
-  const givens = [...preparedIn(plan, t), ...(count === null ? [] : [t('check.table.order', { count })])];
+  const givens = preparedIn(plan, t);
   return givens.length === 0 ? null : t('check.table.given', { givens });
 }
 

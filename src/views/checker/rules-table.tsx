@@ -1,8 +1,9 @@
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Question } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
+import type { ProtocolEntry } from '../../kernel/entry';
 import type { RuleId } from '../../kernel/protocol';
-import { lastInquiry, openCheck, openInquiry } from '../../player/checking';
+import { type Inquiry, lastInquiry, openInquiry } from '../../player/checking';
 import type { ScenarioSource } from '../../player/contract';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Chevron } from '../story/talk/chevron';
@@ -11,10 +12,9 @@ import { type KnownBug, reportsOf } from './known-bugs';
 import { NoModel } from './no-model';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
-import { givenText, harmText, lengthText } from './row-words';
-import { usePlay } from './use-play';
+import { givenText, harmText, linesOf, needsText } from './row-words';
 import { knownFinding, startSearch } from './use-search';
-import { ruleText, toPlay } from './words';
+import { ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -106,18 +106,13 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
             data-testid={`rule-${rule}`}
           >
             <th scope="row">
-              <button
-                type="button"
-                title={t('check.show.rule')}
-                onClick={() => openInquiry(player, { protocol: entry.protocol.id, own: null, goal: null, rule })}
-              >
-                {t(ruleText(entry, rule))}
-              </button>{' '}
-              <small>{bugs.join(', ')}</small>
+              {t(ruleText(entry, rule))} <small>{bugs.join(', ')}</small>
             </th>
             <td data-heading={t('check.table.without')}>
               {plan?.question ? (
-                <Result {...{ plan, rule, checker }} report={reportOn(plan.question, reports)} />
+                <button type="button" onClick={() => openInquiry(player, inquiryFor(entry, rule))}>
+                  <Result plan={plan} report={reportOn(plan.question, reports)} />
+                </button>
               ) : (
                 t(whyNot(model, rule) ?? 'check.impossible')
               )}
@@ -129,16 +124,22 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
   );
 }
 
+const inquiryFor = ({ protocol }: ProtocolEntry, rule: RuleId): Inquiry => ({
+  protocol: protocol.id,
+  own: null,
+  goal: null,
+  rule,
+});
+
 const rowsOf = (subject: Subject): readonly Row[] =>
   subject.entry.protocol.rules
     .filter(({ isSwitch }) => isSwitch)
     .map((each) => {
       const rule = each.id;
-      const inquiry = { protocol: subject.entry.protocol.id, own: null, goal: null, rule };
       return {
         rule,
         bugs: reportsOf(each),
-        plan: whyNot(subject.model, rule) === null ? planned(subject, inquiry) : null,
+        plan: whyNot(subject.model, rule) === null ? planned(subject, inquiryFor(subject.entry, rule)) : null,
       };
     });
 
@@ -170,36 +171,30 @@ export function searchAll(
   return () => cancel();
 }
 
-interface ResultProps {
-  readonly plan: Planned;
-  readonly rule: RuleId;
-  readonly report: Report | undefined;
-  readonly checker: Checker;
-}
-
-function Result({ plan, rule, report, checker }: ResultProps): JSX.Element {
+function Result({ plan, report }: { readonly plan: Planned; readonly report: Report | undefined }): JSX.Element {
   const t = useWords();
-  const player = usePlayerStore();
-  const play = usePlay(checker);
   const finding = report?.type === 'finding' ? report.finding : null;
   // This plays the run, and the table renders at each report of another row.
-  const harm = useMemo(() => finding?.type === 'found' && harmText(plan, finding, t), [plan, finding, t]);
+  const harm = useMemo(
+    () => finding?.type === 'found' && harmText(plan, finding.what, linesOf(plan, finding), t),
+    [plan, finding, t],
+  );
   if (report?.type === 'failure') return <>{`${t('check.failure')} ${report.message}`}</>;
   if (finding === null)
     return (
-      <small>{report?.type === 'progress' ? t('check.table.soFar', { count: report.progress.standsFor }) : '…'}</small>
+      <small>
+        {report?.type === 'progress'
+          ? t('check.table.soFar', { count: report.progress.standsFor })
+          : t('check.running')}
+      </small>
     );
-  const open = (): void => {
-    if (finding.type === 'found' && finding.run !== null) play(...toPlay(plan, finding.what, finding.run, t));
-    else if (plan.setup !== null) openCheck(player, plan.setup, rule);
-  };
   return (
-    <button type="button" onClick={open}>
+    <>
       <span>
         {harm || t(`check.table.${finding.type}`)} <Chevron />
       </span>
-      {finding.type === 'found' && <small>{lengthText(plan, finding, t)}</small>}
+      {finding.type === 'found' && <small>{needsText(plan, finding, t)}</small>}
       <small>{givenText(plan, t)}</small>
-    </button>
+    </>
   );
 }

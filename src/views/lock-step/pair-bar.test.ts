@@ -36,7 +36,7 @@ it('an act on a message names that message', () => {
   player.getState().toEnd();
   const state = player.getState();
   const [, ...late] = commandsAfter(currentTrace(state), beforeFirst, state.entry);
-  expect(actsText(late, state, t)).toBe('PROPOSAL from S3 to S1 is slow.');
+  expect(actsText(late, state, t)).toBe('PROPOSAL from S3 to S1 is late.');
 });
 
 it('two runs differ in their messages if only one sends its Yes before the disk has it', () => {

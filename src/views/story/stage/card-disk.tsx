@@ -195,7 +195,7 @@ const Cells = ({
   </>
 );
 
-const entryOf = ({ label, era, committed, where }: Cell): Pick<Token, 'form' | 'label' | 'era' | 'final'> => ({
+export const entryOf = ({ label, era, committed, where }: Cell): Pick<Token, 'form' | 'label' | 'era' | 'final'> => ({
   ...{ form: where === 'missing' ? 'truncate' : 'entry', label, era, final: committed },
 });
 

@@ -25,6 +25,9 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.goBack();
   await expect(page.getByTestId('play-found')).toBeVisible();
   await expect(page).toHaveTitle(title);
+  await page.getByRole('button', { name: 'Rules', exact: true }).click();
+  await page.getByTestId('rule-prepared-before-yes').getByRole('button').click();
+  await expect(page.getByTestId('check-answer')).toContainText(/crashes just after it sends VOTE/, { timeout: 60_000 });
 });
 
 test('the checker says what it has not checked, and a long search can be cancelled', async ({ page }) => {

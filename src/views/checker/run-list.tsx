@@ -1,0 +1,90 @@
+import type { JSX } from 'react';
+import { useWords } from '../../i18n/use-words';
+import type { Sentence } from '../../kernel/describe';
+import type { Cell, Place, Token } from '../../kernel/story';
+import { cardClass } from '../story/stage/card';
+import { entryOf } from '../story/stage/card-disk';
+import { statusOf } from '../story/stage/card-memory';
+import { describeCard } from '../story/stage/describe-card';
+import { eraClass, Mark, markWidth } from '../story/stage/mark';
+import type { Row } from './written-run';
+import './run-list.css';
+
+interface ListProps {
+  readonly rows: readonly Row[];
+  readonly names: readonly string[];
+  /** The page has said this already, so a reason that only quotes it is no news. */
+  readonly known: string;
+}
+
+/** A run that is written out. Next to each line are the processes that have changed, and next to the last line all of them. */
+export function RunList({ rows, names, known }: ListProps): JSX.Element {
+  const t = useWords();
+  const reasons = rows.map(({ because }) => (because === null ? '' : t(because)));
+  const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
+  return (
+    <ol className="run-list" style={{ gridTemplateColumns: `minmax(36%, 1fr) repeat(${names.length}, auto)` }}>
+      {rows.map(({ step, kind, says, places }, n) => {
+        const reason = reasons[n] ?? '';
+        // The line before the alarm is its cause, so it can repeat a reason.
+        const isNew = n > 0 && (reasons.indexOf(reason) === n || rows[n + 1]?.kind === 'alarm');
+        const isNews = isNew && (known === '' || !reason.includes(known));
+        return (
+          <li key={`${step} ${kind} ${says.id}`} data-line={kind}>
+            <p>
+              <span>{t(says)}</span> {isNews && <small>{reason}</small>}
+            </p>
+            {places.map((place, i) =>
+              n === rows.length - 1 || cards[n]?.[i] !== cards[n - 1]?.[i] ? (
+                <SmallCard key={names[i]} name={names[i]} label={cards[n]?.[i]} place={place} />
+              ) : (
+                <i key={names[i]} />
+              ),
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+interface CardProps {
+  readonly name: string | undefined;
+  readonly label: string | undefined;
+  readonly place: Place;
+}
+
+/** As on the stage, the memory is above and the disk below. */
+function SmallCard({ name, label, place }: CardProps): JSX.Element {
+  const { word, rest } = statusOf(place);
+  const log = (...where: readonly Cell['where'][]) => place.cells.filter((cell) => where.includes(cell.where));
+  const status = word === null || place.life === 'off' ? rest : [word, ...rest];
+  return (
+    <div role="img" aria-label={label} className={`${cardClass(place)} ${eraClass(place.era)}`}>
+      <div>
+        <b>{name}</b>
+        <Parts parts={[...status, ...log('memory').map(entryOf)]} />
+      </div>
+      <div>
+        <Parts parts={[...(place.kept ?? []), ...log('disk', 'missing').map(entryOf)]} />
+      </div>
+    </div>
+  );
+}
+
+const height = 22;
+
+function Parts({ parts }: { readonly parts: readonly (Sentence | Omit<Token, 'wave'>)[] }): JSX.Element[] {
+  const t = useWords();
+  return parts.map((part, i) => {
+    // biome-ignore lint/suspicious/noArrayIndexKey: two entries can look alike
+    if (!('form' in part)) return <span key={i}>{t(part)}</span>;
+    const width = markWidth(part, height) + 2;
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: two entries can look alike
+      <svg key={i} aria-hidden="true" viewBox={`${-width / 2} ${-1 - height / 2} ${width} ${height + 2}`}>
+        <Mark {...part} height={height} />
+      </svg>
+    );
+  });
+}

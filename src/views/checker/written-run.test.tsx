@@ -1,0 +1,62 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, it } from 'vitest';
+import { check } from '../../checker/check';
+import { finished } from '../../checker/search';
+import { entries } from '../../cli/entries';
+import { createTranslator } from '../../i18n/translator';
+import { assert } from '../../kernel/assert';
+import { installPlayer } from '../../player/player';
+import { playerOf } from '../../player/player-fixture';
+import { packages } from '../../protocols/packages';
+import { planned, subjectOf } from './plan';
+import { linesOf } from './row-words';
+import { RunList } from './run-list';
+import type { Row } from './written-run';
+
+const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
+const t = createTranslator('en');
+
+/** The counterexample of a rule. */
+function rowsOf(protocol: string, rule: string): readonly Row[] {
+  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
+  const plan = subject && planned(subject, { protocol, own: null, goal: null, rule });
+  assert(plan?.question != null, 'the rule has a question');
+  return linesOf(plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 })));
+}
+const textsOf = (rows: readonly Row[]): readonly string[] => rows.map(({ kind, says }) => `${kind}: ${t(says)}`);
+
+describe('a run that is written out', () => {
+  const paxos = rowsOf('paxos', 'keeps-promise');
+
+  it('has the news that its alarm hides on the page', () =>
+    expect(textsOf(rowsOf('two-phase-commit', 'in-doubt-waits')).slice(-3)).toEqual([
+      'act: C dies. It has decided, but told no participant.',
+      'news: P1 guesses the outcome: abort.',
+      'alarm: C commits, but P1 aborts.',
+    ]));
+
+  it('has one line for the late messages of one broadcast', () =>
+    expect(textsOf(paxos).filter((text) => text.includes('Accept from'))).toEqual([
+      'act: Accept from P1 to A2, A3 is late.',
+    ]));
+
+  it('keeps the last news before an act, and leaves out earlier ones', () => {
+    const texts = textsOf(rowsOf('paxos', 'accepting-promises')).join('\n');
+    expect(texts).toMatch(/A2 replaces.*\n.*P2 knows that y is chosen/);
+    expect(texts).not.toContain('backs off');
+  });
+
+  it('begins when the processes have started', () =>
+    expect(paxos[0]?.places.map(({ life }) => life)).toEqual(Array(5).fill('up')));
+
+  it('shows the cards that have changed, and at the end all of them', () => {
+    installPlayer(playerOf('---\nservers: 1\n---\n'));
+    const names = ['P1', 'A1', 'A2', 'A3', 'P2'];
+    const lines = renderToStaticMarkup(<RunList rows={paxos} names={names} known="nothing older" />).split('<li');
+    const cardsIn = (line = ''): string => [...line.matchAll(/<b>(\w+)/g)].map(([, name]) => name).join();
+    expect(cardsIn(lines.find((line) => line.includes('P1 proposes x')))).toBe('P1');
+    expect(cardsIn(lines.at(-1))).toBe(names.join());
+    // The cause repeats an earlier reason. The reason of the alarm would only quote the rule.
+    expect([lines.at(-2), lines.at(-1)].map((line) => line?.includes('<small>'))).toEqual([true, false]);
+  });
+});

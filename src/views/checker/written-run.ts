@@ -1,0 +1,127 @@
+import type { Sentence } from '../../kernel/describe';
+import type { ProtocolEntry } from '../../kernel/entry';
+import type { Facts } from '../../kernel/protocol';
+import { actorOf, repeat, rewind, worldAt } from '../../kernel/run';
+import type { Place } from '../../kernel/story';
+import { at, slice, toArray } from '../../kernel/vector';
+import { nameIn } from '../../kernel/world';
+import type { AnyTrace } from '../../player/contract';
+import { messageAct } from '../../player/message-act';
+import { type Scene, tell } from '../../story/telling';
+import type { FoundRun } from './found-run';
+
+type Run = Pick<FoundRun, 'entry' | 'run'>;
+
+/** One line of a run that is written out. */
+export interface Line {
+  readonly step: number;
+  readonly kind: 'act' | 'news' | 'alarm';
+  readonly says: Sentence;
+  readonly because: Sentence | null;
+}
+
+/** A line, and how each process looks after it. */
+export type Row = Line & { readonly places: readonly Place[] };
+
+/** Of the news between two acts, these last ones lead to the second act. Of the others, only key moments remain. */
+const mostNews = 3;
+
+/** A run from its beginning to its alarm: every act, and the news of the story that lead from one to the next. */
+export function writtenRun({ entry, run }: Run): readonly Row[] {
+  const trace = repeat(entry.protocol, run);
+  const told = toArray(tell(trace, entry.story).scenes);
+  const alarm = told.find(({ claim }) => claim.tone === 'broken');
+  const scenes = alarm === undefined ? told : told.slice(0, told.indexOf(alarm));
+  const end = alarm?.step ?? run.steps - 1;
+  const news = scenes.filter(({ step, claim }, i) => {
+    const next = run.acts.find((act) => act.step >= step)?.step ?? Number.POSITIVE_INFINITY;
+    return next !== step && (i === 0 || claim.isKey || (scenes[i + mostNews]?.step ?? next) >= next);
+  });
+  const lines = [
+    ...actLines(entry, trace, scenes),
+    ...news.map(lineOf),
+    ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
+  ];
+  // The first line shows the processes once they have started.
+  const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
+  return lines
+    .filter(({ step }) => step <= end)
+    .sort((a, b) => a.step - b.step)
+    .filter(({ says }, i, all) => textOf(says) !== textOf(all[i - 1]?.says))
+    .map((line, i, all) => {
+      const world = worldAt(trace, i === all.length - 1 ? end : Math.max(begin, line.step));
+      return { ...line, places: world.processes.map((process) => entry.story.place(process, world)) };
+    });
+}
+
+const lineOf = ({ step, claim: { tone, says, because } }: Scene): Line => ({
+  ...{ step, says, because },
+  kind: tone === 'broken' ? 'alarm' : 'news',
+});
+
+const textOf = (sentence?: Sentence): string => JSON.stringify(sentence);
+
+/** The page says only the heaviest claim. So an alarm hides the news of its own step, although that is its cause. */
+function drownedBy(alarm: Scene, { story }: ProtocolEntry, trace: AnyTrace): readonly Scene[] {
+  const before = story.claims(rewind(trace, alarm.step - 1)).map(({ says }) => textOf(says));
+  const [claim] = story
+    .claims(rewind(trace, alarm.step))
+    .filter(({ tone, says }) => tone === 'plain' && !before.includes(textOf(says)))
+    .sort((a, b) => b.weight - a.weight);
+  return claim === undefined ? [] : [{ ...alarm, claim }];
+}
+
+/** A protocol can say more about an act: “C tells only P1, and dies.” Acts on the messages of one broadcast share a line. */
+function actLines(entry: ProtocolEntry, trace: AnyTrace, scenes: readonly Scene[]): readonly Line[] {
+  const own = (sentence?: Sentence | null) => (sentence?.id.startsWith(entry.portrait.catalogue) ? sentence : null);
+  const lines: Line[] = [];
+  for (const done of slice(trace.interventions)) {
+    const { step, act } = done;
+    const claim = 'message' in act ? undefined : scenes.find((scene) => scene.step === step)?.claim;
+    const says = own(claim?.says) ?? actSentence(entry, trace, done);
+    if (says === null) continue;
+    const last = lines.at(-1);
+    const joined = last?.step === step - 1 ? joinedWith(last.says, says) : null;
+    if (joined !== null) lines.pop();
+    lines.push({ step, kind: 'act', says: joined ?? says, because: own(claim?.because) });
+  }
+  return lines;
+}
+
+function joinedWith(first: Sentence, { id, values }: Sentence): Sentence | null {
+  const { to, message, from } = first.values;
+  const isAlike = first.id === id && message === values.message && from === values.from;
+  return isAlike && to && values.to ? { id, values: { ...values, to: [to, values.to].flat().map(String) } } : null;
+}
+
+/** The acts of a run in plain words. */
+export function actSentences({ entry, run }: Run): readonly Sentence[] {
+  const trace = repeat(entry.protocol, run);
+  return run.acts.flatMap((done) => actSentence(entry, trace, done) ?? []);
+}
+
+function actSentence(
+  entry: ProtocolEntry,
+  trace: AnyTrace,
+  { act, step }: Run['run']['acts'][number],
+): Sentence | null {
+  const said = (id: string, values: Facts): Sentence => ({ id: `check.act.${id}`, values });
+  const name = 'process' in act ? nameIn(trace, act.process) : '';
+  if (act.type === 'start' || act.type === 'slowDisk') return said(act.type, { name });
+  if (act.type === 'timer') return said(act.after === 0 ? 'timer' : 'timerMoved', { name, timer: act.timer });
+  if (act.type === 'heal') return said('heal', {});
+  if (act.type === 'partition' && act.groups.length === 1)
+    return said('cutOff', { names: act.groups.flat().map((id) => nameIn(trace, id)) });
+  if (act.type === 'crash' || act.type === 'die') {
+    const message = sentJustBefore(trace, step, act.process);
+    return message === undefined ? said('crash', { name }) : said('crashAfter', { name, message });
+  }
+  const done = at(trace.steps, step);
+  return messageAct(trace, step, entry) ?? (done && entry.portrait.narrate(trace, done)[0]) ?? null;
+}
+
+function sentJustBefore(trace: AnyTrace, step: number, process: number): string | undefined {
+  const [before] = slice(trace.steps, step - 1, step);
+  if (before === undefined || actorOf(before) !== process) return undefined;
+  return before.effects.findLast((effect) => effect.type === 'send')?.message.type;
+}
