@@ -198,9 +198,8 @@ const captionWidth = 7;
 export function captionPlace(way: Way, height: number, page: Measures): CaptionPlace {
   const [start, end] = [way.at(0).x, way.at(1).x];
   const room = (captionWidth + 1) * height;
-  const half = (captionWidth * height) / 2;
   const side = Math.max(start, end) + room <= page.width - page.margin ? 1 : Math.min(start, end) >= room ? -1 : 0;
-  return { side, between: [half, page.width - half] };
+  return { side, between: [room / 2, page.width - room / 2] };
 }
 
 /** The first cut on a way, and the share after which a message of this width stops. A cut on one side of the row has no line. */
