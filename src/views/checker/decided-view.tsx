@@ -1,9 +1,6 @@
-import { type JSX, useState } from 'react';
-import { recipeOf } from '../../checker/check';
+import { type JSX, useMemo, useState } from 'react';
 import { usualRun } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
-import { rewind } from '../../kernel/run';
-import { at } from '../../kernel/vector';
 import { limitsSentence } from '../../player/check-words';
 import { canBeDecided, checkDialogs } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
@@ -14,7 +11,7 @@ import { assumptionsOf, type Decision, decisionTexts, useDeciding, useDecision }
 import { type Checker, longPatience } from './job';
 import { reachOf, type Subject, subjectOf } from './plan';
 import { usePlay } from './use-play';
-import { actSentences } from './written-run';
+import { stepSentence } from './written-run';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
@@ -100,12 +97,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const play = usePlay(checker);
   const { entry, model } = subject;
   const { step, other, bounds } = decision;
-  const done = at(trace.steps, step);
-  // The narration of an act says "you", but the checker may have made this run.
-  const event =
-    done?.occurrence.type === 'act'
-      ? actSentences({ entry, run: recipeOf(rewind(trace, step)) }).at(-1)
-      : done && entry.portrait.narrate(trace, done)[0];
+  const event = useMemo(() => stepSentence(entry, trace, step), [entry, trace, step]);
   const [only, knew] = decisionTexts(decision, trace, t);
   const run = other?.run;
   const goThere = (): void => {

@@ -1,5 +1,6 @@
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
+import type { StepIndex } from '../../kernel/ids';
 import type { Facts } from '../../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../../kernel/run';
 import type { Place } from '../../kernel/story';
@@ -100,10 +101,21 @@ export function actSentences({ entry, run }: Run): readonly Sentence[] {
   return run.acts.flatMap((done) => actSentence(entry, trace, done) ?? []);
 }
 
+/** One step in plain words. The narration of an act says “you”, but the checker may have made this run. */
+export function stepSentence(entry: ProtocolEntry, trace: AnyTrace, step: StepIndex): Sentence | null {
+  const done = at(trace.steps, step);
+  if (done === undefined) return null;
+  if (done.occurrence.type === 'act') return actSentence(entry, trace, { act: done.occurrence.act, step });
+  // The story is plainer, but it can tell a result instead of the event: “x is chosen.”
+  const told = toArray(tell(trace, entry.story).scenes).find((scene) => scene.step === step)?.claim.says;
+  const isEvent = told?.values.name === nameIn(trace, done.occurrence.process);
+  return (isEvent ? told : entry.portrait.narrate(trace, done)[0]) ?? null;
+}
+
 function actSentence(
   entry: ProtocolEntry,
   trace: AnyTrace,
-  { act, step }: Run['run']['acts'][number],
+  { act, step }: Pick<Run['run']['acts'][number], 'act' | 'step'>,
 ): Sentence | null {
   const said = (id: string, values: Facts): Sentence => ({ id: `check.act.${id}`, values });
   const name = 'process' in act ? nameIn(trace, act.process) : '';
