@@ -150,6 +150,10 @@ export function actorOf<P extends ProtocolTypes>(step: Step<P>) {
   return 'process' in occurrence.act ? occurrence.act.process : null;
 }
 
+/** The message that a process has received in this step, and its sender. */
+export const arrivalIn = <P extends ProtocolTypes>(step: Step<P> | undefined) =>
+  step?.occurrence.type === 'event' && step.occurrence.event.kind === 'message' ? step.occurrence.event : null;
+
 /** The moment after a step. Before the first step, `index` is -1. */
 export function momentAt<P extends ProtocolTypes>(trace: Trace<P>, index: number): Moment<P> {
   if (index >= trace.steps.length - 1) return trace.head;

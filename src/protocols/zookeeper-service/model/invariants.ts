@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../kernel/ids';
 import { mapEntries, mapGet, mapSet, type PersistentMap } from '../../../kernel/persistent-map';
 import type { Auditor, Invariant } from '../../../kernel/protocol';
 import type { Report } from '../../../kernel/referee';
-import { actorOf } from '../../../kernel/run';
+import { actorOf, arrivalIn } from '../../../kernel/run';
 import type { Step } from '../../../kernel/trace';
 import { at, last, push, type Vector, vectorOf } from '../../../kernel/vector';
 import { processOf, type World } from '../../../kernel/world';
@@ -16,7 +16,7 @@ import { shortZxid } from '../../zookeeper/model/zxid';
 import type { ClientContext } from './client/state';
 import { servingOf } from './server/turn';
 import { clientOf, clientsIn, serverOf, serversIn } from './servers-only';
-import { askerOf, type Service, type ServiceMessage } from './state';
+import { askerOf, type Service } from './state';
 import { firstTree } from './tree/first-tree';
 import { withFirstVersion } from './tree/members';
 import { errorIn } from './tree/prepare';
@@ -136,12 +136,9 @@ function checkChange(tree: DataTree, txn: Transaction, body: TxnBody, report: Re
     report('versions-grow', { path: body.path, version: body.version });
 }
 
-const arrivedIn = ({ occurrence }: Step<Service>): ServiceMessage | null =>
-  occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event.message : null;
-
 /** `client` is what the client knew before the step. */
 function checkReply({ lastZxid, pending, watches }: ClientContext, step: Step<Service>, report: Report): void {
-  const reply = arrivedIn(step);
+  const reply = arrivalIn(step)?.message;
   const call = reply?.type === 'REPLY' ? pending.find(({ xid }) => xid === reply.xid)?.call : undefined;
   if (reply?.type !== 'REPLY' || call === undefined || call.type === 'auth') return;
   if (reply.zxid < lastZxid) report('single-system-image', { seen: shortZxid(lastZxid), zxid: shortZxid(reply.zxid) });

@@ -3,7 +3,7 @@ import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import { inFlight } from '../../../../kernel/intervene';
 import type { Facts } from '../../../../kernel/protocol';
-import { rewind, worldAt } from '../../../../kernel/run';
+import { arrivalIn, rewind, worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
@@ -15,7 +15,7 @@ import { decisionIn, hasRecord, openTransaction } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { claimOf } from './claim';
-import { arrivalIn, type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
+import { type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
 import { namesFor, say } from './parts';
 
 type Done = Intervention<AtomicCommit> & { readonly step: StepIndex };

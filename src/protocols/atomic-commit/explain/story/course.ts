@@ -50,10 +50,6 @@ export function decisionsIn({ milestones }: Course): ReadonlyMap<ProcessId, Deci
 export const rulesIn = (step: Step<AtomicCommit> | undefined): ReadonlyMap<string, Facts> =>
   new Map(step?.effects.flatMap((effect) => (effect.type === 'because' ? [[effect.rule, effect.facts]] : [])));
 
-/** The message that a process received in a step. */
-export const arrivalIn = (step: Step<AtomicCommit> | undefined) =>
-  step?.occurrence.type === 'event' && step.occurrence.event.kind === 'message' ? step.occurrence.event : null;
-
 /** The step in which a process chose its decision. The record is on disk only some steps later. */
 export function choiceBefore({ steps }: CommitPast, { process, step, facts }: Milestone) {
   for (let index: number = step; index >= 0; index--) {

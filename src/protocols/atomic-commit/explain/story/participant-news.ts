@@ -1,3 +1,4 @@
+import { arrivalIn } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { at } from '../../../../kernel/vector';
@@ -6,7 +7,7 @@ import { about } from '../../../shared/story';
 import { type CommitProcess, isInDoubt } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { chapter, claimOf, whatIf } from './claim';
-import { arrivalIn, type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
+import { type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
 import { namesFor, say } from './parts';
 
 /** A participant commits or aborts. Of several that do so for the same reason, only the first is news, and the last. */

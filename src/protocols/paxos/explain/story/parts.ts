@@ -1,7 +1,7 @@
 import type { Finding, Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
-import { actorOf, newlyBroken, rewind } from '../../../../kernel/run';
+import { actorOf, arrivalIn, newlyBroken, rewind } from '../../../../kernel/run';
 import type { Claim, Era, Past, Place, Tally, Token } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../kernel/world';
@@ -58,8 +58,7 @@ export function journeyOf<P extends ProtocolTypes>(past: Past<P>, index: StepInd
   while (step !== undefined) {
     const id = actorOf(step);
     const { occurrence, cause } = step;
-    const isMessage = occurrence.type === 'event' && occurrence.event.kind === 'message';
-    if (id !== null && (isMessage || occurrence.type === 'act')) found.unshift(id);
+    if (id !== null && (arrivalIn(step) !== null || occurrence.type === 'act')) found.unshift(id);
     if (occurrence.type === 'act') return occurrence.act.type === 'request' ? found : null;
     if (cause === null || (occurrence.type === 'event' && occurrence.event.kind === 'timer')) return null;
     step = at(past.steps, cause);

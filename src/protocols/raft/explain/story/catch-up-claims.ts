@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Effect } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
+import { arrivalIn, worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
 import { toArray } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
@@ -9,7 +9,7 @@ import { agreeAt, lastIndex, termAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
 import { contextOf, stableOf } from '../cluster';
-import { arrivalIn, type Event } from './event';
+import type { Event } from './event';
 import { areLinked, overviewOf } from './overview';
 import { say } from './say';
 

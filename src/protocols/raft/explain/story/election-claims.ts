@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
-import { actorOf, worldAt } from '../../../../kernel/run';
+import { actorOf, arrivalIn, worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
 import { at, slice, toArray } from '../../../../kernel/vector';
 import { hasCutLink, nameIn, processOf, type World } from '../../../../kernel/world';
@@ -11,7 +11,7 @@ import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
-import { arrivalIn, type Event, unlessOff } from './event';
+import { type Event, unlessOff } from './event';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { say } from './say';
 import { aboutRemoved, afterSuccess, remedy, whyVain } from './situation';

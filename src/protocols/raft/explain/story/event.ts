@@ -18,10 +18,6 @@ export interface Event {
   readonly actor: ProcessId;
 }
 
-/** The message that a step has handled, and its sender. */
-export const arrivalIn = ({ occurrence }: Step<Raft>) =>
-  occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event : null;
-
 /** Without one of these rules, a term can have two leaders. */
 const oneLeaderATerm: readonly SafetyRule[] = [
   ...(['one-vote-a-term', 'vote-on-disk', 'votes-of-this-term'] as const),

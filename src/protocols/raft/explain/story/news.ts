@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Effect, Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
+import { arrivalIn, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { at, toArray } from '../../../../kernel/vector';
@@ -23,7 +23,7 @@ import {
   toldWin,
 } from './election-claims';
 import { answered, commitClaim, dropped, membersCommitted, toldMembers } from './entry-claims';
-import { arrivalIn, type Event } from './event';
+import type { Event } from './event';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
 import { areLinked, isSafe, overviewOf, reachesMajority } from './overview';
 import { refusedEntries, repairRules, stepsBack } from './repair-claims';

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import { oncePer } from '../../../../kernel/once-per';
-import { actorOf } from '../../../../kernel/run';
+import { actorOf, arrivalIn } from '../../../../kernel/run';
 import type { Trace } from '../../../../kernel/trace';
 import { slice } from '../../../../kernel/vector';
 import { applyTxn, findNode, type Stat, type TxnBody } from '../../../zookeeper/model/data/data-tree';
@@ -79,11 +79,10 @@ export function callsIn({ steps }: Trace<Service>): readonly Sent[] {
   const sessions = new Map<ProcessId, string>();
   const open = new Map<string, Sent>();
   for (const step of slice(steps)) {
-    const { occurrence, effects, at } = step;
+    const { effects, at } = step;
     const client = actorOf(step);
     if (client === null) continue;
-    const message =
-      occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event.message : null;
+    const message = arrivalIn(step)?.message;
     if (message?.type === 'SESSION') sessions.set(client, message.session ?? '');
     const answered = message?.type === 'REPLY' ? open.get(`${client} ${message.xid}`) : undefined;
     if (answered !== undefined && message?.type === 'REPLY')

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import { actorOf, newlyBroken, rewind, worldAt } from '../../../../kernel/run';
+import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { at } from '../../../../kernel/vector';
@@ -80,8 +80,7 @@ function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
   const { occurrence, index } = step;
   const decided = step.effects.find((effect) => effect.type === 'because' && toldRules.includes(effect.rule));
   const answered = step.effects.find((effect) => effect.type === 'reply');
-  const isEvent =
-    occurrence.type === 'event' && occurrence.event.kind === 'message' && occurrence.event.message.type === 'EVENT';
+  const isEvent = arrivalIn(step)?.message.type === 'EVENT';
   if (reached.length === 0 && !decided && !answered && !isEvent && occurrence.type !== 'act') return null;
   const past = rewind(
     whole,
