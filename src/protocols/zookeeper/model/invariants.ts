@@ -45,7 +45,7 @@ interface Case extends Deed {
 function judge({ was, impossible, isCut }: Deed, { own, sights }: Scene<ZooKeeper, Sight>, report: Report): void {
   const now = own.stand as Stand;
   const step: Case = { was, impossible, isCut, now, sights, report, sid: own.id };
-  if (impossible !== null) report('nothing-impossible', impossible);
+  if (impossible !== null) report('nothing-impossible', { what: 'ack', sid: own.id, ...impossible });
   if (now.leads && !was?.leads) checkLeadership(step);
   if (now.follows !== null) checkFollows(step);
   if (isCut) checkCut(step);

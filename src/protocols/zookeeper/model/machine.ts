@@ -251,7 +251,7 @@ export const serverChart: Chart<ServerContext, ZooKeeperEffect> = chartOf({
 /** What a server knows when it starts: its configuration and its disk (QuorumPeer.start, loadDataBase). */
 export function firstContext({ self, kind, config, rulesOff, stable: disk }: BootInput<ZooKeeper>): ServerContext {
   // Without these rules, the history can have transactions that are in no file.
-  const stable = rulesOff.some((rule) => rule.startsWith('forget-unsaved')) ? savedPart(disk) : disk;
+  const stable = savedPart(disk, rulesOff);
   const { tree, applied, loaded, lastProcessed, committedFrom, uncached } = load(stable, config);
   const vote = { leader: self, zxid: lastProcessed, electionEpoch: -1, peerEpoch: stable.currentEpoch };
   return {

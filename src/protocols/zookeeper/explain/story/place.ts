@@ -2,12 +2,13 @@ import { type Cell, lifeOf, type Place, type Token } from '../../../../kernel/st
 import { at, last, type Vector } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
+import { savedPart } from '../../model/data/log-files';
 import type { Transaction } from '../../model/messages';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { epochOf, noZxid, shortZxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { sharedLength } from './committed';
-import { isCut, isKnownTo, type Overview, overviewOf } from './overview';
+import { hasWrite, isCut, isKnownTo, type Overview, overviewOf } from './overview';
 import { say } from './say';
 
 /** At most this many entries of each log. */
@@ -95,18 +96,18 @@ function cellsOf(
   context: ServerContext | null,
   world: World<ZooKeeper>,
 ): Pick<Place, 'cells' | 'earlier'> {
-  const { history: onDisk } = server.disk.stable;
+  const { history: onDisk } = savedPart(server.disk.stable, world.setup.rulesOff);
   // A truncation takes time. Until it is done, the disk still has the end of the log.
   const isCutting =
     onDisk.length > logOf(server).length && sharedLength(onDisk, logOf(server)) === logOf(server).length;
-  const history = isCutting ? onDisk : logOf(server);
+  const history = isCutting || context === null ? onDisk : logOf(server);
   const received = receivedAfter(context, history);
   const length = history.length + received.length;
   const earlier = Math.max(0, length - shownCells);
   const cells = Array.from({ length: length - earlier }, (_, i): Cell => {
     const slot = earlier + i;
     const { zxid, body } = at(history, slot) ?? (received[slot - history.length] as Transaction);
-    const isOnDisk = slot < history.length && at(onDisk, slot)?.zxid === zxid;
+    const isOnDisk = slot < history.length && hasWrite(onDisk, zxid);
     return {
       ...{ slot, label: shortZxid(zxid), era: epochOf(zxid) },
       ...{

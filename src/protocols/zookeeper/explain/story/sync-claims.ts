@@ -126,7 +126,10 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   const learner = nameIn(world, sid);
   const way = wayOf(lead, handler);
   if (way === 'equal') {
-    const [theirs, own] = [logAt(world, sid), context.stable.history].map((log) => findWrite(log, lastZxid));
+    const logs = [logAt(world, sid), context.stable.history];
+    const [theirs, own] = logs.map((log) => findWrite(log, lastZxid));
+    // Without a rule, a log can have a hole before its last zxid.
+    if (new Set(logs.map((log) => lowerBound(log, ({ zxid }) => zxid > lastZxid))).size > 1) return null;
     // After disks were lost, equal zxids can have different contents.
     if (theirs !== undefined && own !== undefined && !isSame(theirs, own)) return null;
   }

@@ -34,7 +34,9 @@ export function* entriesOf({ history }: Stable, files: readonly LogFile[]): Gene
 }
 
 /** What a server finds when it starts: only the transactions that are in its snapshot or in a log file. */
-export function savedPart(stable: Stable): Stable {
+export function savedPart(stable: Stable, rulesOff: readonly string[]): Stable {
+  // With these rules, that is everything.
+  if (!rulesOff.some((rule) => rule.startsWith('forget-unsaved'))) return stable;
   const { history, snapshot } = stable;
   const saved = [...slice(history, 0, snapshot.length)];
   const files = stable.files.map(({ from, to }) => {

@@ -52,7 +52,7 @@ describe('the story without a rule', () => {
     const front = ['---', 'servers: 3', 'start: none', disks, 'rules: {committed-log-complete: off}', '---'];
     const first = ['start S2 S3', 'run settled', 'S3 create /a', 'run settled'];
     const said = toldIn(...front, ...first, 'crash S3', 'start S1', 'run until broken');
-    expect(said).toContain('S1 has 2.1, but its leader S2 has it elsewhere.');
+    expect(said).toContain('S1 has 2.1 where its leader S2 has 1.2.');
     expect(said).not.toContain('S2 sends 2 missing writes (DIFF).');
   });
 
