@@ -51,6 +51,9 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
     lostDisk(past) ??
+    (found.facts.differs === 'answer' && rulesOff.join() === 'sessions-in-snapshot'
+      ? say('because.lostSessions')
+      : null) ??
     ruleOff(missed === undefined ? rulesOff : [missed]) ??
     unlessOff(past, cause, { clock: clockOf(past.head.world, process as ProcessId) });
   return claim(say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {

@@ -142,6 +142,16 @@ export function toldSecondVote({ past, step, world, actor }: Event, candidate: P
   });
 }
 
+/** A vote for a candidate with an older log. Only a rule that is off allows it. */
+export function toldBadVote({ world, actor }: Event, candidate: ProcessId, term: number): Claim | null {
+  const [own, theirs] = [actor, candidate].map((id) => stableOf(processOf(world, id) as Server));
+  if (!world.setup.rulesOff.includes('newer-log-wins') || own === undefined || theirs?.term !== term) return null;
+  if (isUpToDate(lastPosition(theirs.log), lastPosition(own.log))) return null;
+  return claim(say('claim.votesForOlder', { voter: nameIn(world, actor), name: nameIn(world, candidate) }), news, {
+    ...{ because: say('because.votesForOlder'), about: about(actor, candidate), isKey: true },
+  });
+}
+
 /** Who has got a vote of this server in a term, even if the server no longer knows. */
 function firstVoteOf({ past, step, actor }: Omit<Event, 'world'>, term: number): ProcessId | null {
   for (const each of slice(past.steps, 0, step.index))

@@ -1,14 +1,14 @@
 import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, RequestId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
+import { arrivalIn, worldAt } from '../../../../kernel/run';
 import type { Claim, Past, WhatIf } from '../../../../kernel/story';
 import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about, claim, news } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
-import { entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
+import { agreeAt, entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
 import { everyone, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
@@ -36,18 +36,22 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   if (told !== null) return told;
   const before = commits.at(-1);
   const isOlder = (termAt(log, Number(before?.facts.index ?? 0) + 1) ?? term) < term;
+  const { voters, members } = overviewOf(world);
+  const isSafe = areEnough(members, disksWith(world, log, index));
   if (!isWrite(command)) {
     const since = Number(before?.facts.entryTerm ?? 0);
     const lost = since < entryTerm ? lostWrites({ past, step, world, actor }, log, since) : null;
-    if (lost !== null || !isOlder) return lost ?? ownCommit(world, actor, log, index);
+    const isHarm = !isSafe && world.setup.rulesOff.length > 0;
+    if (lost !== null || !(isOlder || isHarm)) return lost ?? ownCommit(world, actor, log, index);
   }
-  const have = disksWith(world, log, index);
-  const { voters, members } = overviewOf(world);
   const values = { index, ...entryName(command, entryTerm) };
   const more = { about: about(...voters), next: afterSuccess(world, actor), terms: [say('term.block')] };
-  if (!areEnough(members, have))
+  if (!isSafe)
     return claim(say('claim.unsafe', values), news, {
-      ...{ ...more, because: ruleOff(world.setup.rulesOff) ?? say('because.unsafe') },
+      ...{
+        ...more,
+        because: falseMatch(step, world, log, index) ?? ruleOff(world.setup.rulesOff) ?? say('because.unsafe'),
+      },
     });
   if (!isWrite(command)) {
     const known = Math.max(0, ...commits.map(({ facts }) => Number(facts.index)));
@@ -74,13 +78,25 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   });
 }
 
+/** The answer that has completed a commit comes from a server with another entry in that place. */
+function falseMatch(step: Event['step'], world: World<Raft>, log: Log, index: number): Sentence | null {
+  const from = world.processes.find(({ id }) => id === arrivalIn(step)?.from);
+  if (from === undefined || !world.setup.rulesOff.includes('match-what-was-sent')) return null;
+  const other = termAt(stableOf(from).log, index) ?? 0;
+  return other > 0 && other !== termAt(log, index)
+    ? say('because.falseMatch', { name: nameIn(world, from.id), other })
+    : null;
+}
+
 /** With a rule off, a run can lose even this entry. So the reader must have heard of its commit. */
 function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: number): Claim | null {
-  const disks = disksWith(world, log, index);
-  const isSafe = areEnough(overviewOf(world).members, disks);
-  if (world.setup.rulesOff.length === 0 || termAt(log, index - 1) === termAt(log, index) || !isSafe) return null;
+  if (world.setup.rulesOff.length === 0 || termAt(log, index - 1) === termAt(log, index)) return null;
   return claim(say('claim.ownCommit', { name: nameIn(world, leader), term: termAt(log, index) }), news, {
-    ...{ because: say('because.ownCommit', { count: disks.length }), about: about(leader), isKey: true },
+    ...{
+      because: say('because.ownCommit', { count: disksWith(world, log, index).length }),
+      about: about(leader),
+      isKey: true,
+    },
   });
 }
 
@@ -176,6 +192,16 @@ export function dropped({ past, step, world, actor }: Event, { first, last }: Fa
     (each) => log !== null && areEnough(overviewOf(before).members, disksWith(before, log, each)),
   );
   const term = log === null || index === undefined ? null : termAt(log, index);
+  const sender = world.processes.find(({ id }) => id === arrivalIn(step)?.from);
+  if (
+    log !== null &&
+    sender !== undefined &&
+    world.setup.rulesOff.includes('cuts-only-conflicts') &&
+    agreeAt(stableOf(sender).log, log, Number(first))
+  )
+    return claim(say('claim.dropsShared', { name: nameIn(world, actor), count }), news, {
+      ...{ because: say('because.dropsShared'), about: about(actor), isKey: true },
+    });
   const lost = answeredIn(step, world, true);
   // The page has told how the leader found the place, so it also tells what the log gets there.
   const isRepaired = conflictsOf({ past, step }, actor).length > 0;

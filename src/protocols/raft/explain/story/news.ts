@@ -16,6 +16,7 @@ import {
   hasFirstEntry,
   keptVote,
   refusedVote,
+  toldBadVote,
   toldCampaign,
   toldLeader,
   toldSecondVote,
@@ -113,7 +114,11 @@ function claimOf(event: Event, effect: Effect<Raft>): Claim | null {
   if (effect.type === 'reply') return answered(event, effect.request, effect.result);
   if (effect.type === 'because') return because(event, effect.rule, effect.facts);
   if (effect.type === 'send' && isVote(effect))
-    return toldSecondVote(event, effect.to, effect.message.term) ?? toldVote(event, effect.to, effect.message.term);
+    return (
+      toldSecondVote(event, effect.to, effect.message.term) ??
+      toldBadVote(event, effect.to, effect.message.term) ??
+      toldVote(event, effect.to, effect.message.term)
+    );
   if (effect.type === 'send') return toldMissing(event, effect.to, effect.message);
   if (effect.type !== 'reach') return null;
   const { milestone, facts } = effect;

@@ -15,6 +15,7 @@ const drops: Truth = ({ past, before }, { name, count }) => {
 /** What must be true about entries that a server drops, and before that. */
 export const erasedTruths: Readonly<Record<string, Truth>> = {
   'raft.story.claim.drops': drops,
+  'raft.story.claim.dropsShared': drops,
   'raft.story.because.oldEntrySafe': inWorld((world, { now }) => {
     const having = world.processes.filter(({ disk }) => lastPosition(disk.stable.log).term >= Number(now));
     return suffices(

@@ -92,6 +92,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.votes': campaigns,
   'claim.enoughVotes': campaigns,
   'claim.votesAgain': (moment) => !areOn(moment, 'one-vote-a-term', 'vote-on-disk'),
+  'claim.votesForOlder': (moment) => !areOn(moment, 'newer-log-wins'),
   'claim.removed': (moment, values) =>
     campaigns(moment, values) &&
     !votersIn(moment.past.head.world).some((id) => id === named(moment.past.head.world, values.name)?.id),
