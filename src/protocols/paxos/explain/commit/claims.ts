@@ -145,8 +145,9 @@ function proposes(past: CommitPast, { process, facts }: Milestone, values: Facts
   const votes = facts.votes as readonly Value[];
   const found = { ...values, ...listOf(past, free) };
   if (free.length > 0 && !votes.includes('aborted')) return claimOf('proposesYes', process, found);
+  const ignores = past.setup.rulesOff.includes('takes-newest-value') && free.length < votes.length;
+  if (ignores) return claimOf('ignoresVotes', process, values);
   if (free.length > 0) return claimOf('proposesNo', process, found, ifCorrect(past));
-  if (past.setup.rulesOff.includes('takes-newest-value')) return claimOf('ignoresVotes', process, values);
   return claimOf(votes.includes('aborted') ? 'keepsNo' : 'keepsYes', process, values, ifCorrect(past));
 }
 

@@ -11,7 +11,7 @@ import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf } from '../group';
 import { inVain } from '../in-vain';
 import { answeredAtOnce, opening, refusals, whyAgain } from '../story/claims';
-import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say } from '../story/parts';
+import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say, tornIn } from '../story/parts';
 
 type FastPast = Past<FastPaxos>;
 
@@ -35,12 +35,19 @@ function eitherValue(past: FastPast): Sentence | null {
     (each) => each.type === 'because' && each.rule === 'takes-possible-value',
   );
   if (found?.type !== 'because') return null;
-  const votes = (found.facts.votes as readonly string[]).map((each) => each.split(': '));
-  if (votes.filter(([, count]) => Number(count) >= Number(found.facts.least)).length < 2) return null;
-  const heard = votes.flatMap(([value, count]) => Array.from({ length: Number(count) }, () => value)).join(', ');
+  const votes = found.facts.votes as readonly string[];
+  if (votes.filter((each) => Number(each.split(': ')[1]) >= Number(found.facts.least)).length < 2) return null;
+  const heard = heardIn(votes);
   const need = past.setup.config.quorums.fast;
   return say('because.eitherValue', { name: nameIn(past, broken.facts.process as ProcessId), heard, need });
 }
+
+/** "x, x, y" for the votes "x: 2" and "y: 1". */
+const heardIn = (votes: readonly string[]): string =>
+  votes
+    .map((each) => each.split(': '))
+    .flatMap(([value, count]) => Array.from({ length: Number(count) }, () => value))
+    .join(', ');
 
 function tell(past: FastPast, reached: Milestone): Claim | null {
   const { process, milestone, facts } = reached;
@@ -110,7 +117,12 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   const isPossible = Number(have) >= Number(least);
   const kind = known.length === 0 ? 'proposes' : isPossible ? 'possible' : known.length === 1 ? 'onlyValue' : 'pickAny';
   const wasClassic = found?.type === 'because' && found.rule === 'takes-newest-value';
-  const because = say(`because.${kind}`, { ...values, have, votes: known, kind: wasClassic ? 'classic' : 'fast' });
+  // `have` counts the value that the rules demand. Without one of them, the proposer can take another.
+  const isOwn = (kind === 'possible' || kind === 'onlyValue') && !known.includes(`${facts.value}: ${have}`);
+  const because = isOwn
+    ? say('because.ignoresHeard', { ...values, heard: heardIn(known) })
+    : ((kind === 'proposes' ? tornIn(past, values) : null) ??
+      say(`because.${kind}`, { ...values, have, votes: known, kind: wasClassic ? 'classic' : 'fast' }));
   if (found?.type === 'because' && found.rule === 'votes-are-promises') {
     // The others do the same at about the same time.
     const isFirst = [...slice(past.milestones)].every(

@@ -26,6 +26,7 @@ import { withBallotColours } from '../story/ballot-colours';
 import {
   ballotToken,
   brokenClaims,
+  brokenPromise,
   claimOf,
   keptPromise,
   laneOf,
@@ -249,7 +250,11 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
     return hasLed(past, reached)
       ? claimOf(prepares === 'once' ? 'stepsDown' : 'givesUp', process, values, { because: say('because.givesUp') })
       : null;
-  if (milestone === 'accepted') return isChoice(past, reached) ? claimOf('slotChosen', process, values) : null;
+  if (milestone === 'accepted') {
+    const chosen = isChoice(past, reached) ? claimOf('slotChosen', process, values) : null;
+    const broken = brokenPromise(past, reached);
+    return broken && chosen ? { ...broken, because: chosen.says } : (broken ?? chosen);
+  }
   const dies = ifDies(past.head.world, process);
   if (milestone === 'chosen') return claimOf('slotKnown', process, values, { next: dies });
   // Without this claim, the page would repeat an older one.

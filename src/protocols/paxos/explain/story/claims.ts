@@ -13,7 +13,7 @@ import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf, phaseOf } from '../group';
 import { acceptorsReached, hopelessPhase, inVain, isInVain } from '../in-vain';
-import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say } from './parts';
+import { brokenClaims, brokenPromise, claimOf, firstToLearn, latestClaim, type Milestone, say, tornIn } from './parts';
 
 type PaxosPast = Past<Paxos>;
 
@@ -130,19 +130,6 @@ const isAsked = (past: PaxosPast, main: ProcessId): boolean =>
     (effect) => effect.type === 'send' && effect.to === main && effect.message.type === 'Propose',
   ) ?? false;
 
-/** An acceptor has accepted a ballot that was too old when it arrived. Only a rule that is off allows it. */
-function brokenPromise(past: PaxosPast, { process, facts: { ballot = 0 }, step }: Milestone): Claim | null {
-  if (!past.setup.rulesOff.includes('keeps-promise')) return null;
-  const arrival = [...slice(past.steps, 0, step + 1)].findLast(({ occurrence: each }) => {
-    const event = each.type === 'event' && each.process === process ? each.event : null;
-    return event?.kind === 'message' && event.message.type === 'Accept' && event.message.ballot === ballot;
-  });
-  const promised = (arrival && contextOf(processOf(worldAt(past, arrival.index - 1), process))?.stable.promised) ?? 0;
-  return promised > Number(ballot)
-    ? claimOf('breaksPromise', process, { name: nameIn(past, process), ballot, promised }, { isKey: true })
-    : null;
-}
-
 /** An acceptor has replaced its vote by an older one, because accepting was no promise. */
 function goesBack(past: PaxosPast, { process, step }: Milestone): Claim | null {
   if (!past.setup.rulesOff.includes('accepting-promises')) return null;
@@ -211,7 +198,10 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const count = { ...values, have, need: needed(quorums, acceptors, 'promise'), of: acceptors.length };
     return claimOf('counts', process, count, isGrid ? { because: say('because.line', { phase: 'promise' }) } : {});
   }
-  return claimOf('prepares', process, values, { chapter: say('chapter.proposer', values), terms, ...later });
+  // The usual reason says what these two rules demand.
+  const isEmpty = ['keeps-promise', 'reports-accepted'].some((rule) => past.setup.rulesOff.includes(rule));
+  const more = { chapter: say('chapter.proposer', values), terms, ...later };
+  return claimOf('prepares', process, values, isEmpty ? { ...more, because: null } : more);
 }
 
 /** A reported value binds the proposer, even if it is its own. */
@@ -224,7 +214,9 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   const more = { about: about(process, ...past.setup.config.acceptors) };
   if (heard === null) {
     const newer = newerPromise(past, reached);
-    const because = newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) });
+    const because =
+      tornIn(past, values) ??
+      (newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) }));
     return claimOf('proposes', process, values, because === null ? more : { ...more, because });
   }
   if (past.setup.rulesOff.includes(rule))

@@ -1,7 +1,7 @@
 import type { Finding, Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
-import { actorOf, arrivalIn, newlyBroken, rewind } from '../../../../kernel/run';
+import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../kernel/run';
 import type { Claim, Era, Past, Place, Tally, Token } from '../../../../kernel/story';
 import { at, last, slice } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../kernel/world';
@@ -9,8 +9,10 @@ import { actClaims } from '../../../shared/act-claims';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { textOf } from '../../model/ballots';
+import type { FastPaxos } from '../../model/fast/state';
+import type { MultiPaxos } from '../../model/multi/state';
 import { linesOf, needed, type Phase, type Quorums } from '../../model/quorums';
-import type { Proposal } from '../../model/state';
+import type { Paxos, Proposal } from '../../model/state';
 
 // What the stories of all variants of Paxos share.
 
@@ -98,14 +100,46 @@ export function brokenClaims<P extends ProtocolTypes>(past: Past<P>): readonly C
   const process = found.facts.process as ProcessId;
   const wiped = [...slice(past.interventions)].flatMap(({ act }) => (act.type === 'wipe' ? [act.process] : []))[0];
   const reason = wiped === undefined ? say('because.broken') : say('because.wiped', { name: nameIn(past, wiped) });
+  const { participant } = found.facts;
+  const values = {
+    // The cards show an empty command as a dash, but in a sentence that looks like a mistake.
+    ...Object.fromEntries(Object.entries(found.facts).map(([key, value]) => [key, value === '-' ? 'no-op' : value])),
+    ...(typeof participant === 'number' && { participant: nameIn(past, participant) }),
+    name: nameIn(past, process),
+  };
   return [
-    claim(say(`broken.${found.invariant}`, { ...found.facts, name: nameIn(past, process) }), alarm, {
+    claim(say(`broken.${found.invariant}`, values), alarm, {
       because:
         rule === undefined ? reason : others.length > 0 ? say('because.broken') : say('because.ruleOff', { rule }),
       ...{ tone: 'broken', about: about(process) },
     }),
   ];
 }
+
+/** An acceptor has accepted a ballot that was too old when it arrived. Only a rule that is off allows it. */
+export function brokenPromise<P extends Paxos | FastPaxos | MultiPaxos>(
+  past: Past<P>,
+  { process, facts: { ballot = 0, slot }, step }: Milestone,
+): Claim | null {
+  if (!past.setup.rulesOff.includes('keeps-promise')) return null;
+  const arrival = [...slice(past.steps, 0, step + 1)].findLast((each) => {
+    const message = actorOf(each) === process ? arrivalIn(each)?.message : undefined;
+    return (
+      message?.type === 'Accept' && message.ballot === ballot && ('slot' in message ? message.slot === slot : true)
+    );
+  });
+  const acceptor = arrival && processOf(worldAt(past, arrival.index - 1), process);
+  const promised = isRunning(acceptor) ? acceptor.state.context.stable.promised : 0;
+  return promised > Number(ballot)
+    ? claimOf('breaksPromise', process, { name: nameIn(past, process), ballot, promised }, { isKey: true })
+    : null;
+}
+
+/** The reason of a proposal, if its proposer sends two values in one ballot. */
+export const tornIn = ({ setup }: Past<Paxos> | Past<FastPaxos>, values: Facts): Sentence | null =>
+  setup.rulesOff.includes('one-value-a-ballot') && setup.config.acceptors.length > 1
+    ? say('because.torn', values)
+    : null;
 
 /** A claim about a shorter time would be gone at once. */
 const shortest = 1000;
