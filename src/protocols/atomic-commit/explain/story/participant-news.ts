@@ -4,7 +4,9 @@ import type { Step } from '../../../../kernel/trace';
 import { at } from '../../../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
+import { transactionId } from '../../model/messages';
 import { type CommitProcess, isInDoubt } from '../../model/processes';
+import { hasRecord } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { chapter, claimOf, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
@@ -23,7 +25,7 @@ export function decisionNews(
       each.milestone === reached.milestone && kindOf(past, each, before.slice(0, before.indexOf(each))) === kind,
   );
   const finished = finish(past, { ...course, milestones: [...before, reached] });
-  const isTold = kind === 'peer' && !isKnown;
+  const isTold = (kind === 'peer' || kind === 'alone') && !isKnown;
   if (finished !== null && !isTold) return finished;
   if (kind === 'refused' || isKnown) return null;
   const { from, balance, reason } = factsOf(past, reached);
@@ -47,6 +49,7 @@ const bothWays: ReadonlySet<string> = new Set([
   'peer',
   'guess',
   'last',
+  'alone',
   'failed',
   'helps',
   'unasked',
@@ -54,7 +57,7 @@ const bothWays: ReadonlySet<string> = new Set([
 ]);
 
 type Kind =
-  | ('told' | 'untouched' | 'answered' | 'peer' | 'timer' | 'guess' | 'leads' | 'last' | 'failed')
+  | ('told' | 'untouched' | 'answered' | 'peer' | 'timer' | 'guess' | 'leads' | 'last' | 'alone' | 'failed')
   | ('helps' | 'unasked' | 'ownLog' | 'refused');
 
 const kindOfRule: Readonly<Record<string, Kind>> = {
@@ -70,6 +73,7 @@ function kindOf(past: CommitPast, reached: Milestone, before: readonly Milestone
   const alone = rules.get('aborts-alone');
   if (alone !== undefined)
     return alone.reason === 'notAsked' ? 'unasked' : alone.reason === 'ownLog' ? 'ownLog' : 'helps';
+  if (rules.has('last-to-fail-decides') && past.setup.rulesOff.includes('last-to-fail-decides')) return 'alone';
   for (const rule of rules.keys()) if (kindOfRule[rule] !== undefined) return kindOfRule[rule];
   const arrival = arrivalIn(choice);
   const mine = before.filter(({ process }) => process === reached.process).map(({ milestone }) => milestone);
@@ -88,14 +92,26 @@ function factsOf(past: CommitPast, reached: Milestone) {
   const balance = Number(rulesIn(at(past.steps, reached.step)).get('lock-released')?.balance ?? 0);
   const rules = rulesIn(choice);
   const isHasty = rules.has('some-precommitted') && reached.milestone === 'aborted';
-  if (reached.milestone === 'committed' && Number(rules.get('last-to-fail-decides')?.precommitted) > 0)
+  if (
+    reached.milestone === 'committed' &&
+    Number(rules.get('last-to-fail-decides')?.precommitted) > 0 &&
+    !past.setup.rulesOff.includes('last-to-fail-decides')
+  )
     return { from: null, balance, reason: 'last.precommitted' };
   const from = arrivalIn(choice)?.from ?? null;
   if (from === past.setup.config.coordinator && wasPresumed(past, reached))
-    return { from, balance, reason: 'answered.presumed' };
+    return { from, balance, reason: hasEnded(past, reached) ? 'answered.forgotten' : 'answered.presumed' };
   const rule = isHasty ? 'hasty' : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
   return { from, balance, reason: rule === undefined ? null : `leads.${rule}` };
 }
+
+/** The card of the coordinator still shows its decision, but after `end` it no longer looks there. */
+const hasEnded = ({ head, setup }: CommitPast, { facts }: Milestone): boolean =>
+  hasRecord(
+    processOf(head.world, setup.config.coordinator)?.disk.stable.log ?? [],
+    transactionId(Number(facts.tx)),
+    'end',
+  );
 
 /** Whether the coordinator had no record when it sent the decision that this participant has got. */
 function wasPresumed(past: CommitPast, reached: Milestone): boolean {

@@ -212,6 +212,7 @@ const evidence: Readonly<Record<string, Check>> = {
   'leads.commit': decides('commit'),
   'leads.abort': decides('abort'),
   last: decidesSo,
+  alone: decidesSo,
   failed: decides('abort'),
   helps: decides('abort'),
   unasked: ({ named }) => stateOf(named) === 'aborted',
