@@ -260,7 +260,11 @@ export class Cluster {
 }
 
 /** The highest value of each counter: what the start has, and the allowed growth. */
-function mostOf({ counters = {} }: Model, { processes }: World<Any>, { growth }: Bounds): Record<string, number> {
+export function mostOf(
+  { counters = {} }: Model,
+  { processes }: World<Any>,
+  { growth }: Bounds,
+): Record<string, number> {
   const states = processes.filter(isRunning).map(({ state }) => state);
   const most = Object.entries(counters).map(([name, { of, usual }]) => [
     name,

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { mostOf } from '../../src/checker/cluster';
 import { smallSetup } from '../../src/checker/question';
 import { entries } from '../../src/cli/entries';
 import { languages } from '../../src/i18n/languages';
 import { createTranslator } from '../../src/i18n/translator';
+import { repeat } from '../../src/kernel/run';
 import { foundText } from '../../src/player/found-text';
 import { scriptOf } from '../../src/protocols/shared/test/script';
 import { perform } from '../../src/scenario/play';
@@ -23,12 +25,20 @@ describe.each(subjects)('what each rule of $id is for', (subject) => {
       for (const language of languages) expect(createTranslator(language)(trial.whyNot)).not.toContain(trial.whyNot);
       return;
     }
-    const finding = explore(model, ask(subject, trial, rule));
+    const question = ask(subject, trial, rule);
+    const finding = explore(model, question);
     if (finding.type !== 'found' || finding.run === null) throw new Error(JSON.stringify(finding));
     const text = foundText(entry, finding.run, rule, model.goals.find(({ id }) => id === trial.goal) ?? null);
     const { trace, refused, unreached, failedExpectations, brokenInvariants } = perform(scriptOf(text, entries));
     expect([refused, unreached, failedExpectations, brokenInvariants]).toEqual([null, null, [], []]);
     expect(trace.steps.length).toBe(finding.run.steps);
+    // The run that the user sees keeps the bounds too, although it has fewer acts than the path.
+    const most = mostOf(model, repeat(model.protocol, question.start).head.world, question.bounds);
+    const reached = mostOf(model, trace.head.world, {
+      ...question.bounds,
+      growth: Object.fromEntries(Object.keys(most).map((name) => [name, 0])),
+    });
+    expect(Object.keys(most).filter((name) => Number(reached[name]) > Number(most[name]))).toEqual([]);
     if (trial.goal === undefined) expect(text).toContain(`expect invariant ${finding.what} broken`);
     // It is the rule that matters, and not a setup that is broken anyway. A rule about quorums refuses the setup itself.
     const fair = smallSetup(entry, model, trial, []).ok ? trial : { ...trial, fields: withoutQuorums(trial.fields) };
