@@ -1,4 +1,6 @@
-import { type Model, modelOf, type Stake } from '../../../kernel/model';
+import { processId } from '../../../kernel/ids';
+import { type Model, modelOf, type Plan, type Stake } from '../../../kernel/model';
+import { toArray } from '../../../kernel/vector';
 import { isRunning, nameIn, type World } from '../../../kernel/world';
 import { decisionAt, isBlocked, isParticipant, placeOf } from '../model/processes';
 import { threePhaseCommit, twoPhaseCommit } from '../model/protocol';
@@ -123,6 +125,14 @@ const twoPhase: Commit = {
 
 const skeen = variant('skeen');
 
+/** C decides, and all three processes crash before it can say so. C is the last. */
+const totalFailure: Plan<AtomicCommit>['opening'] = [
+  'settled',
+  { type: 'request', process: processId(0), request: { type: 'transfer', amount: 10, payer: processId(1) } },
+  ({ milestones }) => toArray(milestones).some(({ milestone }) => milestone === 'decided'),
+  ...[1, 2, 0].map((id) => ({ type: 'crash', process: processId(id) }) as const),
+];
+
 const threePhase: Commit = {
   ...family,
   protocol: threePhaseCommit,
@@ -134,7 +144,13 @@ const threePhase: Commit = {
     'precommit-before-commit': { fields: skeen, bounds: { crashes: 2 } },
     'backup-precommits-first': { fields: skeen, bounds: { crashes: 3 } },
     'recovered-asks': { fields: skeen, bounds: returns },
-    'last-to-fail-decides': { fields: { ...skeen, participants: 2 }, bounds: { crashes: 3, restarts: 1 } },
+    // The rule is about a total failure. Without an opening, the shortest run has only one crash.
+    'last-to-fail-decides': {
+      fields: { ...skeen, participants: 2 },
+      opening: totalFailure,
+      requests: () => [],
+      bounds: { restarts: 2 },
+    },
     'timeout-commits': { goal: 'blocked', bounds: { crashes: 1 } },
   },
 };

@@ -33,8 +33,7 @@ export const basicModel: Model<Paxos> = {
     'reports-accepted': {},
     'takes-newest-value': {},
     'quorums-meet': { fields: { quorums: 'small' } },
-    // With one acceptor, the run needs the fewest acts.
-    'promise-on-disk': { fields: { acceptors: 1 }, bounds: { crashes: 1, restarts: 1 } },
+    'promise-on-disk': { bounds: { crashes: 1, restarts: 1, detours: 3 } },
     'one-value-a-ballot': {},
   },
 };
