@@ -61,6 +61,7 @@ export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProp
     const about = (text: ReactNode, button: string): JSX.Element => (
       <>
         <p>{text}</p>
+        {button === 'again' && <Gaps plan={plan} />}
         {toggle(button)}
       </>
     );
@@ -108,9 +109,18 @@ function Unchecked({
         </p>
       ))}
       <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
+      <Gaps plan={plan} exceeded={finding.exceeded} />
+    </>
+  );
+}
+
+function Gaps({ plan, exceeded = [] }: { readonly plan: Planned; readonly exceeded?: readonly string[] }): JSX.Element {
+  const t = useWords();
+  return (
+    <>
       <h3>{t('check.unchecked')}</h3>
       <ul className="checker-small">
-        {uncheckedSentences(plan, goal, finding.exceeded, t).map((sentence) => (
+        {uncheckedSentences(plan, plan.question?.goal ?? null, exceeded, t).map((sentence) => (
           <li key={sentence.id}>{t(sentence)}</li>
         ))}
       </ul>

@@ -9,7 +9,7 @@ import { createTranslator, hasText } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { stepIndex } from '../../kernel/ids';
 import { extend, intervene } from '../../kernel/run';
-import { last as lastOf } from '../../kernel/vector';
+import { last as lastOf, toArray } from '../../kernel/vector';
 import { checkedSentences, meaningSentences, requestsSentence, uncheckedSentences } from '../../player/check-words';
 import { decisionIn, type Inquiry } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
@@ -223,6 +223,17 @@ describe('a counterexample', () => {
     expect(opened.ok && lastOf(opened.trace.interventions)?.at).toBe(result.run.acts.at(-1)?.at);
   });
 
+  it('loses no late message that arrives without the rule', () => {
+    const paxos = clusterOf('paxos', {});
+    const asked = planned(paxos.subject, { ...paxos.inquiry, rule: 'promise-on-disk', sizes: { acceptors: 1 } });
+    const result =
+      asked.question && finished(check(asked.model, asked.question, { states: 1e5, bytes: 1e9, walks: 0 }));
+    assert(result?.type === 'found' && result.run !== null, 'the rule has a counterexample');
+    const late = { entry: asked.entry, run: result.run, goal: null };
+    const opened = openScenario(withRulesOn(late, scenarioOf(late, 'off'), { title: 'on' }), { entries });
+    expect(opened.ok && toArray(opened.trace.steps).filter(({ verdict }) => verdict === 'lost')).toEqual([]);
+  });
+
   it('gets the usual quorums back with the rule that forbids smaller ones', () => {
     const { subject, inquiry } = clusterOf('paxos', {});
     const start = planned(subject, { ...inquiry, rule: 'quorums-meet' }).question?.start;
@@ -307,4 +318,9 @@ it('assumes no setting that the rules forbid once they are all on', () => {
 it('searches at once in the cluster for a rule about quorums', () => {
   const { subject, inquiry } = clusterOf('paxos', {});
   expect(planned(subject, { ...inquiry, rule: 'quorums-meet' }).isLarge).toBe(false);
+});
+
+it('searches at once in the usual cluster, even if the cluster for a rule is smaller', () => {
+  const { subject, inquiry } = clusterOf('paxos', {});
+  expect(planned(subject, { ...inquiry, rule: 'accepting-promises', sizes: { acceptors: 3 } }).isLarge).toBe(false);
 });

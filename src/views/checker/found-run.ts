@@ -4,7 +4,8 @@ import type { Goal } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import { repeat } from '../../kernel/run';
 import type { Recipe } from '../../kernel/trace';
-import type { ScenarioSource } from '../../player/contract';
+import { last, slice } from '../../kernel/vector';
+import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
 import { asRead } from '../../player/front-matter-text';
@@ -64,7 +65,27 @@ export function withRulesOn(
     lines = lines.toSpliced(opened.problem.place.line - 1, 1);
     opened = open(lines);
   }
+  // The rule can postpone a crash and its restart. A late message must not get lost meanwhile, or that would seem to be the cure.
+  if (opened.ok && lostIn(opened.trace) > lostIn(trace)) {
+    const drift = (last(opened.trace.interventions)?.at ?? 0) - (run.acts.at(-1)?.at ?? 0);
+    const later = lines.map((line) => delayedBy(line, drift));
+    const again = open(later);
+    if (again.ok && again.problem === null && lostIn(again.trace) < lostIn(opened.trace))
+      [lines, opened] = [later, again];
+  }
   // The summary says that no property is broken.
   const isSafe = opened.ok && foresee(opened.trace, entry).violations.length === 0;
   return sourceOf(lines, isSafe && summary ? { summary } : {});
 }
+
+/** The messages that get lost before the last act. */
+const lostIn = ({ steps, interventions }: AnyTrace): number =>
+  [...slice(steps, 0, last(interventions)?.step ?? 0)].filter(({ occurrence }) => occurrence.type === 'lost').length;
+
+/** A command that delays a message by this many more microseconds. */
+const delayedBy = (line: string, more: number): string =>
+  line.replace(
+    /^(delay .* by )(\d+)(us|ms)$/,
+    (_, command, time, unit) =>
+      `${command}${Number(time) * (unit === 'ms' ? 1000 : 1) + Math.ceil(more / 100) * 100}us`,
+  );

@@ -113,8 +113,11 @@ const isPlain = ({ fields, opening, goal }: Plan<Any>): boolean => !fields && !o
 /** The most processes with which a search usually ends. Without counters, a protocol has far fewer runs. */
 export function reachOf({ entry, model }: Subject, plan: Plan<Any> = {}, rule: string | null = null): number {
   // The plan for a rule can have settings that only its absence allows.
-  const read = smallSetup(entry, model, plan, rule === null ? [] : [rule]);
-  return (read.ok ? read.value.processes.length : 0) + (model.counters === undefined ? 2 : 0);
+  const reads = [smallSetup(entry, model, plan, rule === null ? [] : [rule]), smallSetup(entry, model, {}, [])];
+  return (
+    Math.max(...reads.map((read) => (read.ok ? read.value.processes.length : 0))) +
+    (model.counters === undefined ? 2 : 0)
+  );
 }
 
 /** A rule has its own cluster. For other questions, the small cluster keeps the user's settings if they fit. */

@@ -1,6 +1,6 @@
 import type { Finding } from '../../checker/check';
 import type { Translate } from '../../i18n/translator';
-import { type Fault, faultPhrase } from '../../player/check-words';
+import { type Fault, faultPhrase, reachedSentence } from '../../player/check-words';
 import type { Planned } from './plan';
 import { foundName } from './words';
 import { type Row, writtenRun } from './written-run';
@@ -8,8 +8,10 @@ import { type Row, writtenRun } from './written-run';
 type Found = Extract<Finding, { readonly type: 'found' }>;
 
 /** The run of a finding, written out. Empty if there is none. */
-export const linesOf = ({ entry }: Planned, finding: Finding | null): readonly Row[] =>
-  finding?.type === 'found' && finding.run !== null ? writtenRun({ entry, run: finding.run }) : [];
+export const linesOf = ({ entry, question }: Planned, finding: Finding | null): readonly Row[] =>
+  finding?.type === 'found' && finding.run !== null
+    ? writtenRun({ entry, run: finding.run }, question?.goal ? reachedSentence(question.goal) : null)
+    : [];
 
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */
 export function harmText(plan: Planned, what: string, rows: readonly Row[], t: Translate): string {

@@ -46,6 +46,14 @@ describe('a run that is written out', () => {
     expect(texts).not.toContain('backs off');
   });
 
+  it('ends with the answer to the question if no alarm does', () =>
+    expect(textsOf(rowsOf('three-phase-commit', 'timeout-commits')).at(-1)).toBe(
+      'answer: All running participants are blocked.',
+    ));
+
+  it('does not repeat older news at the step of the alarm', () =>
+    expect(textsOf(rowsOf('raft', 'vote-on-disk')).at(-2)).toBe('news: S2 votes again in term 1, now for S3.'));
+
   it('begins when the processes have started', () =>
     expect(paxos[0]?.places.map(({ life }) => life)).toEqual(Array(5).fill('up')));
 
@@ -58,5 +66,35 @@ describe('a run that is written out', () => {
     expect(cardsIn(lines.at(-1))).toBe(names.join());
     // The cause repeats an earlier reason. The reason of the alarm would only quote the rule.
     expect([lines.at(-2), lines.at(-1)].map((line) => line?.includes('<small>'))).toEqual([true, false]);
+  });
+});
+
+describe('the counterexample of a rule names the step at which the rule is missing', () => {
+  it.each([
+    ['two-phase-commit', 'acks-before-forgetting', 'C has ended and forgotten the transfer'],
+    ['three-phase-commit', 'last-to-fail-decides', 'decides without waiting: abort'],
+    ['paxos', 'promise-on-disk', 'just after it sends Promise. Its last change was not on its disk yet'],
+    ['paxos', 'one-value-a-ballot', "the last acceptors get x' in the same ballot"],
+    ['multi-paxos', 'keeps-promise', 'S3 accepts ballot 1, but has promised 2'],
+    ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
+    ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
+    ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
+    ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
+    ['raft', 'match-what-was-sent', 'too few disks have it. S1 has confirmed it without comparing'],
+    ['raft', 'sessions-in-snapshot', 'that has no sessions'],
+    ['zookeeper', 'new-leader-ack-first', 'S3 gets an ACK from S1 too early'],
+  ])('in %s without %s', (protocol, rule, text) =>
+    expect(
+      rowsOf(protocol, rule)
+        .flatMap(({ says, because }) => [says, because ?? []].flat().map((each) => t(each)))
+        .join(' '),
+    ).toMatch(text),
+  );
+
+  it('shows the hole that a broken SNAP leaves on a disk', () => {
+    const rows = rowsOf('zookeeper', 'forget-unsaved-snap');
+    const onDisk = rows.slice(-4).map(({ places: [first] }) => first?.cells.filter(({ where }) => where === 'disk'));
+    expect(onDisk.map((cells) => cells?.map(({ label }) => label).join())).toEqual(Array(4).fill('2.1'));
+    expect(textsOf(rows).filter((text) => text.includes('already has the log'))).toHaveLength(1);
   });
 });

@@ -5,18 +5,19 @@ import type { Facts } from '../../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../../kernel/run';
 import type { Place } from '../../kernel/story';
 import { at, slice, toArray } from '../../kernel/vector';
-import { nameIn } from '../../kernel/world';
+import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { messageAct } from '../../player/message-act';
 import { type Scene, tell } from '../../story/telling';
 import type { FoundRun } from './found-run';
 
 type Run = Pick<FoundRun, 'entry' | 'run'>;
+type Done = Pick<FoundRun['run']['acts'][number], 'act' | 'step'>;
 
 /** One line of a run that is written out. */
 export interface Line {
   readonly step: number;
-  readonly kind: 'act' | 'news' | 'alarm';
+  readonly kind: 'act' | 'news' | 'alarm' | 'answer';
   readonly says: Sentence;
   readonly because: Sentence | null;
 }
@@ -27,8 +28,8 @@ export type Row = Line & { readonly places: readonly Place[] };
 /** Of the news between two acts, these last ones lead to the second act. Of the others, only key moments remain. */
 const mostNews = 3;
 
-/** A run from its beginning to its alarm: every act, and the news of the story that lead from one to the next. */
-export function writtenRun({ entry, run }: Run): readonly Row[] {
+/** A run with every act, and the news of the story that lead from one to the next. It ends with its alarm, or else with `answer`. */
+export function writtenRun({ entry, run }: Run, answer: Sentence | null): readonly Row[] {
   const trace = repeat(entry.protocol, run);
   const told = toArray(tell(trace, entry.story).scenes);
   const alarm = told.find(({ claim }) => claim.tone === 'broken');
@@ -42,6 +43,9 @@ export function writtenRun({ entry, run }: Run): readonly Row[] {
     ...actLines(entry, trace, scenes),
     ...news.map(lineOf),
     ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
+    ...(alarm === undefined && answer !== null
+      ? [{ step: end, kind: 'answer', says: answer, because: null } as const]
+      : []),
   ];
   // The first line shows the processes once they have started.
   const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
@@ -65,9 +69,14 @@ const textOf = (sentence?: Sentence): string => JSON.stringify(sentence);
 /** The page says only the heaviest claim. So an alarm hides the news of its own step, although that is its cause. */
 function drownedBy(alarm: Scene, { story }: ProtocolEntry, trace: AnyTrace): readonly Scene[] {
   const before = story.claims(rewind(trace, alarm.step - 1)).map(({ says }) => textOf(says));
+  const done = at(trace.steps, alarm.step);
+  const actor = done && actorOf(done);
   const [claim] = story
     .claims(rewind(trace, alarm.step))
-    .filter(({ tone, says }) => tone === 'plain' && !before.includes(textOf(says)))
+    .filter(
+      ({ tone, says, step = alarm.step }) => tone === 'plain' && step === alarm.step && !before.includes(textOf(says)),
+    )
+    .filter(({ about }) => about.some((each) => each.type === 'process' && each.id === actor))
     .sort((a, b) => b.weight - a.weight);
   return claim === undefined ? [] : [{ ...alarm, claim }];
 }
@@ -84,9 +93,16 @@ function actLines(entry: ProtocolEntry, trace: AnyTrace, scenes: readonly Scene[
     const last = lines.at(-1);
     const joined = last?.step === step - 1 ? joinedWith(last.says, says) : null;
     if (joined !== null) lines.pop();
-    lines.push({ step, kind: 'act', says: joined ?? says, because: own(claim?.because) });
+    const lost = own(claim?.says) ? null : lostWrite(trace, done);
+    lines.push({ step, kind: 'act', says: joined ?? says, because: lost ?? own(claim?.because) });
   }
   return lines;
+}
+
+/** Rules about the disk matter only if a crash comes before a write is done. */
+function lostWrite(trace: AnyTrace, { act, step }: Done): Sentence | null {
+  const isLost = act.type === 'crash' && processOf(worldAt(trace, step - 1), act.process)?.disk.writing;
+  return isLost ? { id: 'check.act.lostWrite', values: {} } : null;
 }
 
 function joinedWith(first: Sentence, { id, values }: Sentence): Sentence | null {
@@ -112,11 +128,7 @@ export function stepSentence(entry: ProtocolEntry, trace: AnyTrace, step: StepIn
   return (isEvent ? told : entry.portrait.narrate(trace, done)[0]) ?? null;
 }
 
-function actSentence(
-  entry: ProtocolEntry,
-  trace: AnyTrace,
-  { act, step }: Pick<Run['run']['acts'][number], 'act' | 'step'>,
-): Sentence | null {
+function actSentence(entry: ProtocolEntry, trace: AnyTrace, { act, step }: Done): Sentence | null {
   const said = (id: string, values: Facts): Sentence => ({ id: `check.act.${id}`, values });
   const name = 'process' in act ? nameIn(trace, act.process) : '';
   if (act.type === 'start' || act.type === 'slowDisk') return said(act.type, { name });
@@ -133,7 +145,7 @@ function actSentence(
 }
 
 function sentJustBefore(trace: AnyTrace, step: number, process: number): string | undefined {
-  const [before] = slice(trace.steps, step - 1, step);
+  const before = [...slice(trace.steps, 0, step)].findLast(({ occurrence }) => occurrence.type !== 'act');
   if (before === undefined || actorOf(before) !== process) return undefined;
   return before.effects.findLast((effect) => effect.type === 'send')?.message.type;
 }
