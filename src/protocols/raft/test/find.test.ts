@@ -16,6 +16,7 @@ describeSearch([
   ['election restriction', 'raft-voting'],
   ['Raft 怎么比较日志新旧', 'raft-voting'],
   ['Raft 日志以 Leader 为准', 'raft-log-repair'],
+  ['Raft 的投票为什么要落盘？', 'raft-without-vote-on-disk'],
   ['nextIndex', 'raft-log-repair'],
   ["Raft: the leader's log wins", 'raft-log-repair'],
   ['compare zookeeper and raft', 'raft-same-crash'],
