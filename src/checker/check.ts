@@ -5,8 +5,8 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { repeat } from '../kernel/run';
 import type { Recipe, Trace } from '../kernel/trace';
 import { toArray } from '../kernel/vector';
-import { isRunning, type World } from '../kernel/world';
-import { mostOf } from './cluster';
+import type { World } from '../kernel/world';
+import { countsIn, mostOf } from './counters';
 import { cuesOf } from './cues';
 import { type Limits, type Progress, type Result, type Searching, search, unfolded } from './search';
 import { shortestRun } from './shrink';
@@ -89,11 +89,9 @@ function shows({ violations, head: { world } }: Trace<Any>, { goal }: Runs, what
   return goal.isReached(world, broken) && (goal.isAtRest !== true || inFlight(world).length === 0);
 }
 
-function isWithin({ processes }: World<Any>, { model, start, bounds }: Runs): boolean {
+function isWithin(world: World<Any>, { model, start, bounds }: Runs): boolean {
   const most = mostOf(model, start.head.world, bounds);
-  return Object.entries(model.counters ?? {}).every(([name, { of }]) =>
-    processes.filter(isRunning).every(({ state }) => of(state) <= (most[name] ?? 0)),
-  );
+  return Object.entries(countsIn(model, world)).every(([name, count]) => count <= (most[name] ?? 0));
 }
 
 export const recipeOf = ({ setup, interventions, steps }: Trace<Any>): Recipe<Any> => ({

@@ -10,6 +10,7 @@ import { toArray, vectorOf } from '../kernel/vector';
 import { isRunning, type Process, type World } from '../kernel/world';
 import { Audit, type Past } from './audit';
 import { Automata, type Clock, cutLink, emptyLink, type Link, type Local, type Reaction } from './automata';
+import { mostOf } from './counters';
 import { type Arrival, type Body, closing, type Dial, type Span, type Stimulus } from './local';
 import { Row } from './row';
 
@@ -257,20 +258,6 @@ export class Cluster {
   #arrivals(from: number, to: number): readonly Arrival[] {
     return (this.automata.links.all[this.link(from, to)] as Link).value;
   }
-}
-
-/** The highest value of each counter: what the start has, and the allowed growth. */
-export function mostOf(
-  { counters = {} }: Model,
-  { processes }: World<Any>,
-  { growth }: Bounds,
-): Record<string, number> {
-  const states = processes.filter(isRunning).map(({ state }) => state);
-  const most = Object.entries(counters).map(([name, { of, usual }]) => [
-    name,
-    Math.max(0, ...states.map(of)) + (growth[name] ?? usual),
-  ]);
-  return Object.fromEntries(most);
 }
 
 /** A paused process counts as running, because it can resume at any moment. */

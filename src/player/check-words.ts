@@ -12,6 +12,8 @@ export interface Scope {
   readonly model: Pick<Model, 'protocol' | 'suspicions' | 'choices' | 'ownSteps'>;
   /** The run at whose end the search begins. */
   readonly start?: Recipe<ProtocolTypes> | undefined;
+  /** The value of each counter at that moment. */
+  readonly first?: Readonly<Record<string, number>> | undefined;
   readonly bounds: Bounds;
   readonly requests: readonly Asked<ProtocolTypes>[];
   readonly isSettled: boolean;
@@ -48,7 +50,11 @@ export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count:
 /** Nothing was found, although a rule is off. `isRule`: the search has used the plan for that rule. */
 export const doubtSentences = (rulesOff: readonly RuleId[], isRule: boolean): readonly Sentence[] =>
   rulesOff.length > 0 && !isRule ? [said('never.ruleOff')] : [];
-export const growthPhrase = (counter: string, count: number): Sentence => said(`growth.${counter}`, { count });
+/** The cards show terms and ballots. So their bound is the highest number, if `first` says where the search begins. */
+export const growthPhrase = (counter: string, count: number, first?: Scope['first']): Sentence =>
+  first?.[counter] === undefined || !['terms', 'ballots'].includes(counter)
+    ? said(`growth.${counter}`, { count })
+    : said(`highest.${counter}`, { count: first[counter] + count });
 
 /** What these rules say. */
 export const rulesText = ({ portrait }: ProtocolEntry, rules: readonly RuleId[], say: Say): string =>
@@ -62,9 +68,13 @@ export const faultsOf = (model: Pick<Model, 'protocol'>): readonly Fault[] =>
   hasStreams(model) ? ['crashes', 'restarts', 'losses', 'cuts'] : ['crashes', 'restarts', 'losses', 'copies', 'cuts'];
 
 /** Every number of the bounds, as in "1 crash". */
-export const boundPhrases = ({ model, bounds }: Pick<Scope, 'model' | 'bounds'>): readonly Sentence[] => [
+export const boundPhrases = ({
+  model,
+  bounds,
+  first,
+}: Pick<Scope, 'model' | 'bounds' | 'first'>): readonly Sentence[] => [
   ...faultsOf(model).map((fault) => faultPhrase(model, fault, bounds[fault])),
-  ...Object.entries(bounds.growth).map(([counter, count]) => growthPhrase(counter, count)),
+  ...Object.entries(bounds.growth).map(([counter, count]) => growthPhrase(counter, count, first)),
 ];
 
 /** "A run has at most 1 crash, 1 restart." It leaves out the zeros. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mostOf } from '../../src/checker/cluster';
+import { countsIn, mostOf } from '../../src/checker/counters';
 import { smallSetup } from '../../src/checker/question';
 import { entries } from '../../src/cli/entries';
 import { languages } from '../../src/i18n/languages';
@@ -34,10 +34,7 @@ describe.each(subjects)('what each rule of $id is for', (subject) => {
     expect(trace.steps.length).toBe(finding.run.steps);
     // The run that the user sees keeps the bounds too, although it has fewer acts than the path.
     const most = mostOf(model, repeat(model.protocol, question.start).head.world, question.bounds);
-    const reached = mostOf(model, trace.head.world, {
-      ...question.bounds,
-      growth: Object.fromEntries(Object.keys(most).map((name) => [name, 0])),
-    });
+    const reached = countsIn(model, trace.head.world);
     expect(Object.keys(most).filter((name) => Number(reached[name]) > Number(most[name]))).toEqual([]);
     if (trial.goal === undefined) expect(text).toContain(`expect invariant ${finding.what} broken`);
     // It is the rule that matters, and not a setup that is broken anyway. A rule about quorums refuses the setup itself.

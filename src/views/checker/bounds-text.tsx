@@ -48,13 +48,12 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
     ));
   const counters = Object.entries(bounds.growth)
     .filter(([name, count]) => isShown(name, count))
-    .map(([name, count]) => (
-      <Stepper
-        key={name}
-        phrase={growthPhrase(name, count)}
-        set={(next) => bound({ growth: { ...inquiry.bounds?.growth, [name]: next } })}
-      />
-    ));
+    .map(([name, count]) => {
+      const phrase = growthPhrase(name, count, plan.first);
+      const least = Number(phrase.values.count) - count;
+      const set = (next: number): void => bound({ growth: { ...inquiry.bounds?.growth, [name]: next - least } });
+      return <Stepper key={name} {...{ phrase, least, set }} />;
+    });
   const [isInTime, isAnyOrder] = [bounds.timers === 'inTime', bounds.detours === null];
   return (
     <div className="checker-bounds" data-testid="bounds">
@@ -117,7 +116,8 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   ));
   const notes = [
     ...(givens.length > 0 ? [t('check.cluster.prepared', { givens })] : []),
-    ...(setup === null ? [] : [t(requestsSentence(plan, t))]),
+    // An opening can have requests of its own.
+    ...(setup === null || (plan.hasOpening && plan.requests.length === 0) ? [] : [t(requestsSentence(plan, t))]),
   ];
   return (
     <p>
@@ -143,7 +143,7 @@ function Opening({ plan: { entry, question } }: Pick<BoundsProps, 'plan'>): JSX.
   );
   return (
     <p className="checker-opening">
-      {t('check.begin.opening')} {acts.map((act) => t(act)).join(' ')}
+      {t('check.begin.opening')} {acts.map((act) => t(act).replace(/[.。]$/, '')).join(' → ')}
     </p>
   );
 }

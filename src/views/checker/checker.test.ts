@@ -127,6 +127,9 @@ describe('the words of an answer', () => {
     expect(checked('blocked')[0]).toBe('It looked only for this: “All running participants are blocked.”');
   });
 
+  it('name the highest term, because the search can begin in a later one', () =>
+    expect(unchecked('raft', { rule: 'entries-on-disk' })).toContain('terms up to 2'));
+
   it('say which process gets a request', () => {
     expect(t(requestsSentence(planOf('two-phase-commit'), t))).toBe('A client sends “transfer 10” to C.');
     expect(t(requestsSentence(planOf('raft', { goal: 'stale-read' }), t))).toContain('Each goes to any server');

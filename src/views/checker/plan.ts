@@ -1,7 +1,9 @@
+import { countsIn } from '../../checker/counters';
 import { noFaults, questionFor, smallSetup, widened } from '../../checker/question';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model, Plan } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
+import { repeat } from '../../kernel/run';
 import type { Setup } from '../../kernel/world';
 import type { Inquiry } from '../../player/checking';
 import { asRead } from '../../player/front-matter-text';
@@ -69,6 +71,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   return {
     ...{ entry, model, setup, question, bounds, requests, isSettled, sizes, isOwn, isOwnLarge },
     start: question?.start,
+    first: question === null ? undefined : countsIn(model, repeat(entry.protocol, question.start).head.world),
     /** The rules that are off, unless the user turns them on for this check. */
     rulesAsked: asked?.rulesOff ?? [],
     isRule: rule !== null && goal === null && !inquiry.hasAllRules,
