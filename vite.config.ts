@@ -67,7 +67,7 @@ export default defineConfig({
           groups: [
             {
               name: 'first',
-              test: /[/\\]src[/\\](?:app[/\\]main\.tsx$|kernel[/\\](?!dialect|setup-form)|protocols[/\\]shared[/\\](?!act-|answer|chart|facts|fields|form|goals|links|narration|plain|portrait|stake|turn|words))|[/\\]xstate[/\\]/,
+              test: /[/\\]src[/\\](?:app[/\\]main\.tsx$|kernel[/\\](?!dialect|setup-form)|protocols[/\\]shared[/\\](?!act-|answer|chart|facts|fields|form|goals|links|narration|plain|portrait|stake|turn|with-|words))|[/\\]xstate[/\\]/,
               priority: 1,
             },
             // Only the addresses of other files.

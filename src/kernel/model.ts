@@ -16,6 +16,8 @@ export interface Model<P extends ProtocolTypes = ProtocolTypes> {
   /** Numbers that can grow forever, such as the term. The bounds say by how much each may grow. */
   readonly counters?: Readonly<Record<string, Counter<P>>>;
 
+  /** The same state with all rules on. The page repeats each step of a counterexample with it, to find where a rule is missing. */
+  withRules?(state: P['state']): P['state'];
   /** What clients ask if the user names no requests. */
   requests(setup: Setup<P>): readonly Asked<P>[];
   /** Whether a client that can choose would send the request to this process. */

@@ -32,7 +32,7 @@ export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProp
   const isChosen = choice?.question === question;
   const isOn = isChosen ? choice.isOn : !isLarge;
   const { progress, finding, failure } = useSearch(checker.start, question, isOn);
-  const rows = useMemo(() => linesOf(plan, finding), [plan, finding]);
+  const rows = useMemo(() => linesOf(plan, finding, t), [plan, finding, t]);
   const toggle = (id: string): JSX.Element => (
     <footer>
       <button

@@ -187,7 +187,7 @@ describe('a counterexample', () => {
   });
 
   it('has a row in the table that says what goes wrong, and what that takes', () => {
-    expect(harmText(plan, finding.what, linesOf(plan, finding), t)).toBe(
+    expect(harmText(plan, finding.what, linesOf(plan, finding, t), t)).toBe(
       'All accounts had 200 together. Now they have 190.',
     );
     expect(harmText(plan, finding.what, [], t)).toMatch(/^Broken: /);

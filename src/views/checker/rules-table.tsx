@@ -176,7 +176,7 @@ function Result({ plan, report }: { readonly plan: Planned; readonly report: Rep
   const finding = report?.type === 'finding' ? report.finding : null;
   // This plays the run, and the table renders at each report of another row.
   const harm = useMemo(
-    () => finding?.type === 'found' && harmText(plan, finding.what, linesOf(plan, finding), t),
+    () => finding?.type === 'found' && harmText(plan, finding.what, linesOf(plan, finding, t), t),
     [plan, finding, t],
   );
   if (report?.type === 'failure') return <>{`${t('check.failure')} ${report.message}`}</>;
@@ -191,7 +191,8 @@ function Result({ plan, report }: { readonly plan: Planned; readonly report: Rep
   return (
     <>
       <span>
-        {harm || t(`check.table.${finding.type}`)} <Chevron />
+        {harm || t(`check.table.${finding.type}`)}
+        <Chevron />
       </span>
       {finding.type === 'found' && <small>{needsText(plan, finding, t)}</small>}
       <small>{givenText(plan, t)}</small>

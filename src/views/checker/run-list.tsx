@@ -27,7 +27,7 @@ export function RunList({ rows, names, known }: ListProps): JSX.Element {
       {rows.map(({ step, kind, says, places }, n) => {
         const reason = reasons[n] ?? '';
         // The line before the alarm is its cause, so it can repeat a reason.
-        const isNew = n > 0 && (reasons.indexOf(reason) === n || rows[n + 1]?.kind === 'alarm');
+        const isNew = n > 0 && (reasons.indexOf(reason) === n || rows[n + 1]?.kind === 'alarm' || kind === 'missing');
         const isNews = isNew && (known === '' || !reason.includes(known));
         return (
           <li key={`${step} ${kind} ${says.id}`} data-line={kind}>

@@ -21,7 +21,7 @@ function rowsOf(protocol: string, rule: string): readonly Row[] {
   const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
   const plan = subject && planned(subject, { protocol, own: null, goal: null, rule });
   assert(plan?.question != null, 'the rule has a question');
-  return linesOf(plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 })));
+  return linesOf(plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 })), t);
 }
 const textsOf = (rows: readonly Row[]): readonly string[] => rows.map(({ kind, says }) => `${kind}: ${t(says)}`);
 
@@ -74,6 +74,13 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['two-phase-commit', 'acks-before-forgetting', 'C has ended and forgotten the transfer'],
     ['three-phase-commit', 'last-to-fail-decides', 'decides without waiting: abort'],
     ['paxos', 'promise-on-disk', 'just after it sends Promise. Its last change was not on its disk yet'],
+    ['three-phase-commit', 'precommit-before-commit', /skips PreCommit. Here the rule.*so it assumes that nobody/],
+    ['three-phase-commit', 'commit-needs-all-yes', 'P3 says No'],
+    // Three acceptors promise too early, but it matters only to the one that crashes.
+    ['paxos', 'promise-on-disk', /^(?!.*A[23] promises).*A1 promises ballot 2 to P2 before.*A1 restarts/],
+    ['fast-paxos', 'keeps-promise', 'A1 accepts y in the fast ballot'],
+    ['zookeeper', 'vote-last-logged', 'S2 votes with its last applied write'],
+    ['zookeeper', 'committed-log-complete', 'S2 leaves the writes of this DIFF out'],
     ['paxos', 'one-value-a-ballot', "the last acceptors get x' in the same ballot"],
     ['multi-paxos', 'keeps-promise', 'S3 accepts ballot 1, but has promised 2'],
     ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
@@ -82,7 +89,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
     ['raft', 'match-what-was-sent', 'too few disks have it. S1 has confirmed it without comparing'],
     ['raft', 'sessions-in-snapshot', 'that has no sessions'],
-    ['zookeeper', 'new-leader-ack-first', 'S3 gets an ACK from S1 too early'],
+    ['zookeeper', 'new-leader-ack-first', 'S3 awaits the ACK of NEWLEADER, but gets that of 1.2'],
   ])('in %s without %s', (protocol, rule, text) =>
     expect(
       rowsOf(protocol, rule)
@@ -90,6 +97,11 @@ describe('the counterexample of a rule names the step at which the rule is missi
         .join(' '),
     ).toMatch(text),
   );
+
+  it('shows that the coordinator has forgotten', () =>
+    expect(rowsOf('two-phase-commit', 'decision-before-ack').at(-1)?.places[0]?.kept).toMatchObject([
+      { id: 'atomic-commit.story.kept.forgotten' },
+    ]));
 
   it('shows the hole that a broken SNAP leaves on a disk', () => {
     const rows = rowsOf('zookeeper', 'forget-unsaved-snap');

@@ -17,7 +17,7 @@ type Done = Pick<FoundRun['run']['acts'][number], 'act' | 'step'>;
 /** One line of a run that is written out. */
 export interface Line {
   readonly step: number;
-  readonly kind: 'act' | 'news' | 'alarm' | 'answer';
+  readonly kind: 'act' | 'news' | 'missing' | 'alarm' | 'answer';
   readonly says: Sentence;
   readonly because: Sentence | null;
 }
@@ -29,7 +29,11 @@ export type Row = Line & { readonly places: readonly Place[] };
 const mostNews = 3;
 
 /** A run with every act, and the news of the story that lead from one to the next. It ends with its alarm, or else with `answer`. */
-export function writtenRun({ entry, run }: Run, answer: Sentence | null): readonly Row[] {
+export function writtenRun(
+  { entry, run }: Run,
+  answer: Sentence | null,
+  missedIn: (trace: AnyTrace) => readonly Pick<Line, 'step' | 'says'>[],
+): readonly Row[] {
   const trace = repeat(entry.protocol, run);
   const told = toArray(tell(trace, entry.story).scenes);
   const alarm = told.find(({ claim }) => claim.tone === 'broken');
@@ -40,6 +44,7 @@ export function writtenRun({ entry, run }: Run, answer: Sentence | null): readon
     return next !== step && (i === 0 || claim.isKey || (scenes[i + mostNews]?.step ?? next) >= next);
   });
   const lines = [
+    ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
     ...actLines(entry, trace, scenes),
     ...news.map(lineOf),
     ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
@@ -52,12 +57,14 @@ export function writtenRun({ entry, run }: Run, answer: Sentence | null): readon
   return lines
     .filter(({ step }) => step <= end)
     .sort((a, b) => a.step - b.step)
-    .filter(({ says }, i, all) => textOf(says) !== textOf(all[i - 1]?.says))
+    .filter(({ kind, says }, i, all) => kind === 'act' || textOf(says) !== textOf(all[i - 1]?.says))
     .map((line, i, all) => {
       const world = worldAt(trace, i === all.length - 1 ? end : Math.max(begin, line.step));
       return { ...line, places: world.processes.map((process) => entry.story.place(process, world)) };
     });
 }
+
+const missing: Sentence = { id: 'check.missing', values: {} };
 
 const lineOf = ({ step, claim: { tone, says, because } }: Scene): Line => ({
   ...{ step, says, because },
@@ -131,7 +138,9 @@ export function stepSentence(entry: ProtocolEntry, trace: AnyTrace, step: StepIn
 function actSentence(entry: ProtocolEntry, trace: AnyTrace, { act, step }: Done): Sentence | null {
   const said = (id: string, values: Facts): Sentence => ({ id: `check.act.${id}`, values });
   const name = 'process' in act ? nameIn(trace, act.process) : '';
-  if (act.type === 'start' || act.type === 'slowDisk') return said(act.type, { name });
+  if (act.type === 'start')
+    return said('start', { name, isAgain: Number(processOf(worldAt(trace, step - 1), act.process)?.incarnation) > 0 });
+  if (act.type === 'slowDisk') return said(act.type, { name });
   if (act.type === 'timer') return said(act.after === 0 ? 'timer' : 'timerMoved', { name, timer: act.timer });
   if (act.type === 'heal') return said('heal', {});
   if (act.type === 'partition' && act.groups.length === 1)

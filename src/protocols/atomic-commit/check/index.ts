@@ -2,6 +2,7 @@ import { processId } from '../../../kernel/ids';
 import { type Model, modelOf, type Plan, type Stake } from '../../../kernel/model';
 import { toArray } from '../../../kernel/vector';
 import { isRunning, nameIn, type World } from '../../../kernel/world';
+import { withRules } from '../../shared/with-rules';
 import { decisionAt, isBlocked, isParticipant, placeOf } from '../model/processes';
 import { threePhaseCommit, twoPhaseCommit } from '../model/protocol';
 import type { AtomicCommit, CommitSnapshot } from '../model/state';
@@ -111,6 +112,7 @@ const variant = (name: string) => ({ config: { variant: name } });
 const twoPhase: Commit = {
   ...family,
   protocol: twoPhaseCommit,
+  withRules,
   trials: {
     'prepared-before-yes': { bounds: returns },
     // The shortest run with a broken invariant only misinforms the client. This one splits the participants.
@@ -136,6 +138,7 @@ const totalFailure: Plan<AtomicCommit>['opening'] = [
 const threePhase: Commit = {
   ...family,
   protocol: threePhaseCommit,
+  withRules,
   trials: {
     'prepared-before-yes': { fields: skeen, bounds: returns },
     // Only the book's variant needs it, and there a crash splits the participants anyway.

@@ -1,4 +1,5 @@
 import type { Model } from '../../../kernel/model';
+import { withRules } from '../../shared/with-rules';
 import { paxos } from '../model/protocol';
 import type { Paxos, PaxosSnapshot } from '../model/state';
 import { ballots, isLate, oneValue, withoutOldAnswers } from './one-value';
@@ -12,6 +13,7 @@ function essence(state: PaxosSnapshot): PaxosSnapshot {
 export const basicModel: Model<Paxos> = {
   ...oneValue<Paxos>(),
   protocol: paxos,
+  withRules,
   counters: {
     ballots: {
       ...ballots(2).ballots,

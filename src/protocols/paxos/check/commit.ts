@@ -4,6 +4,7 @@ import type { Trace } from '../../../kernel/trace';
 import { toArray } from '../../../kernel/vector';
 import { isRunning, nameIn, positionOf, type Running, sidesOf, type World } from '../../../kernel/world';
 import { stakeFaults } from '../../shared/stake-faults';
+import { withRules } from '../../shared/with-rules';
 import { isTwoPhase } from '../model/commit/participant';
 import { paxosCommit } from '../model/commit/protocol';
 import { holds } from '../model/commit/rules';
@@ -86,6 +87,7 @@ const returns = { crashes: 1, restarts: 1 };
 
 export const commitModel: Model<PaxosCommit> = {
   protocol: paxosCommit,
+  withRules,
   suspicions: ['retry', 'patience'],
   counters: {
     ...ballots(1),

@@ -1,5 +1,6 @@
 import type { Model } from '../../../kernel/model';
 import type { MessageEvent } from '../../../kernel/protocol';
+import { withRules } from '../../shared/with-rules';
 import { fastPaxos } from '../model/fast/protocol';
 import { holds } from '../model/fast/rules';
 import type { FastContext, FastPaxos } from '../model/fast/state';
@@ -45,6 +46,7 @@ const laterBallot = { fields: { acceptors: 3 }, isSettled: true, bounds: { detou
 export const fastModel: Model<FastPaxos> = {
   ...oneValue<FastPaxos>(),
   protocol: fastPaxos,
+  withRules,
   // The first ballot has reserved the second, so P1 can repair a collision without any growth.
   counters: ballots(0),
   essence,

@@ -4,6 +4,7 @@ import type { Trace } from '../../../kernel/trace';
 import { toArray } from '../../../kernel/vector';
 import { isRunning, nameIn, type World } from '../../../kernel/world';
 import { stakeFaults } from '../../shared/stake-faults';
+import { withRules } from '../../shared/with-rules';
 import { ballotAfter } from '../model/ballots';
 import { multiPaxos } from '../model/multi/protocol';
 import { triesToLead } from '../model/multi/server';
@@ -77,6 +78,7 @@ const rivals = { requests: proposing('x', 'y'), bounds: { detours: 2 } };
 
 export const multiModel: Model<MultiPaxos> = {
   protocol: multiPaxos,
+  withRules,
   suspicions: ['silence'],
   counters: ballots(2),
   requests: proposing('x'),

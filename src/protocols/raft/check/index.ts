@@ -1,4 +1,5 @@
 import { type Model, modelOf } from '../../../kernel/model';
+import { withRules } from '../../shared/with-rules';
 import { raft } from '../model/protocol';
 import type { Raft } from '../model/state';
 import { goals, oneWrite, trials, usual } from './plans';
@@ -7,6 +8,7 @@ import { stake } from './stake';
 
 const model: Model<Raft> = {
   protocol: raft,
+  withRules,
   suspicions: ['electionTimeout'],
   counters: {
     terms: { of: ({ context }) => context.stable.term, usual: 1 },

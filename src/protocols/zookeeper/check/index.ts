@@ -3,6 +3,7 @@ import type { Trace } from '../../../kernel/trace';
 import { slice, toArray } from '../../../kernel/vector';
 import { isRunning } from '../../../kernel/world';
 import { goalsOf } from '../../shared/goals';
+import { withRules } from '../../shared/with-rules';
 import { isRead } from '../model/broadcast/requests';
 import { zookeeper } from '../model/protocol';
 import type { ServerContext, ServerPlace, ZooKeeper } from '../model/state';
@@ -56,6 +57,7 @@ function stake({ head, steps }: Trace<ZooKeeper>): Stake<ZooKeeper> | null {
 
 const model: Model<ZooKeeper> = {
   protocol: zookeeper,
+  withRules,
   counters: { elections: { of: ({ context }) => context.election.round, usual: 2 } },
   requests: anywhere(),
   // A follower only passes a write on to its leader.

@@ -78,7 +78,9 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
   const same = before.filter((each) => each.milestone === 'voted' && each.facts.vote === facts.vote);
   if (facts.vote === 'NO') {
     const reason = rulesIn(at(past.steps, step)).get('vote-no')?.reason;
-    return same.length > 0 ? null : claimOf('no', names, { ...more, why: `no.${reason}` });
+    return same.length > 0
+      ? null
+      : claimOf('no', names, { ...more, why: `no.${reason}`, isKey: rulesOff.includes('commit-needs-all-yes') });
   }
   if (before.some(({ milestone }) => milestone === 'decided' || milestone === 'backupElected')) return null;
   const isBook = variant === 'book';

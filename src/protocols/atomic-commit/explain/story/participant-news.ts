@@ -101,11 +101,16 @@ function factsOf(past: CommitPast, reached: Milestone) {
   const from = arrivalIn(choice)?.from ?? null;
   if (from === past.setup.config.coordinator && wasPresumed(past, reached))
     return { from, balance, reason: hasEnded(past, reached) ? 'answered.forgotten' : 'answered.presumed' };
-  const rule = isHasty ? 'hasty' : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
+  const isWrong = rules.has('none-precommitted') && past.setup.rulesOff.includes('precommit-before-commit');
+  const rule = isHasty
+    ? 'hasty'
+    : isWrong
+      ? 'assumes'
+      : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
   return { from, balance, reason: rule === undefined ? null : `leads.${rule}` };
 }
 
-/** The card of the coordinator still shows its decision, but after `end` it no longer looks there. */
+/** After `end`, the coordinator no longer looks at its decision. */
 const hasEnded = ({ head, setup }: CommitPast, { facts }: Milestone): boolean =>
   hasRecord(
     processOf(head.world, setup.config.coordinator)?.disk.stable.log ?? [],

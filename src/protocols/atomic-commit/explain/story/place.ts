@@ -19,10 +19,10 @@ const cached = placeCache<AtomicCommit>();
 
 export function place(process: CommitProcess, world: World<AtomicCommit>): Place {
   const isBlocked = blockedIn(world).some(({ id }) => id === process.id);
-  return cached(process, String(isBlocked), () => placeNow(process, isBlocked));
+  return cached(process, String(isBlocked), () => placeNow(process, isBlocked, world.setup.rulesOff));
 }
 
-function placeNow(process: CommitProcess, isBlocked: boolean): Place {
+function placeNow(process: CommitProcess, isBlocked: boolean, rulesOff: readonly string[]): Place {
   const { stable } = process.disk;
   const context = contextOf(process);
   const tx = context === null ? openTransaction(stable.log) : context.tx;
@@ -32,7 +32,7 @@ function placeNow(process: CommitProcess, isBlocked: boolean): Place {
     life: lifeOf(process),
     role: (participantOf(process)?.lock ?? null) === null ? 'plain' : 'locked',
     stance: isParticipant(process) ? participantStance(process, isBlocked) : coordinatorStance(process),
-    kept: isParticipant(process) ? participantDisk(stable, tx) : coordinatorDisk(stable, tx),
+    kept: isParticipant(process) ? participantDisk(stable, tx) : coordinatorDisk(stable, tx, rulesOff),
   };
 }
 
@@ -84,7 +84,13 @@ function participantDisk({ log, balance }: Stable, tx: TransactionId | null): Pl
 }
 
 /** The coordinator can decide without a record: presumed abort writes none. So its disk never says "undecided". */
-function coordinatorDisk({ log }: Stable, tx: TransactionId | null): Place['kept'] {
+function coordinatorDisk({ log }: Stable, tx: TransactionId | null, rulesOff: readonly string[]): Place['kept'] {
+  // With all rules, no participant asks after the end. So only here does it matter that the record is gone.
+  if (
+    rulesOff.some((rule) => rule === 'decision-before-ack' || rule === 'acks-before-forgetting') &&
+    hasRecord(log, tx, 'end')
+  )
+    return [say('kept.forgotten')];
   const decision = decisionIn(log, tx);
   if (decision !== null) return [decisionToken(decision)];
   return [hasRecord(log, tx, 'precommit') ? precommitToken : say('kept.noRecord')];

@@ -10,7 +10,7 @@ import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf } from '../group';
 import { inVain } from '../in-vain';
-import { answeredAtOnce, opening, refusals, whyAgain } from '../story/claims';
+import { answeredAtOnce, goesBack, opening, refusals, whyAgain } from '../story/claims';
 import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say, tornIn } from '../story/parts';
 
 type FastPast = Past<FastPaxos>;
@@ -144,7 +144,7 @@ function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | nu
       { ...values, have: chosen.by.length, quorums: 'fast' },
       { about: about(...chosen.by) },
     );
-  return collision(past, reached);
+  return goesBack(past, reached) ?? collision(past, reached);
 }
 
 /** The votes of a fast ballot up to a step, by value. */

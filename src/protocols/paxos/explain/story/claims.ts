@@ -131,7 +131,7 @@ const isAsked = (past: PaxosPast, main: ProcessId): boolean =>
   ) ?? false;
 
 /** An acceptor has replaced its vote by an older one, because accepting was no promise. */
-function goesBack(past: PaxosPast, { process, step }: Milestone): Claim | null {
+export function goesBack<P extends Paxos | FastPaxos>(past: Past<P>, { process, step }: Milestone): Claim | null {
   if (!past.setup.rulesOff.includes('accepting-promises')) return null;
   const { accepted, earlier } = processOf(worldAt(past, step), process)?.disk.stable ?? {};
   const newer = earlier?.at(-1);

@@ -16,6 +16,7 @@ const gapless = [
 const bases: Readonly<Record<string, readonly Switch[]>> = {
   'because.promised': ['epoch-promise', 'accepted-epoch-on-disk'],
   'because.serves': ['new-leader-quorum', 'sync-on-disk-first', 'truncate-divergent', 'vote-last-logged', ...gapless],
+  'because.sync.hasAll': ['forget-unsaved-snap', 'forget-unsaved-trunc'],
   'because.sync.dropped': ['commit-before-apply'],
   // Without this rule, the zxid that a server reports is older than the end of its log.
   'because.sync.snapshot': ['vote-last-logged'],
