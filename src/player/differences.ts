@@ -102,8 +102,8 @@ export const firstOwnAct = (done: Two<Done>): Instant | null =>
 
 /** The first acts without the second ones. An act that occurs twice must be there twice. */
 function without(acts: Done, others: Done): Done {
-  // The number of a message depends on what else is in flight.
-  const gistOf = (text: string): string => text.replace(/(-> \S+) \d+\b/, '$1');
+  // The number of a message depends on what else is in flight. Its sentence does not say how late it is.
+  const gistOf = (text: string): string => text.replace(/(-> \S+) \d+\b/, '$1').replace(/^(delay .*) by .*/, '$1');
   const left = others.map(({ text }) => gistOf(text));
   return acts.filter(({ text }) => {
     const found = left.indexOf(gistOf(text));

@@ -8,12 +8,15 @@ import { languages } from '../../i18n/languages';
 import { createTranslator, hasText } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { stepIndex } from '../../kernel/ids';
-import { extend, intervene } from '../../kernel/run';
+import { extend, intervene, repeat } from '../../kernel/run';
 import { last as lastOf, toArray } from '../../kernel/vector';
 import { checkedSentences, meaningSentences, requestsSentence, uncheckedSentences } from '../../player/check-words';
 import { decisionIn, type Inquiry } from '../../player/checking';
+import { commandsAfter } from '../../player/command-text';
 import type { AnyTrace } from '../../player/contract';
+import { firstOwnAct } from '../../player/differences';
 import { openScenario } from '../../player/opening';
+import { beforeFirst } from '../../player/timeline';
 import { packages } from '../../protocols/packages';
 import { withSecond } from '../story/find/use-search';
 import { assumptionsOf, type Decision, decisionTexts } from './decision';
@@ -234,7 +237,13 @@ describe('a counterexample', () => {
     assert(result?.type === 'found' && result.run !== null, 'the rule has a counterexample');
     const late = { entry: asked.entry, run: result.run, goal: null };
     const opened = openScenario(withRulesOn(late, scenarioOf(late, 'off'), { title: 'on' }), { entries });
-    expect(opened.ok && toArray(opened.trace.steps).filter(({ verdict }) => verdict === 'lost')).toEqual([]);
+    assert(opened.ok, 'the page can play it');
+    expect(toArray(opened.trace.steps).filter(({ verdict }) => verdict === 'lost')).toEqual([]);
+    // The message is later now, but the comparison must not call that an act of only one run.
+    const [ours = [], theirs = []] = [repeat(late.entry.protocol, late.run), opened.trace].map((trace) =>
+      commandsAfter(trace, beforeFirst, late.entry),
+    );
+    expect(firstOwnAct([ours, theirs])).toBeNull();
   });
 
   it('gets the usual quorums back with the rule that forbids smaller ones', () => {
