@@ -11,7 +11,16 @@ import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf } from '../group';
 import { inVain } from '../in-vain';
 import { answeredAtOnce, goesBack, opening, refusals, whyAgain } from '../story/claims';
-import { brokenClaims, claimOf, firstToLearn, latestClaim, type Milestone, say, tornIn } from '../story/parts';
+import {
+  brokenClaims,
+  claimOf,
+  firstToLearn,
+  forgottenPromise,
+  latestClaim,
+  type Milestone,
+  say,
+  tornIn,
+} from '../story/parts';
 
 type FastPast = Past<FastPaxos>;
 
@@ -137,14 +146,11 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
 
 function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | null {
   const chosen = chosenIn(past);
-  if (chosen?.step === reached.step)
-    return claimOf(
-      'chosen',
-      reached.process,
-      { ...values, have: chosen.by.length, quorums: 'fast' },
-      { about: about(...chosen.by) },
-    );
-  return goesBack(past, reached) ?? collision(past, reached);
+  const broken = forgottenPromise(past, reached) ?? goesBack(past, reached);
+  if (chosen?.step !== reached.step) return broken ?? collision(past, reached);
+  const counted = { ...values, have: chosen.by.length, quorums: 'fast' };
+  const told = claimOf('chosen', reached.process, counted, { about: about(...chosen.by) });
+  return broken === null ? told : { ...broken, because: told.says };
 }
 
 /** The votes of a fast ballot up to a step, by value. */

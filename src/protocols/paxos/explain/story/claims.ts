@@ -13,7 +13,17 @@ import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf, phaseOf } from '../group';
 import { acceptorsReached, hopelessPhase, inVain, isInVain } from '../in-vain';
-import { brokenClaims, brokenPromise, claimOf, firstToLearn, latestClaim, type Milestone, say, tornIn } from './parts';
+import {
+  brokenClaims,
+  brokenPromise,
+  claimOf,
+  firstToLearn,
+  forgottenPromise,
+  latestClaim,
+  type Milestone,
+  say,
+  tornIn,
+} from './parts';
 
 type PaxosPast = Past<Paxos>;
 
@@ -155,7 +165,7 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
       return proposes(past, reached, values);
     case 'accepted': {
       const chosen = chosenIn(past);
-      const broken = brokenPromise(past, reached) ?? goesBack(past, reached);
+      const broken = brokenPromise(past, reached) ?? forgottenPromise(past, reached) ?? goesBack(past, reached);
       if (chosen?.step !== step) return broken;
       const told = claimOf(
         'chosen',

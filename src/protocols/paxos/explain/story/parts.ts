@@ -135,6 +135,26 @@ export function brokenPromise<P extends Paxos | FastPaxos | MultiPaxos>(
     : null;
 }
 
+/** An acceptor has accepted a ballot below a promise that it had sent, but not saved. */
+export function forgottenPromise<P extends Paxos | FastPaxos>(
+  past: Past<P>,
+  { process, facts, step }: Milestone,
+): Claim | null {
+  if (!past.setup.rulesOff.includes('promise-on-disk')) return null;
+  const crash = [...slice(past.interventions)].findLast(
+    (done) => done.step < step && done.act.type === 'crash' && done.act.process === process,
+  );
+  const sent = [...slice(past.steps, 0, crash?.step ?? 0)].flatMap((each) =>
+    actorOf(each) === process ? each.effects : [],
+  );
+  const promised = Math.max(
+    0,
+    ...sent.map((each) => (each.type === 'send' && each.message.type === 'Promise' ? each.message.ballot : 0)),
+  );
+  const values = { name: nameIn(past, process), ballot: Number(facts.ballot), promised };
+  return promised > values.ballot ? claimOf('forgotPromise', process, values, { isKey: true }) : null;
+}
+
 /** The reason of a proposal, if its proposer sends two values in one ballot. */
 export const tornIn = ({ setup }: Past<Paxos> | Past<FastPaxos>, values: Facts): Sentence | null =>
   setup.rulesOff.includes('one-value-a-ballot') && setup.config.acceptors.length > 1
