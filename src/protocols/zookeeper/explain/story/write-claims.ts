@@ -41,8 +41,12 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
   const stuck = leader.role.outstanding.findLast(({ txn: { zxid }, acks }) =>
     [...acks, ...(coming.get(zxid) ?? []), ...mayAnswer(zxid)].every((id) => within.includes(id)),
   )?.txn.zxid;
+  const isLast = leader.role.outstanding.some(({ txn }) => coming.get(txn.zxid)?.some((id) => !within.includes(id)));
   if (stuck === undefined)
-    return { ...told, because: say('because.cutOff', { have: within.length, of: config.voters.length }) };
+    return {
+      ...told,
+      because: say(isLast ? 'because.lastAcks' : 'because.cutOff', { have: within.length, of: config.voters.length }),
+    };
   const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };
   return { ...told, because: say('because.stuck', values), next: whyOpen(leader.id, stuck) };
 }
