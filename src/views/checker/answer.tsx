@@ -16,7 +16,7 @@ import { harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { dangerText, foundName, invariantText, toPlay } from './words';
+import { dangerText, foundName, invariantText, ownText, toPlay } from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {
@@ -154,7 +154,12 @@ function Found({
         <p key={meaning.id}>{t(meaning)}</p>
       ))}
       <h3>
-        {t(verdictSentences(finding)[0])} {run !== null && <small>{t('check.cards')}</small>}
+        {t(verdictSentences(finding)[0])}{' '}
+        {run !== null && (
+          <small>
+            {t('check.cards')} {ownText(`${entry.portrait.catalogue}.check.cards`, t)}
+          </small>
+        )}
       </h3>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>

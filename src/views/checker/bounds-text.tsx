@@ -144,6 +144,7 @@ function Opening({ plan: { entry, question } }: Pick<BoundsProps, 'plan'>): JSX.
   return (
     <p className="checker-opening">
       {t('check.begin.opening')} {acts.map((act) => t(act).replace(/[.。]$/, '')).join(' → ')}
+      {t('check.stop')}
     </p>
   );
 }

@@ -3,7 +3,7 @@ import type { Translate } from '../../i18n/translator';
 import { type Fault, faultPhrase, reachedSentence } from '../../player/check-words';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
-import { foundName, ruleText } from './words';
+import { foundName, ownText, ruleText } from './words';
 import { type Row, writtenRun } from './written-run';
 
 type Found = Extract<Finding, { readonly type: 'found' }>;
@@ -15,7 +15,7 @@ export function linesOf({ entry, model, question }: Planned, finding: Finding | 
   const [rule, ...others] = run.setup.rulesOff;
   const idOf = (event: string): string | null => {
     const id = `${ruleText(entry, rule ?? '')}.missing.${event}`;
-    return others.length > 0 || t(id) === id ? null : id;
+    return others.length > 0 || ownText(id, t) === '' ? null : id;
   };
   const answer = question?.goal ? reachedSentence(question.goal) : null;
   return writtenRun({ entry, run }, answer, (trace) => missedIn(trace, model, idOf));

@@ -34,6 +34,8 @@ export const rulesTitle = (
 /** How a run can go wrong without its rule. The story of a run need not say that. Empty unless exactly one rule is off. */
 export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: Translate): string {
   const [rule, ...others] = run.setup.rulesOff;
-  const id = `${ruleText(entry, rule ?? '')}.otherwise`;
-  return others.length > 0 || t(id) === id ? '' : t(id);
+  return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.otherwise`, t);
 }
+
+/** A text that a protocol need not have. */
+export const ownText = (id: string, t: Translate): string => (t(id) === id ? '' : t(id));

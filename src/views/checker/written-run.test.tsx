@@ -77,7 +77,11 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['three-phase-commit', 'precommit-before-commit', /skips PreCommit. Here the rule.*so it assumes that nobody/],
     ['three-phase-commit', 'commit-needs-all-yes', 'P3 says No'],
     // Three acceptors promise too early, but it matters only to the one that crashes.
-    ['paxos', 'promise-on-disk', /^(?!.*A[23] promises).*A1 promises ballot 2 to P2 before.*A1 restarts/],
+    [
+      'paxos',
+      'promise-on-disk',
+      /^(?!.*A[23] promises).*A1 promises ballot 2 to P2 before.*A1 restarts.*A1 has forgotten promise 2, and accepts ballot 1/,
+    ],
     ['fast-paxos', 'keeps-promise', 'A1 accepts y in the fast ballot'],
     ['zookeeper', 'vote-last-logged', 'S2 votes with its last applied write'],
     ['zookeeper', 'committed-log-complete', 'S2 leaves the writes of this DIFF out'],
@@ -85,6 +89,8 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['multi-paxos', 'keeps-promise', 'S3 accepts ballot 1, but has promised 2'],
     ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
     ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
+    ['zookeeper', 'log-before-ack', /still on its way.*2.1 is committed(?!.*can commit nothing new)/],
+    ['raft', 'commits-own-term', /counted the copies.*Its log ended with a newer term/],
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
     ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
     ['raft', 'match-what-was-sent', 'too few disks have it. S1 has confirmed it without comparing'],

@@ -44,9 +44,9 @@ export function writtenRun(
     return next !== step && (i === 0 || claim.isKey || (scenes[i + mostNews]?.step ?? next) >= next);
   });
   const lines = [
-    ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
     ...actLines(entry, trace, scenes),
     ...news.map(lineOf),
+    ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
     ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
     ...(alarm === undefined && answer !== null
       ? [{ step: end, kind: 'answer', says: answer, because: null } as const]
@@ -57,7 +57,7 @@ export function writtenRun(
   return lines
     .filter(({ step }) => step <= end)
     .sort((a, b) => a.step - b.step)
-    .filter(({ kind, says }, i, all) => kind === 'act' || textOf(says) !== textOf(all[i - 1]?.says))
+    .filter((line, i, all) => !isRepeated(line, all.slice(0, i)))
     .map((line, i, all) => {
       const world = worldAt(trace, i === all.length - 1 ? end : Math.max(begin, line.step));
       return { ...line, places: world.processes.map((process) => entry.story.place(process, world)) };
@@ -71,7 +71,14 @@ const lineOf = ({ step, claim: { tone, says, because } }: Scene): Line => ({
   kind: tone === 'broken' ? 'alarm' : 'news',
 });
 
-const textOf = (sentence?: Sentence): string => JSON.stringify(sentence);
+/** A claim comes again when its reason changes. Without an act in between, that is no news here. */
+const isRepeated = ({ kind, says }: Line, before: readonly Line[]): boolean =>
+  kind === 'news' &&
+  before
+    .slice(before.findLastIndex((each) => each.kind === 'act') + 1)
+    .some((each) => textOf(each.says) === textOf(says));
+
+const textOf = (sentence: Sentence): string => JSON.stringify(sentence);
 
 /** The page says only the heaviest claim. So an alarm hides the news of its own step, although that is its cause. */
 function drownedBy(alarm: Scene, { story }: ProtocolEntry, trace: AnyTrace): readonly Scene[] {

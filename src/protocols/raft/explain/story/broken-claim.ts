@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import { inFlight } from '../../../../kernel/intervene';
 import type { Facts, Violation } from '../../../../kernel/protocol';
@@ -51,14 +52,19 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
     lostDisk(past) ??
-    (found.facts.differs === 'answer' && rulesOff.join() === 'sessions-in-snapshot'
-      ? say('because.lostSessions')
-      : null) ??
+    ownReason(found, rulesOff) ??
     ruleOff(missed === undefined ? rulesOff : [missed]) ??
     unlessOff(past, cause, { clock: clockOf(past.head.world, process as ProcessId) });
   return claim(say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {
     ...{ because, tone: 'broken', about: about(process as ProcessId) },
   });
+}
+
+/** What the only rule that is off has done, if its name does not say that. */
+function ownReason({ invariant, facts }: Broken, rulesOff: readonly string[]): Sentence | null {
+  const rule = rulesOff.join();
+  if (rule === 'sessions-in-snapshot' && facts.differs === 'answer') return say('because.lostSessions');
+  return rule === 'commits-own-term' && invariant === 'leader-completeness' ? say('because.newerEnd') : null;
 }
 
 interface Missing extends Position {
