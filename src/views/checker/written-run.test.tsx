@@ -54,6 +54,12 @@ describe('a run that is written out', () => {
   it('does not repeat older news at the step of the alarm', () =>
     expect(textsOf(rowsOf('raft', 'vote-on-disk')).at(-2)).toBe('news: S2 votes again in term 1, now for S3.'));
 
+  it('keeps a committed entry filled, even if the new leader lacks it', () =>
+    expect(rowsOf('zookeeper', 'current-epoch-last').at(-1)?.places[1]?.cells.at(-1)).toMatchObject({
+      label: '1.2',
+      committed: true,
+    }));
+
   it('begins when the processes have started', () =>
     expect(paxos[0]?.places.map(({ life }) => life)).toEqual(Array(5).fill('up')));
 

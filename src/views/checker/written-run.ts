@@ -3,7 +3,7 @@ import type { ProtocolEntry } from '../../kernel/entry';
 import type { StepIndex } from '../../kernel/ids';
 import type { Facts } from '../../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../../kernel/run';
-import type { Place } from '../../kernel/story';
+import type { Cell, Place } from '../../kernel/story';
 import { at, slice, toArray } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
@@ -52,6 +52,8 @@ export function writtenRun(
       ? [{ step: end, kind: 'answer', says: answer, because: null } as const]
       : []),
   ];
+  // On the stage, a process can forget a commit. Next to “1.2 was committed”, a hollow 1.2 would look like a contradiction.
+  const committed = new Set<string>();
   // The first line shows the processes once they have started.
   const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
   return lines
@@ -60,9 +62,15 @@ export function writtenRun(
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)))
     .map((line, i, all) => {
       const world = worldAt(trace, i === all.length - 1 ? end : Math.max(begin, line.step));
-      return { ...line, places: world.processes.map((process) => entry.story.place(process, world)) };
+      const places = world.processes.map((process) => entry.story.place(process, world));
+      for (const cell of places.flatMap(({ cells }) => cells)) if (cell.committed) committed.add(keyOf(cell));
+      const known = (cell: Cell): Cell =>
+        cell.where === 'disk' && committed.has(keyOf(cell)) ? { ...cell, committed: true } : cell;
+      return { ...line, places: places.map((place) => ({ ...place, cells: place.cells.map(known) })) };
     });
 }
+
+const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
 
 const missing: Sentence = { id: 'check.missing', values: {} };
 
