@@ -88,6 +88,12 @@ export function haveSameFlights(flights: Two<ToldRun['telling']['flights']>, ins
   return signAt(flights[0], instants[0]) === signAt(flights[1], instants[1]);
 }
 
+/** The first alarm, if only one of the runs has any. A wrong answer to a client changes no process. */
+export function firstOwnAlarm(scenes: Two<ToldRun['telling']['scenes']>): Instant | null {
+  const alarms = scenes.flatMap((each) => [...slice(each)].find(({ claim }) => claim.tone === 'broken')?.at ?? []);
+  return alarms.length === 1 ? (alarms[0] ?? null) : null;
+}
+
 type Done = ReturnType<typeof commandsAfter>;
 
 /** The acts that only one of the runs has had by now. */

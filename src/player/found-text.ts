@@ -4,7 +4,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { repeat } from '../kernel/run';
 import type { Recipe } from '../kernel/trace';
 import { toArray } from '../kernel/vector';
-import { writeActs } from '../scenario/write-acts';
+import { type StepNote, writeActs } from '../scenario/write-acts';
 import { frontMatterText } from './front-matter-text';
 
 /** A run that the checker has found, as a scenario. Its last lines expect what was found. */
@@ -13,11 +13,12 @@ export function foundText(
   recipe: Recipe<ProtocolTypes>,
   title: unknown,
   goal: Pick<Goal<ProtocolTypes>, 'expectations'> | null,
+  notes: readonly StepNote[] = [],
 ): string {
   const trace = repeat(entry.protocol, recipe);
   const broken = toArray(trace.violations).map(({ invariant }) => `invariant ${invariant} broken`);
   const reached = goal?.expectations?.(trace.head.world) ?? [];
-  const lines = writeActs(trace, entry, goal === null ? ['broken'] : []);
+  const lines = writeActs(trace, entry, goal === null ? ['broken'] : [], { notes });
   const fields = { title, protocol: entry.protocol.id, ...entry.dialect.writeSetup(trace.setup) };
   return `${frontMatterText(fields)}${[...lines, ...[...reached, ...broken].map((each) => `expect ${each}`)].join('\n')}\n`;
 }

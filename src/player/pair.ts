@@ -24,6 +24,8 @@ export interface Pair {
   readonly offer: Offer | null;
   /** Whether every act also happens in the other run. */
   readonly isMirrored: boolean;
+  /** When the first run needed a rule that only the second has. The rule can shift the timing long before that. */
+  readonly crux?: Instant;
   /** Shows only the first run again. */
   end(): void;
 }

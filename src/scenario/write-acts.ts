@@ -9,6 +9,12 @@ import { execute } from './execute';
 import { writeDuration } from './quantities';
 import { readCommand } from './script';
 
+/** What a scenario says right after a step. */
+export interface StepNote {
+  readonly step: number;
+  readonly text: string;
+}
+
 /**
  * The acts of a run as commands. Where it can, the scenario waits for an event and not for a time: “run until P1 sends VOTE” says why
  * the crash comes just then. `endings` are conditions that might name the last step. Without `milestones`, it waits only for
@@ -18,13 +24,19 @@ export function writeActs<P extends ProtocolTypes>(
   trace: Trace<P>,
   entry: ProtocolEntry<P>,
   endings: readonly string[],
-  { milestones = true } = {},
+  { milestones = true, notes = [] }: { readonly milestones?: boolean; readonly notes?: readonly StepNote[] } = {},
 ): readonly string[] {
+  const stops = [
+    ...[...slice(trace.interventions)].map(({ at: instant, act, step }) => ({
+      ...{ instant, step, after: step - 1 },
+      line: commandFor(act, rewind(trace, step - 1), entry),
+    })),
+    ...notes.map(({ step, text }) => ({ instant: 0, step, after: step, line: `note ${JSON.stringify(text)}` })),
+  ].sort((a, b) => a.step - b.step);
   const lines: string[] = [];
   let done = -1;
-  for (const { at: instant, act, step } of slice(trace.interventions)) {
-    lines.push(...runLines({ trace, entry, instant, milestones }, done, step - 1, done === -1 ? ['settled'] : []));
-    lines.push(commandFor(act, rewind(trace, step - 1), entry));
+  for (const { instant, step, after, line } of stops) {
+    lines.push(...runLines({ trace, entry, instant, milestones }, done, after, done === -1 ? ['settled'] : []), line);
     done = step;
   }
   return [...lines, ...runLines({ trace, entry, instant: 0, milestones }, done, trace.steps.length - 1, endings)];

@@ -14,9 +14,9 @@ import type { Checker } from './job';
 import type { Planned } from './plan';
 import { harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
-import { usePlay } from './use-play';
+import { toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { dangerText, foundName, invariantText, ownText, toPlay } from './words';
+import { dangerText, foundName, invariantText, ownText } from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {

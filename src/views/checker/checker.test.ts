@@ -25,7 +25,8 @@ import type { Job, Report } from './job';
 import { inquiryAbout, planned, subjectOf, whyNot } from './plan';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { searchAll } from './rules-table';
-import { rulesTitle, ruleText, toPlay } from './words';
+import { toPlay } from './use-play';
+import { rulesTitle, ruleText } from './words';
 import { actSentences } from './written-run';
 
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
@@ -171,9 +172,19 @@ describe('a counterexample', () => {
   it('names the rule on both sides', () => {
     const rule = t(`${entry.portrait.catalogue}.rule.prepared-before-yes`);
     expect([toPlay(plan, finding.what, found.run, t)[1], rulesTitle(found, 'with', t)]).toEqual([
-      `Rule off: “${rule}”`,
-      `Rule on: “${rule}”`,
+      `Without the rule “${rule}”`,
+      `With the rule “${rule}”`,
     ]);
+  });
+
+  it('says in a note where the rule is missing, and still ends with its alarm', () => {
+    const [played, title] = toPlay(plan, finding.what, found.run, t);
+    const opened = openScenario(scenarioOf(played, title), { entries });
+    assert(opened.ok && opened.problem === null, 'the page can play it');
+    expect(opened.notes).toMatchObject([
+      { step: played.crux?.step, text: { en: 'P2 says Yes before that is on its disk. Here the rule is missing.' } },
+    ]);
+    expect(opened.trace.violations).toEqual(off.violations);
   });
 
   it.each([

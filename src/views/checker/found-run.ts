@@ -1,5 +1,6 @@
 import { assert } from '../../kernel/assert';
 import type { ProtocolEntry } from '../../kernel/entry';
+import type { StepIndex } from '../../kernel/ids';
 import type { Goal } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import { repeat } from '../../kernel/run';
@@ -12,7 +13,13 @@ import { asRead } from '../../player/front-matter-text';
 import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
-import { writeActs } from '../../scenario/write-acts';
+import { type StepNote, writeActs } from '../../scenario/write-acts';
+
+export interface Crux {
+  readonly step: StepIndex;
+  /** What the story does not tell by itself. */
+  readonly notes: readonly StepNote[];
+}
 
 /** A run that the checker has found. */
 export interface FoundRun {
@@ -21,14 +28,16 @@ export interface FoundRun {
   readonly goal: Pick<Goal<ProtocolTypes>, 'expectations'> | null;
   /** What the user asked for, if no property is broken. No alarm of the story would point at it. */
   readonly answer?: string;
+  /** Where the run needed the rule that is off. Null if no process would have acted differently with it. */
+  readonly crux?: Crux | null;
 }
 
-export function scenarioOf({ entry, run, goal, answer }: FoundRun, title: string, summary = ''): ScenarioSource {
+export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: string, summary = ''): ScenarioSource {
   const last = run.acts.at(-1);
   // The story says more about the answer to a request than a note could.
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
-  const note = answer === undefined || isTold ? '' : `note ${JSON.stringify(answer)}\n`;
-  const cut = cutPlain({ file: 'found', text: foundText(entry, run, title, goal) + note });
+  const notes = answer === undefined || isTold ? crux?.notes : [{ step: run.steps - 1, text: answer }];
+  const cut = cutPlain({ file: 'found', text: foundText(entry, run, title, goal, notes) });
   assert(cut.ok, 'the page can read the scenario of a finding');
   return { id: 'found', parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };
 }

@@ -1,22 +1,56 @@
+import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
+import type { StepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
-import { eventName, worldAt } from '../../kernel/run';
+import { eventName, repeat, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
+import { tell } from '../../story/telling';
+import type { Crux, FoundRun } from './found-run';
+import type { Planned } from './plan';
+import { ownText, ruleText } from './words';
 
 interface Missed {
-  readonly step: number;
+  readonly step: StepIndex;
   readonly process: number;
   readonly says: Sentence;
 }
 
+type Subject = Pick<Planned, 'entry' | 'model'>;
+
+/** The steps at which a run needed the one rule that is off, unless the story tells them. */
+export function missedIn({ entry, model }: Subject, trace: AnyTrace, t: Translate): readonly Missed[] {
+  const [rule, ...others] = trace.setup.rulesOff;
+  return stepsThatDiffer(trace, model, (event) => {
+    const id = `${ruleText(entry, rule ?? '')}.missing.${event}`;
+    return others.length > 0 || ownText(id, t) === '' ? null : id;
+  });
+}
+
+/** Where a played run shows that a rule is missing: in a note, or else in the next sentence of the story. */
+export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Crux | null {
+  const trace = repeat(subject.entry.protocol, run);
+  const scenes = toArray(tell(trace, subject.entry.story).scenes);
+  // A note would replace the alarm of its step.
+  const end = scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? run.steps - 1;
+  const notes = missedIn(subject, trace, t)
+    .filter(({ step }) => step < end)
+    .map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` }));
+  const told = (): StepIndex | undefined => {
+    const [first] = stepsThatDiffer(trace, subject.model, () => '');
+    return first && scenes.find(({ step }) => step >= first.step)?.step;
+  };
+  const step = notes[0]?.step ?? told();
+  return step === undefined ? null : { step, notes };
+}
+
 /**
- * The steps at which a run needed the rule that is off: with the rule, the process would have done something else. `idOf` returns
- * the text about that for the name of an event, or null if the story tells it. Each text has at most one step.
+ * With the rules, the process would have done something else in these steps. `idOf` returns the text about that for the name of
+ * an event, or null to skip the event. Each text has at most one step.
  */
-export function missedIn(trace: AnyTrace, model: Model, idOf: (event: string) => string | null): readonly Missed[] {
+function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) => string | null): readonly Missed[] {
   const { protocol, withRules } = model;
   if (withRules === undefined) return [];
   const resultOf = (...reaction: Parameters<typeof protocol.step>): string => {

@@ -3,22 +3,17 @@ import type { Translate } from '../../i18n/translator';
 import { type Fault, faultPhrase, reachedSentence } from '../../player/check-words';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
-import { foundName, ownText, ruleText } from './words';
+import { foundName } from './words';
 import { type Row, writtenRun } from './written-run';
 
 type Found = Extract<Finding, { readonly type: 'found' }>;
 
 /** The run of a finding, written out. Empty if there is none. */
-export function linesOf({ entry, model, question }: Planned, finding: Finding | null, t: Translate): readonly Row[] {
+export function linesOf(plan: Planned, finding: Finding | null, t: Translate): readonly Row[] {
   if (finding?.type !== 'found' || finding.run === null) return [];
-  const { run } = finding;
-  const [rule, ...others] = run.setup.rulesOff;
-  const idOf = (event: string): string | null => {
-    const id = `${ruleText(entry, rule ?? '')}.missing.${event}`;
-    return others.length > 0 || ownText(id, t) === '' ? null : id;
-  };
+  const { entry, question } = plan;
   const answer = question?.goal ? reachedSentence(question.goal) : null;
-  return writtenRun({ entry, run }, answer, (trace) => missedIn(trace, model, idOf));
+  return writtenRun({ entry, run: finding.run }, answer, (trace) => missedIn(plan, trace, t));
 }
 
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */

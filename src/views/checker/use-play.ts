@@ -1,8 +1,10 @@
+import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
 import { startOfStory } from '../../player/beginning';
 import { lastInquiry } from '../../player/checking';
 import { endLockStep } from '../../player/lock-step';
+import { changePair } from '../../player/pair';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
@@ -11,9 +13,20 @@ import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
-import { dangerText, rulesTitle } from './words';
+import { cruxOf } from './missing-rule';
+import type { Planned } from './plan';
+import { dangerText, foundName, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
+
+/** The run of a finding, and its title. */
+export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Translate): readonly [FoundRun, string] {
+  const goal = plan.model.goals.find(({ id }) => id === plan.question?.goal) ?? null;
+  const found = { entry: plan.entry, run, goal };
+  const name = foundName(plan, what, t);
+  if (run.setup.rulesOff.length > 0) return [{ ...found, crux: cruxOf(plan, run, t) }, rulesTitle(found, 'without', t)];
+  return goal === null ? [found, t('check.run.broken', { name })] : [{ ...found, answer: name }, name];
+}
 
 /** Plays a run of the checker. If rules are off, the same acts with the rules on are next to it. The Back button restores the user's run. */
 export function usePlay(workshop: Workshop): Play {
@@ -41,6 +54,7 @@ export function usePlay(workshop: Workshop): Play {
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);
+      if (found.crux) changePair({ crux: instantOf(currentTrace(player.getState()), found.crux.step) });
     }
     if (!isStartByHand()) player.getState().play();
   };

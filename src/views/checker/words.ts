@@ -15,15 +15,6 @@ export const invariantText = ({ portrait }: ProtocolEntry, id: string): string =
 export const foundName = ({ entry, question }: Planned, what: string, t: Translate): string =>
   t(question?.goal ? reachedSentence(what) : `${invariantText(entry, what)}.name`);
 
-/** The run of a finding, and its title. */
-export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Translate): readonly [FoundRun, string] {
-  const goal = plan.model.goals.find(({ id }) => id === plan.question?.goal) ?? null;
-  const found = { entry: plan.entry, run, goal };
-  const name = foundName(plan, what, t);
-  if (run.setup.rulesOff.length > 0) return [found, rulesTitle(found, 'without', t)];
-  return goal === null ? [found, t('check.run.broken', { name })] : [{ ...found, answer: name }, name];
-}
-
 /** The title of a run without its rules, or the title or summary of the same acts with them. */
 export const rulesTitle = (
   { entry, run: { setup } }: FoundRun,

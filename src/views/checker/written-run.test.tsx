@@ -8,6 +8,7 @@ import { assert } from '../../kernel/assert';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { packages } from '../../protocols/packages';
+import { cruxOf } from './missing-rule';
 import { planned, subjectOf } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
@@ -17,12 +18,13 @@ const models = (await Promise.all(packages.map(({ explain }) => explain()))).fla
 const t = createTranslator('en');
 
 /** The counterexample of a rule. */
-function rowsOf(protocol: string, rule: string): readonly Row[] {
+function searched(protocol: string, rule: string) {
   const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
   const plan = subject && planned(subject, { protocol, own: null, goal: null, rule });
   assert(plan?.question != null, 'the rule has a question');
-  return linesOf(plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 })), t);
+  return [plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }))] as const;
 }
+const rowsOf = (protocol: string, rule: string): readonly Row[] => linesOf(...searched(protocol, rule), t);
 const textsOf = (rows: readonly Row[]): readonly string[] => rows.map(({ kind, says }) => `${kind}: ${t(says)}`);
 
 describe('a run that is written out', () => {
@@ -81,7 +83,9 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['three-phase-commit', 'last-to-fail-decides', 'decides without waiting: abort'],
     ['paxos', 'promise-on-disk', 'just after it sends Promise. Its last change was not on its disk yet'],
     ['three-phase-commit', 'precommit-before-commit', /skips PreCommit. Here the rule.*so it assumes that nobody/],
-    ['three-phase-commit', 'commit-needs-all-yes', 'P3 says No'],
+    ['three-phase-commit', 'commit-needs-all-yes', /P3 says No.*C goes on, although/],
+    ['paxos-commit', 'vote-on-disk', /P2 sends its vote before.*P2 crashes/],
+    ['paxos-commit', 'reports-accepted', 'hides the votes'],
     // Three acceptors promise too early, but it matters only to the one that crashes.
     [
       'paxos',
@@ -100,7 +104,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
     ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
     ['raft', 'match-what-was-sent', 'too few disks have it. S1 has confirmed it without comparing'],
-    ['raft', 'sessions-in-snapshot', 'that has no sessions'],
+    ['raft', 'sessions-in-snapshot', /S2 saves a snapshot.*that has no sessions/],
     ['zookeeper', 'new-leader-ack-first', 'S3 awaits the ACK of NEWLEADER, but gets that of 1.2'],
   ])('in %s without %s', (protocol, rule, text) =>
     expect(
@@ -109,6 +113,13 @@ describe('the counterexample of a rule names the step at which the rule is missi
         .join(' '),
     ).toMatch(text),
   );
+
+  it('and a played run finds that step in the story if no text is needed', () => {
+    const [plan, finding] = searched('raft', 'one-vote-a-term');
+    assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
+    const vote = linesOf(plan, finding, t).find(({ says }) => t(says).includes('votes again'));
+    expect(cruxOf(plan, finding.run, t)).toEqual({ step: vote?.step, notes: [] });
+  });
 
   it('shows that the coordinator has forgotten', () =>
     expect(rowsOf('two-phase-commit', 'decision-before-ack').at(-1)?.places[0]?.kept).toMatchObject([

@@ -3,14 +3,15 @@ import { entries } from '../../cli/entries';
 import { createTranslator } from '../../i18n/translator';
 import { instant, processId } from '../../kernel/ids';
 import type { Place } from '../../kernel/story';
+import { at } from '../../kernel/vector';
 import { commandsAfter } from '../../player/command-text';
-import { type Difference, haveSameFlights } from '../../player/differences';
+import { type Difference, firstOwnAlarm, haveSameFlights } from '../../player/differences';
 import { playerOf } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
 import { beforeFirst } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { plainPlace } from '../../protocols/shared/story';
-import { actsText, differenceText } from './pair-bar';
+import { actsText, differenceText, invitation } from './pair-bar';
 
 const t = createTranslator('en');
 const saying = (text: string): Partial<Place> => ({ stance: [{ id: 'story.plain', values: { text } }] });
@@ -117,5 +118,34 @@ describe('the sentence about two runs', () => {
     expect(differenceText([], t, [cut, [[processId(1), processId(3)]]])).toBe(
       'The network is cut in different places.',
     );
+  });
+});
+
+describe('a run with an alarm next to one without', () => {
+  const runOf = (rule: string) => {
+    const acts = 'C transfer 10\nrun until C sends COMMIT\ncrash C\nrun 1s\nstart C\nrun settled\n';
+    const entry = entries.find(({ protocol }) => protocol.id === 'two-phase-commit');
+    const player = playerOf(
+      `---\nprotocol: two-phase-commit\nrules: {in-doubt-waits: ${rule}}\n---\n${acts}`,
+      undefined,
+      entry,
+    );
+    player.getState().toEnd();
+    return player;
+  };
+  const runs = [runOf('off'), runOf('on')] as const;
+  const states = () => [runs[0].getState(), runs[1].getState()] as const;
+  const alarm = at(currentTrace(states()[0]).violations, 0)?.at ?? instant(0);
+  const invitationAt = (when: number) => {
+    for (const { stopAt } of states()) stopAt(instant(when));
+    return invitation(states());
+  };
+
+  it('invites to play on at the alarm, and not before', () =>
+    expect([alarm - 1, alarm].map(invitationAt)).toEqual([null, { id: 'lock-step.playOn', values: { number: 2 } }]));
+
+  it('parts from it at the alarm at the latest', () => {
+    const [off, on] = [toldRun(states()[0]).telling.scenes, toldRun(states()[1]).telling.scenes];
+    expect([firstOwnAlarm([off, on]), firstOwnAlarm([off, off])]).toEqual([alarm, null]);
   });
 });

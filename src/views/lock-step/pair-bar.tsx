@@ -1,7 +1,9 @@
 import { Fragment, type JSX } from 'react';
 import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
+import type { Sentence } from '../../kernel/describe';
 import { isDown, type Place } from '../../kernel/story';
+import { isBroken } from '../../player/advance';
 import { sentenceOfAct } from '../../player/command-text';
 import type { PlayerState } from '../../player/contract';
 import { type Difference, isSameNetwork, type Two } from '../../player/differences';
@@ -11,7 +13,7 @@ import { isAboutBoth } from '../../player/opening';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { hasEnded } from '../../player/transport';
-import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { usePlayer, usePlayerStore, useRun } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
 import { outlines, PlayButtons, Sign } from '../story/time/time-buttons';
@@ -51,8 +53,8 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       )}
       {hasControls ? <Again pair={pair} /> : null}
       {parting === null || pair.offer !== null ? null : (
-        <button type="button" data-testid="parting" onClick={() => player.getState().stopAt(parting)}>
-          {t('lock-step.parting')}
+        <button type="button" data-testid="parting" onClick={() => player.getState().stopAt(pair.crux ?? parting)}>
+          {t(pair.crux === undefined ? 'lock-step.parting' : 'lock-step.crux')}
         </button>
       )}
       {hasControls ? (
@@ -108,17 +110,30 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
   );
 }
 
-/** A question about two runs opens at their results. This button tells how they got there. */
+/** The text of a button that plays, if the user has a reason for that which the page does not show. */
+export function invitation(states: readonly PlayerState[]): Sentence | null {
+  const [first] = states;
+  // A question about two runs opens at their results, and the button tells how they got there.
+  if (first !== undefined && isAboutBoth(first.scenario) && states.every(hasEnded))
+    return { id: 'lock-step.again', values: {} };
+  // An alarm pauses both runs, often before the other one has shown what it does better.
+  const isAlarmed = states.some((state) => !state.isPlaying && isBroken(currentTrace(state), state.step));
+  const sound = states.findIndex((state) => currentTrace(state).violations.length === 0 && !hasEnded(state));
+  return isAlarmed && sound >= 0 ? { id: 'lock-step.playOn', values: { number: sound + 1 } } : null;
+}
+
 function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null {
   const t = useWords();
-  const isShown = usePlayer(
-    () => isAboutBoth(runs[0].getState().scenario) && runs.every((run) => hasEnded(run.getState())),
-  );
-  return isShown ? (
+  // The second run is the last to move.
+  const text = useRun(runs[1], () => {
+    const says = invitation(runs.map((run) => run.getState()));
+    return says && t(says);
+  });
+  return text === null ? null : (
     <button type="button" className="pair-again button primary" data-testid="again" onClick={runs[0].getState().play}>
-      {t('lock-step.again')}
+      {text}
     </button>
-  ) : null;
+  );
 }
 
 function OfferText({ offer: { to, text } }: { readonly offer: Offer }): JSX.Element {

@@ -5,6 +5,7 @@ import {
   type Difference,
   differencesAt,
   firstOwnAct,
+  firstOwnAlarm,
   haveSameFlights,
   isSameNetwork,
   networksAt,
@@ -48,7 +49,8 @@ export function useDifferences({ runs: [first, second] }: Pair): {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the acts belong to the told runs
   const parting = useMemo(() => {
     const cuts = [ours.telling.cuts, theirs.telling.cuts] as const;
-    const instants = [partedAt(twins)[0], networksPartAt(cuts), firstOwnAct(done)];
+    const scenes = [ours.telling.scenes, theirs.telling.scenes] as const;
+    const instants = [partedAt(twins)[0], networksPartAt(cuts), firstOwnAct(done), firstOwnAlarm(scenes)];
     const [earliest = null] = instants.filter((each) => each != null).sort((a, b) => a - b);
     return isComparable ? earliest : null;
   }, [twins, ours, theirs, isComparable]);

@@ -18,7 +18,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('check-answer')).toContainText(/C dies.*P1 aborts/, { timeout: 60_000 });
   expect(await violationsIn(page, { part: 'dialog' })).toEqual([]);
   await page.getByTestId('play-found').click();
-  await expect(page.getByTestId('run-2')).toContainText('Rule on');
+  await expect(page.getByTestId('run-2')).toContainText('With the rule');
   await page.keyboard.press('End');
   await expect(page.getByTestId('run-1')).toContainText('One rule is off');
   await expect(page.getByTestId('run-2')).toContainText('blocked');
