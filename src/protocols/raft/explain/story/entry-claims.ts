@@ -161,8 +161,10 @@ export function answered(
   if (request === undefined) return null;
   const { error } = result;
   if (error !== null || request.type !== 'get') return null;
+  const isSet = result.value !== null;
+  const entry = shortened(isSet ? `${request.key} = ${result.value}` : request.key);
   return claim(
-    say('claim.reads', { name: nameIn(world, actor), entry: shortened(`${request.key} = ${result.value ?? '–'}`) }),
+    say('claim.reads', { name: nameIn(world, actor), entry, isSet }),
     news,
     {
       because: whyAnswered(past, actor),
