@@ -20,6 +20,7 @@ import {
   type Milestone,
   say,
   tornIn,
+  wrongOrChosen,
 } from '../story/parts';
 
 type FastPast = Past<FastPaxos>;
@@ -149,8 +150,7 @@ function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   const broken = forgottenPromise(past, reached) ?? goesBack(past, reached);
   if (chosen?.step !== reached.step) return broken ?? collision(past, reached);
   const counted = { ...values, have: chosen.by.length, quorums: 'fast' };
-  const told = claimOf('chosen', reached.process, counted, { about: about(...chosen.by) });
-  return broken === null ? told : { ...broken, because: told.says };
+  return wrongOrChosen(broken, claimOf('chosen', reached.process, counted, { about: about(...chosen.by) }));
 }
 
 /** The votes of a fast ballot up to a step, by value. */

@@ -35,6 +35,7 @@ import {
   say,
   tallyOf,
   token,
+  wrongOrChosen,
 } from '../story/parts';
 import {
   chosenCommand,
@@ -252,8 +253,7 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
       : null;
   if (milestone === 'accepted') {
     const chosen = isChoice(past, reached) ? claimOf('slotChosen', process, values) : null;
-    const broken = brokenPromise(past, reached);
-    return broken && chosen ? { ...broken, because: chosen.says } : (broken ?? chosen);
+    return wrongOrChosen(brokenPromise(past, reached), chosen);
   }
   const dies = ifDies(past.head.world, process);
   if (milestone === 'chosen') return claimOf('slotKnown', process, values, { next: dies });

@@ -23,6 +23,7 @@ import {
   type Milestone,
   say,
   tornIn,
+  wrongOrChosen,
 } from './parts';
 
 type PaxosPast = Past<Paxos>;
@@ -173,8 +174,7 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
         { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
         { about: about(...chosen.by) },
       );
-      // If a broken rule has decided it, that is the news.
-      return broken === null ? told : { ...told, says: broken.says, because: told.says, isKey: true };
+      return wrongOrChosen(broken, told);
     }
     case 'learned': {
       const next = another(past, process);

@@ -155,6 +155,10 @@ export function forgottenPromise<P extends Paxos | FastPaxos>(
   return promised > values.ballot ? claimOf('forgotPromise', process, values, { isKey: true }) : null;
 }
 
+/** If an acceptor that misbehaves has also decided the value, the news is what it has done wrong. */
+export const wrongOrChosen = (wrong: Claim | null, chosen: Claim | null): Claim | null =>
+  wrong && chosen ? { ...chosen, says: wrong.says, because: chosen.says, isKey: true } : (wrong ?? chosen);
+
 /** The reason of a proposal, if its proposer sends two values in one ballot. */
 export const tornIn = ({ setup }: Past<Paxos> | Past<FastPaxos>, values: Facts): Sentence | null =>
   setup.rulesOff.includes('one-value-a-ballot') && setup.config.acceptors.length > 1
