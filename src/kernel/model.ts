@@ -53,6 +53,8 @@ export interface Counter<P extends ProtocolTypes> {
   of(state: P['state']): number;
   /** By how much it may grow if the user says nothing. */
   readonly usual: number;
+  /** Whether the cards show it. Then the page names its highest value as the bound, and not its growth. */
+  readonly isOnCards?: boolean;
   /** The growth without which these requests cannot even begin. */
   least?(setup: Setup<P>, requests: readonly Asked<P>[]): number;
 }

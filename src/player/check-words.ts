@@ -12,7 +12,7 @@ export interface Scope {
   readonly model: Pick<Model, 'protocol' | 'suspicions' | 'choices' | 'ownSteps'>;
   /** The run at whose end the search begins. */
   readonly start?: Recipe<ProtocolTypes> | undefined;
-  /** The value of each counter at that moment. */
+  /** The counters that the cards show, at that moment. */
   readonly first?: Readonly<Record<string, number>> | undefined;
   readonly bounds: Bounds;
   readonly requests: readonly Asked<ProtocolTypes>[];
@@ -50,9 +50,9 @@ export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count:
 /** Nothing was found, although a rule is off. `isRule`: the search has used the plan for that rule. */
 export const doubtSentences = (rulesOff: readonly RuleId[], isRule: boolean): readonly Sentence[] =>
   rulesOff.length > 0 && !isRule ? [said('never.ruleOff')] : [];
-/** The cards show terms and ballots. So their bound is the highest number, if `first` says where the search begins. */
+/** The bound of a counter. It is the highest number if `first` says where the search begins. */
 export const growthPhrase = (counter: string, count: number, first?: Scope['first']): Sentence =>
-  first?.[counter] === undefined || !['terms', 'ballots'].includes(counter)
+  first?.[counter] === undefined
     ? said(`growth.${counter}`, { count })
     : said(`highest.${counter}`, { count: first[counter] + count });
 

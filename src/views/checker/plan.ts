@@ -4,7 +4,7 @@ import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model, Plan } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import { repeat } from '../../kernel/run';
-import type { Setup } from '../../kernel/world';
+import type { Setup, World } from '../../kernel/world';
 import type { Inquiry } from '../../player/checking';
 import { asRead } from '../../player/front-matter-text';
 import type { Checker } from './job';
@@ -71,7 +71,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   return {
     ...{ entry, model, setup, question, bounds, requests, isSettled, sizes, isOwn, isOwnLarge },
     start: question?.start,
-    first: question === null ? undefined : countsIn(model, repeat(entry.protocol, question.start).head.world),
+    first: question === null ? undefined : onCards(model, repeat(entry.protocol, question.start).head.world),
     /** The rules that are off, unless the user turns them on for this check. */
     rulesAsked: asked?.rulesOff ?? [],
     isRule: rule !== null && goal === null && !inquiry.hasAllRules,
@@ -131,3 +131,6 @@ function small({ entry, model }: Subject, { own, rule }: Inquiry, fields: Plan<A
   const read = tries.map((each) => smallSetup(entry, model, { fields: each }, rulesOff)).find(({ ok }) => ok);
   return read?.ok ? read.value : null;
 }
+
+const onCards = (model: Model, world: World<Any>) =>
+  Object.fromEntries(Object.entries(countsIn(model, world)).filter(([name]) => model.counters?.[name]?.isOnCards));

@@ -22,6 +22,7 @@ export const ballots = (usual: number) => ({
     of: ({ context: { stable } }: { context: { stable: Pick<Stable, 'used' | 'promised'> } }) =>
       Math.max(stable.used, stable.promised),
     usual,
+    isOnCards: true,
   },
 });
 

@@ -11,7 +11,7 @@ const model: Model<Raft> = {
   withRules,
   suspicions: ['electionTimeout'],
   counters: {
-    terms: { of: ({ context }) => context.stable.term, usual: 1 },
+    terms: { of: ({ context }) => context.stable.term, usual: 1, isOnCards: true },
     // The first messages of a leader are its first round.
     heartbeats: { of: ({ context: { role } }) => (role.type === 'leader' ? role.round - 1 : 0), usual: 0 },
   },

@@ -163,14 +163,10 @@ export function answered(
   if (error !== null || request.type !== 'get') return null;
   const isSet = result.value !== null;
   const entry = shortened(isSet ? `${request.key} = ${result.value}` : request.key);
-  return claim(
-    say('claim.reads', { name: nameIn(world, actor), entry, isSet }),
-    news,
-    {
-      because: whyAnswered(past, actor),
-      about: about(actor),
-    },
-  );
+  return claim(say('claim.reads', { name: nameIn(world, actor), entry, isSet }), news, {
+    because: whyAnswered(past, actor),
+    about: about(actor),
+  });
 }
 
 /** How a server knows that it may answer a read. */

@@ -186,7 +186,8 @@ describe('the story of a Raft run', () => {
     const trace = runOf([...leads, 'run 1s', ...reads].join('\n'));
     expect(toldRun(trace).problems).toEqual([]);
     const said = toArray(tell(trace, story).scenes).filter(({ claim }) => claim.says.id === 'raft.story.claim.reads');
-    expect(said.map(({ claim }) => claim.says.values)).toMatchObject([{ entry: 'x = 1' }, { entry: 'y', isSet: false }]);
+    const values = said.map(({ claim }) => claim.says.values);
+    expect(values).toMatchObject([{ entry: 'x = 1' }, { entry: 'y', isSet: false }]);
   });
 
   it.each([
