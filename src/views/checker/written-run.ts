@@ -52,22 +52,26 @@ export function writtenRun(
       ? [{ step: end, kind: 'answer', says: answer, because: null } as const]
       : []),
   ];
-  // On the stage, a process can forget a commit. Next to “1.2 was committed”, a hollow 1.2 would look like a contradiction.
-  const committed = new Set<string>();
-  // The first line shows the processes once they have started.
-  const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
-  return lines
+  const kept = lines
     .filter(({ step }) => step <= end)
     .sort((a, b) => a.step - b.step)
-    .filter((line, i, all) => !isRepeated(line, all.slice(0, i)))
-    .map((line, i, all) => {
-      const world = worldAt(trace, i === all.length - 1 ? end : Math.max(begin, line.step));
-      const places = world.processes.map((process) => entry.story.place(process, world));
-      for (const cell of places.flatMap(({ cells }) => cells)) if (cell.committed) committed.add(keyOf(cell));
-      const known = (cell: Cell): Cell =>
-        cell.where === 'disk' && committed.has(keyOf(cell)) ? { ...cell, committed: true } : cell;
-      return { ...line, places: places.map((place) => ({ ...place, cells: place.cells.map(known) })) };
-    });
+    .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
+  return withPlaces(kept, entry, trace, end);
+}
+
+/** Adds how the processes look after each line. The first line shows them once they have started, and the last one at `end`. */
+function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: AnyTrace, end: number): readonly Row[] {
+  // On the stage, a process can forget a commit. Next to “1.2 was committed”, a hollow 1.2 would look like a contradiction.
+  const committed = new Set<string>();
+  const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
+  return lines.map((line, i) => {
+    const world = worldAt(trace, i === lines.length - 1 ? end : Math.max(begin, line.step));
+    const places = world.processes.map((process) => entry.story.place(process, world));
+    for (const cell of places.flatMap(({ cells }) => cells)) if (cell.committed) committed.add(keyOf(cell));
+    const known = (cell: Cell): Cell =>
+      cell.where === 'disk' && committed.has(keyOf(cell)) ? { ...cell, committed: true } : cell;
+    return { ...line, places: places.map((place) => ({ ...place, cells: place.cells.map(known) })) };
+  });
 }
 
 const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
