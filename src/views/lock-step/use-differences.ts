@@ -68,7 +68,14 @@ export function useDifferences({ runs: [first, second] }: Pair): {
 function useCommands(run: PlayerStore): ReturnType<typeof commandsAfter> {
   const acts = useRun(run, (state) => currentTrace(state).interventions);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the commands belong to the acts
-  return useMemo(() => commandsAfter(currentTrace(run.getState()), beforeFirst, run.getState().entry), [run, acts]);
+  return useMemo(() => {
+    const trace = currentTrace(run.getState());
+    // An act right after another step happens a microsecond later than it was asked for.
+    return commandsAfter(trace, beforeFirst, run.getState().entry).map((done) => ({
+      ...done,
+      at: instantOf(trace, done.step),
+    }));
+  }, [run, acts]);
 }
 
 const useStepInstant = (run: PlayerStore): Instant =>
