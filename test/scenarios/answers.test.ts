@@ -15,10 +15,12 @@ import { packages } from '../../src/protocols/packages';
 import { perform } from '../../src/scenario/play';
 import { readScript } from '../../src/scenario/read-script';
 
+const english = createTranslator('en');
 const limits = [
-  { t: createTranslator('en'), claim: 56, reason: 85 },
+  { t: english, claim: 56, reason: 85 },
   { t: createTranslator('zh-CN'), claim: 22, reason: 40 },
 ];
+const hole = 'undefined';
 const mostSentences = 5;
 /** Neighbouring steps have almost the same answers. */
 const everyNth = 13;
@@ -57,6 +59,14 @@ const tooLong = (answer: readonly Sentence[]): readonly string[] =>
     answer.map(({ id, values }) => t(id, values)).filter((text, i) => text.length > (i === 0 ? claim : reason)),
   );
 
+/** The sentences that print a value which they do not have. A choice may ask whether a value is there. */
+const withHoles = (sentences: readonly Sentence[]): readonly string[] =>
+  sentences
+    .map(({ id, values }) =>
+      english(id, new Proxy(values, { get: (all, key: string) => (key in all ? all[key] : hole) })),
+    )
+    .filter((text) => text.includes(hole));
+
 describe('an answer to "Why?"', () => {
   it.each(shipped)('is a short claim, a short reason and little more in $id', ({ script, explainer }) => {
     const { trace } = perform(script);
@@ -76,9 +86,12 @@ describe('an answer to "Why?"', () => {
       const problems = new Set<string>();
       for (let index = 0; index < trace.steps.length; index++) {
         const step = at(trace.steps, index);
-        for (const effect of step?.effects ?? []) {
-          if (step === undefined || effect.type !== 'because') continue;
-          const said = portrait.narrate(trace, step).find(({ id }) => id.endsWith(`.because.${effect.rule}`));
+        if (!step?.effects.some(({ type }) => type === 'because' || type === 'reach')) continue;
+        const sentences = portrait.narrate(trace, step);
+        for (const text of withHoles(sentences)) problems.add(text);
+        for (const effect of step.effects) {
+          if (effect.type !== 'because') continue;
+          const said = sentences.find(({ id }) => id.endsWith(`.because.${effect.rule}`));
           const rule = { id: `${portrait.catalogue}.rule.${effect.rule}`, values: {} };
           const otherwise = explainer.otherwise(trace, step, effect.rule, effect.facts);
           for (const text of tooLong([said ?? rule, rule, otherwise])) problems.add(text);
