@@ -148,6 +148,7 @@ function Found({
       <p>
         {question?.goal === null &&
           t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
+        {ownText(`${entry.portrait.catalogue}.check.counts.${question?.goal}`, t)}{' '}
         {danger !== '' && t('check.danger', { danger })}
       </p>
       {meaningSentences(question?.goal ?? null, plan.setup?.rulesOff ?? []).map((meaning) => (

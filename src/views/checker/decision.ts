@@ -75,6 +75,7 @@ export function decisionTexts(
     t('check.decided.only', { outcome, ms: inMs(at) }),
     t(known === step ? 'check.decided.atOnce' : 'check.decided.later', {
       name,
+      outcome,
       steps: known - step,
       ms: inMs(instantOf(trace, known) - at),
     }),

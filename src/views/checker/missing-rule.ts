@@ -55,7 +55,7 @@ function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) =>
   if (withRules === undefined) return [];
   const resultOf = (...reaction: Parameters<typeof protocol.step>): string => {
     const [state, effects] = protocol.step(...reaction);
-    return JSON.stringify([withRules(state), effects]);
+    return JSON.stringify([withRules(state), effects.filter(({ type }) => type !== 'because')]);
   };
   const all = toArray(trace.steps).flatMap(({ index: step, occurrence }): readonly Missed[] => {
     if (occurrence.type !== 'event') return [];

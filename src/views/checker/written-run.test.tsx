@@ -84,6 +84,8 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['paxos', 'promise-on-disk', 'just after it sends Promise. Its last change was not on its disk yet'],
     ['three-phase-commit', 'precommit-before-commit', /skips PreCommit. Here the rule.*so it assumes that nobody/],
     ['three-phase-commit', 'commit-needs-all-yes', /P3 says No.*C goes on, although/],
+    ['three-phase-commit', 'backup-precommits-first', /P1 decides at once.*P1 decides for all/],
+    ['two-phase-commit', 'prepared-before-yes', /P3 says Yes before.*All have said Yes/],
     ['paxos-commit', 'vote-on-disk', /P2 sends its vote before.*P2 crashes/],
     ['paxos-commit', 'reports-accepted', 'hides the votes'],
     // Three acceptors promise too early, but it matters only to the one that crashes.
@@ -104,7 +106,11 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
     ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
     ['raft', 'match-what-was-sent', 'too few disks have it. S1 has confirmed it without comparing'],
-    ['raft', 'sessions-in-snapshot', /S2 saves a snapshot.*that has no sessions/],
+    [
+      'raft',
+      'sessions-in-snapshot',
+      /S2 saves a snapshot.*S2 refuses it, because its snapshot has no sessions. S1 has executed it/,
+    ],
     ['zookeeper', 'new-leader-ack-first', 'S3 awaits the ACK of NEWLEADER, but gets that of 1.2'],
   ])('in %s without %s', (protocol, rule, text) =>
     expect(

@@ -43,10 +43,16 @@ export function writtenRun(
     const next = run.acts.find((act) => act.step >= step)?.step ?? Number.POSITIVE_INFINITY;
     return next !== step && (i === 0 || claim.isKey || (scenes[i + mostNews]?.step ?? next) >= next);
   });
+  const isTimeout = ({ step }: Scene): boolean => {
+    const done = at(trace.steps, step)?.occurrence;
+    return done?.type === 'event' && done.event.kind === 'timer';
+  };
   const lines = [
     ...actLines(entry, trace, scenes),
-    ...news.map(lineOf),
+    // In one step, a timeout is the cause of what a process does wrong, and other news is its result.
+    ...news.filter(isTimeout).map(lineOf),
     ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
+    ...news.filter((scene) => !isTimeout(scene)).map(lineOf),
     ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
     ...(alarm === undefined && answer !== null
       ? [{ step: end, kind: 'answer', says: answer, because: null } as const]

@@ -98,7 +98,7 @@ describe('the sentence about two runs', () => {
     expect(differenceText([log], t)).toBe('S2 has “1.2” only in run 2.');
     const open = [{ ...cell, label: '1.1', committed: false }];
     const state = between('S2', { ...saying('follows S5'), cells: open }, { ...saying('follows S5'), cells: short });
-    expect(differenceText([state], t)).toBe('Only in run 2 does the card of S2 show “1.1” as final.');
+    expect(differenceText([state], t)).toBe('Only in run 2 is the entry “1.1” final for S2.');
     const behind = between('S3', saying('follows S5'), { ...saying('follows S5'), cells: open });
     expect(differenceText([state, behind], t)).toBe('S3 has “1.1” only in run 2. S2 differs too.');
     const newer = between('S2', saying('follows S5'), { ...saying('follows S5'), cells: open });

@@ -4,7 +4,7 @@ import { inFlight } from '../../../../kernel/intervene';
 import type { Facts, Violation } from '../../../../kernel/protocol';
 import { newlyBroken, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
+import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
 import { about, alarm, claim } from '../../../shared/story';
 import { type Command, writeIn } from '../../model/commands';
@@ -52,7 +52,7 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
     lostDisk(past) ??
-    ownReason(found, rulesOff) ??
+    ownReason(past, found, { name, other: second }) ??
     ruleOff(missed === undefined ? rulesOff : [missed]) ??
     unlessOff(past, cause, { clock: clockOf(past.head.world, process as ProcessId) });
   return claim(say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {
@@ -61,9 +61,11 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
 }
 
 /** What the only rule that is off has done, if its name does not say that. */
-function ownReason({ invariant, facts }: Broken, rulesOff: readonly string[]): Sentence | null {
-  const rule = rulesOff.join();
-  if (rule === 'sessions-in-snapshot' && facts.differs === 'answer') return say('because.lostSessions');
+function ownReason({ setup, steps }: Past<Raft>, { invariant, facts, step }: Broken, names: Facts): Sentence | null {
+  const rule = setup.rulesOff.join();
+  const refuses = at(steps, step)?.effects.some((each) => each.type === 'because' && each.rule === 'session-expired');
+  if (rule === 'sessions-in-snapshot' && facts.differs === 'answer')
+    return say('because.lostSessions', { ...names, refuses: refuses ?? false });
   return rule === 'commits-own-term' && invariant === 'leader-completeness' ? say('because.newerEnd') : null;
 }
 
