@@ -3,12 +3,12 @@ import { entries } from '../../cli/entries';
 import { languages } from '../../i18n/languages';
 import { hasText } from '../../i18n/translator';
 import { checkDialogs } from '../../player/checking';
-import { withPhrase } from '../../views/story/find/use-search';
+import { withPhrase, withRules } from '../../views/story/find/use-search';
 import { loadOverviews } from '../protocol-parts';
 
 const overviews = await loadOverviews({ entries, scenarios: [] });
 const besideRun = (query: string) => withPhrase({ ids: ['run'], isAnswer: true }, query, overviews).ids;
-const bug = 'overview-check-bug-zookeeper-open-proposals-wait';
+const bug = 'overview-check-row-zookeeper-open-proposals-wait';
 
 describe('the search for the checker', () => {
   it.each([
@@ -25,8 +25,18 @@ describe('the search for the checker', () => {
     expect(['improve', '43940'].map(besideRun)).toEqual([['run'], ['run']]);
   });
 
-  it.each(languages)('has texts in %s for each known bug', (language) => {
-    const ids = overviews.flatMap(({ labelId, aboutId, isUnindexed }) => (isUnindexed ? [labelId, aboutId] : []));
+  it('offers rules if nothing else answers, and one after the best run if the query asks why', () => {
+    const rules = { ids: ['a', 'b', 'c', 'd'], isAnswer: true };
+    const idsFor = (query: string, isAnswer: boolean) => withRules({ ids: ['run'], isAnswer }, rules, query).ids.join();
+    expect([idsFor('leader dies', true), idsFor('Why disk', true), idsFor('disk', false)]).toEqual([
+      'run',
+      'run,a',
+      'a,b,c',
+    ]);
+  });
+
+  it.each(languages)('has texts in %s for each rule', (language) => {
+    const ids = overviews.flatMap(({ labelId, aboutId, isRule }) => (isRule ? [labelId, aboutId] : []));
     expect(ids.filter((id) => !hasText(language, id))).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model } from '../../kernel/model';
 import { checkDialogs, goalDialog } from '../../player/checking';
 import type { OverviewId, Registry } from '../../player/contract';
-import { knownBugs } from '../../views/checker/known-bugs';
+import { ruleRows } from '../../views/checker/rule-rows';
 import type { Overview } from '../../views/inspector/panel';
 import { late } from '../../views/late/late';
 import { browserClock } from '../browser-clock';
@@ -29,10 +29,16 @@ export function checkerOverviews(models: readonly Model[], entries: readonly Pro
     ),
     phrases: phrases[name],
   });
-  const bugs = knownBugs(models).map(({ id, protocol, rule, reports }) => {
-    const text = `${entries.find((each) => each.protocol.id === protocol)?.portrait.catalogue}.rule.${rule}`;
-    const numbers = reports.map((report) => report.replace(/\D/g, ''));
-    return { ...overview(id, text, `${text}.otherwise`), phrases: [...reports, ...numbers], isUnindexed: true };
+  const rules = ruleRows(models).map(({ id, protocol, rule, reports }): Overview => {
+    const catalogue = entries.find((each) => each.protocol.id === protocol)?.portrait.catalogue;
+    const text = `${catalogue}.rule.${rule}`;
+    const phrases = [...reports, ...reports.map((report) => report.replace(/\D/g, ''))];
+    return {
+      ...overview(id, text, `${text}.otherwise`),
+      nameIds: [`${catalogue}.name.${protocol}`],
+      phrases,
+      isRule: true,
+    };
   });
   return models.length === 0
     ? []
@@ -42,7 +48,7 @@ export function checkerOverviews(models: readonly Model[], entries: readonly Pro
           ...overview(goalDialog(goal), `check.ask.${goal}`, 'check.about.goal'),
           isSecond: true,
         })),
-        ...bugs,
+        ...rules,
       ];
 }
 

@@ -9,8 +9,8 @@ import { Chevron } from '../story/talk/chevron';
 import { DecidedView } from './decided-view';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
-import { knownBugs } from './known-bugs';
 import { modelsWith, subjectOf } from './plan';
+import { ruleRows } from './rule-rows';
 import { RulesTable } from './rules-table';
 import { protocolName } from './words';
 import './checker.css';
@@ -25,11 +25,11 @@ const tabOf = (id: OverviewId): (typeof tabs)[number] =>
 export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const openDialog = usePlayer((state) => state.openDialog);
-  const bug = knownBugs(checker.models).find((each) => each.id === id);
-  const view = bug === undefined ? id : checkDialogs.rules;
+  const sought = ruleRows(checker.models).find((each) => each.id === id);
+  const view = sought === undefined ? id : checkDialogs.rules;
   const views: Readonly<Record<OverviewId, ReactNode>> = {
     [checkDialogs.questions]: <Questions checker={checker} />,
-    [checkDialogs.rules]: <RulesTable {...{ checker, bug }} />,
+    [checkDialogs.rules]: <RulesTable {...{ checker, sought }} />,
     [checkDialogs.decided]: <DecidedView checker={checker} />,
   };
   return (

@@ -8,25 +8,25 @@ import type { ScenarioSource } from '../../player/contract';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { Chevron } from '../story/talk/chevron';
 import { type Checker, glance, patience, type Report, type StartJob } from './job';
-import { type KnownBug, reportsOf } from './known-bugs';
 import { NoModel } from './no-model';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, linesOf, needsText } from './row-words';
+import { type RuleRow, reportsOf } from './rule-rows';
 import { knownFinding, startSearch } from './use-search';
 import { ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
-  /** The bug that the user has searched for. */
-  readonly bug?: KnownBug | undefined;
+  /** The rule that the user has searched for. */
+  readonly sought?: RuleRow | undefined;
 }
 
 /** The last choice of the user, and the run in which they made it. The way back from a counterexample returns there. */
 let left: { readonly scenario: ScenarioSource; readonly chosen: string } | null = null;
 
 /** What each safety rule is for. The checker turns each one off and searches, so the table has no typed results. */
-export function RulesTable({ checker, bug }: TableProps): JSX.Element {
+export function RulesTable({ checker, sought }: TableProps): JSX.Element {
   const t = useWords();
   const current = usePlayer(({ entry, scenario }) => {
     // The user can come from a question about another protocol.
@@ -34,7 +34,7 @@ export function RulesTable({ checker, bug }: TableProps): JSX.Element {
     return last?.scenarios.includes(scenario) ? last.inquiry.protocol : entry.protocol.id;
   });
   const scenario = usePlayer((state) => state.scenario);
-  const [chosen, setChosen] = useState(bug?.protocol ?? (left?.scenario === scenario ? left.chosen : current));
+  const [chosen, setChosen] = useState(sought?.protocol ?? (left?.scenario === scenario ? left.chosen : current));
   const choose = (protocol: string): void => {
     left = { scenario, chosen: protocol };
     setChosen(protocol);
@@ -49,7 +49,7 @@ export function RulesTable({ checker, bug }: TableProps): JSX.Element {
       {subject === null ? (
         entry && <NoModel {...{ entry, checker, choose }} rule={null} />
       ) : (
-        <Rows key={chosen} {...{ subject, checker }} marked={bug?.protocol === chosen ? bug.rule : null} />
+        <Rows key={chosen} {...{ subject, checker }} marked={sought?.protocol === chosen ? sought.rule : null} />
       )}
     </>
   );

@@ -42,9 +42,9 @@ export interface Overview {
   readonly nameIds?: readonly string[];
   /** A query with one of these finds it. They are in every language, and people do not see them. */
   readonly phrases?: readonly string[];
-  /** Only its phrases find it. */
-  readonly isUnindexed?: boolean;
   /** It asks what runs answer too. So the search offers it after the best run, and never instead of one. */
   readonly isSecond?: boolean;
+  /** It explains a safety rule. Such words are in many queries, so the search offers it only if nothing else answers, or if the query asks why. */
+  readonly isRule?: boolean;
   readonly component: (props: { readonly registry: Registry }) => JSX.Element;
 }

@@ -91,7 +91,11 @@ function Other({
     </>
   );
   if (typeof choice === 'string') return lines(t('find.do', { what: choice }));
-  if ('labelId' in choice) return lines(t(choice.labelId), <Chevron />, t(choice.aboutId));
+  if ('labelId' in choice) {
+    // Several protocols can have the same rule.
+    const about = [...(choice.isRule ? (choice.nameIds ?? []) : []), choice.aboutId];
+    return lines(t(choice.labelId), <Chevron />, about.map((id) => t(id)).join(' · '));
+  }
   if ('action' in choice)
     return lines(t('find.do', { what: t(`find.action.${choice.action}`) }), choice.cap && <kbd>{choice.cap}</kbd>);
   const because = 'because' in choice && choice.because !== null ? t(choice.because) : '';

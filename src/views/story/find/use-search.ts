@@ -43,10 +43,13 @@ export function useSearch(registry: Registry, overviews: readonly Overview[], qu
     const index = emptyIndex();
     return { index, rest: fill(index, registry, overviews, t) };
   }, [registry, overviews, t]);
-  const seconds = useMemo(() => {
-    const index = emptyIndex();
-    for (const overview of overviews) if (overview.isSecond) addTo(index, findableIn(overview, t));
-    return index;
+  const [seconds, rules] = useMemo(() => {
+    const indexOf = (kind: 'isSecond' | 'isRule'): SearchIndex => {
+      const index = emptyIndex();
+      for (const overview of overviews) if (overview[kind]) addTo(index, findableIn(overview, t));
+      return index;
+    };
+    return [indexOf('isSecond'), indexOf('isRule')];
   }, [overviews, t]);
   useEffect(() => inParts(rest), [rest]);
   return useMemo(() => {
@@ -56,7 +59,7 @@ export function useSearch(registry: Registry, overviews: readonly Overview[], qu
     const byWords = withSecond(search(index, query, { protocol }), search(seconds, query, {}));
     // A user who types the exact question of such an overview means that one.
     const named = overviews.map((each) => (each.isSecond ? { ...each, phrases: [t(each.labelId)] } : each));
-    const found = withPhrase(byWords, query, named);
+    const found = withPhrase(withRules(byWords, search(rules, query, { protocol }), query), query, named);
     const isCluster = clusterSize(query) !== null;
     const ids = [...new Set([...(isCluster ? ['build'] : []), ...found.ids])];
     const isAnswer = isCluster || found.isAnswer;
@@ -70,7 +73,7 @@ export function useSearch(registry: Registry, overviews: readonly Overview[], qu
           [],
       );
     return { hits, isAnswer };
-  }, [scenarios, overviews, index, seconds, rest, query, protocol, t]);
+  }, [scenarios, overviews, index, seconds, rules, rest, query, protocol, t]);
 }
 
 /** Adds the overview with the longest phrase in the query. If the query says more, a run that answers it stays first. */
@@ -93,6 +96,14 @@ export function withSecond(first: Found, second: Found): Found {
   return { isAnswer: true, ids: ids.toSpliced(1, 0, ...second.ids.slice(0, 1)) };
 }
 
+const mostRules = 3;
+
+/** The best rules if nothing else answers the query. If it asks why, the best one follows the first answer. */
+export function withRules(found: Found, rules: Found, query: string): Found {
+  if (!found.isAnswer) return rules.isAnswer ? { ...rules, ids: rules.ids.slice(0, mostRules) } : found;
+  return /\bwhy\b|为什么|为何/i.test(query) ? withSecond(found, rules) : found;
+}
+
 /** Adds the actions, the runs and the overviews, one part after another. */
 export function* fill(
   index: SearchIndex,
@@ -104,8 +115,7 @@ export function* fill(
     addTo(index, { id: action, names: [t(`find.action.${action}`)], protocol: null, texts: [words] });
   const { scenarios } = registry;
   for (const source of scenarios) yield addTo(index, findableOf(source, registry, t));
-  for (const overview of overviews)
-    if (!overview.isSecond && !overview.isUnindexed) addTo(index, findableIn(overview, t));
+  for (const overview of overviews) if (!overview.isSecond && !overview.isRule) addTo(index, findableIn(overview, t));
 }
 
 /** An overview can be found by its texts in the language of the page. */
