@@ -54,7 +54,11 @@ export function advance(from: readonly Place[], wallMs: number, { paceOf, isStop
     const before = places;
     places = steppedTo(places, ahead);
     const isNew = ({ step }: Place, run: number): boolean => step !== before[run]?.step;
-    const broken = places.findIndex((place, run) => isNew(place, run) && isBroken(place.trace, place.step));
+    // Next to another run, only the first alarm stops. Later ones would keep the reader from seeing how the other run ends.
+    const broken = places.findIndex(
+      ({ trace, step }, run) =>
+        step !== before[run]?.step && (from[1] ? at(trace.violations, 0)?.step === step : isBroken(trace, step)),
+    );
     if (broken >= 0) return { places, halt: 'violation', halted: broken };
     const stop = places.findIndex((place, run) => isNew(place, run) && isStop(run, place));
     if (stop >= 0) return { places, halt: 'breakpoint', halted: stop };

@@ -89,9 +89,17 @@ export function haveSameFlights(flights: Two<ToldRun['telling']['flights']>, ins
 }
 
 /** The first alarm, if only one of the runs has any. A wrong answer to a client changes no process. */
-export function firstOwnAlarm(scenes: Two<ToldRun['telling']['scenes']>): Instant | null {
-  const alarms = scenes.flatMap((each) => [...slice(each)].find(({ claim }) => claim.tone === 'broken')?.at ?? []);
-  return alarms.length === 1 ? (alarms[0] ?? null) : null;
+export function firstOwnAlarm(scenes: Two<ToldRun['telling']['scenes']>): Alarm | null {
+  const [first = null, second] = scenes.flatMap((each, side) => {
+    const alarm = [...slice(each)].find(({ claim }) => claim.tone === 'broken');
+    return alarm === undefined ? [] : { side, at: alarm.at };
+  });
+  return second === undefined ? first : null;
+}
+
+export interface Alarm {
+  readonly side: number;
+  readonly at: Instant;
 }
 
 type Done = ReturnType<typeof commandsAfter>;

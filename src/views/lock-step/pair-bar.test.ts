@@ -4,6 +4,7 @@ import { createTranslator } from '../../i18n/translator';
 import { instant, processId } from '../../kernel/ids';
 import type { Place } from '../../kernel/story';
 import { at } from '../../kernel/vector';
+import { advance, placeAt } from '../../player/advance';
 import { commandsAfter } from '../../player/command-text';
 import { type Difference, firstOwnAlarm, haveSameFlights } from '../../player/differences';
 import { playerOf } from '../../player/player-fixture';
@@ -12,6 +13,7 @@ import { beforeFirst } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { plainPlace } from '../../protocols/shared/story';
 import { actsText, differenceText, invitation } from './pair-bar';
+import { verdictAt } from './use-differences';
 
 const t = createTranslator('en');
 const saying = (text: string): Partial<Place> => ({ stance: [{ id: 'story.plain', values: { text } }] });
@@ -144,8 +146,26 @@ describe('a run with an alarm next to one without', () => {
   it('invites to play on at the alarm, and not before', () =>
     expect([alarm - 1, alarm].map(invitationAt)).toEqual([null, { id: 'lock-step.playOn', values: { number: 2 } }]));
 
+  it('stops at its first alarm only', () => {
+    const from = states().map((state) => placeAt(currentTrace(state), instant(alarm)));
+    const haltOf = (places: typeof from) => advance(places, 1e9, { paceOf: () => 1, isStop: () => false }).halt;
+    expect([haltOf(from.slice(0, 1)), haltOf(from)]).toEqual(['violation', 'end']);
+  });
+
   it('parts from it at the alarm at the latest', () => {
     const [off, on] = [toldRun(states()[0]).telling.scenes, toldRun(states()[1]).telling.scenes];
-    expect([firstOwnAlarm([off, on]), firstOwnAlarm([off, off])]).toEqual([alarm, null]);
+    expect([firstOwnAlarm([off, on]), firstOwnAlarm([off, off])]).toEqual([{ side: 0, at: alarm }, null]);
+  });
+
+  it('has a verdict at the missing rule and from the alarm on, with a way back', () => {
+    const verdicts = [4, 5, 9, 10].map((now) =>
+      verdictAt([instant(now), instant(now)], { side: 0, at: instant(9) }, instant(5)),
+    );
+    expect(verdicts.map((each) => each && [t(each.says).slice(0, 25), each.back])).toEqual([
+      null,
+      ['Here run 1 does without t', null],
+      ['Only run 1 has gone wrong', null],
+      ['Only run 1 has gone wrong', 9],
+    ]);
   });
 });

@@ -18,7 +18,7 @@ import type { Cut } from '../../story/telling';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
 import { outlines, PlayButtons, Sign } from '../story/time/time-buttons';
 import { useStoryMeasures } from '../story/use-story';
-import { useDifferences } from './use-differences';
+import { useDifferences, type Verdict } from './use-differences';
 
 type Acts = ReturnType<typeof useDifferences>['acts'][0];
 
@@ -28,14 +28,18 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   const player = usePlayerStore();
   // An embedded page has texts as on a projector.
   const hasControls = useStoryMeasures().kind !== 'projector';
-  const { now, networks, isOnlyFlights, parting, acts } = useDifferences(pair);
+  const { now, networks, isOnlyFlights, parting, verdict, acts } = useDifferences(pair);
   // An act in only one run is a difference too, even if no process shows it yet.
   const isActed = now?.length === 0 && isSameNetwork(networks) && acts.some(({ length }) => length > 0);
   const text = now && (isOnlyFlights ? t('lock-step.messages') : differenceText(now, t, networks, !hasControls));
   return (
     <footer className="pair-bar">
       {hasControls ? <PlayButtons /> : null}
-      {pair.offer === null ? (
+      {pair.offer !== null ? (
+        <OfferText offer={pair.offer} />
+      ) : verdict !== null ? (
+        <VerdictText {...verdict} />
+      ) : (
         <p data-testid="differences" data-count={now?.length}>
           {isActed ? null : text}{' '}
           {acts.map((own, side) =>
@@ -48,8 +52,6 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
             ),
           )}
         </p>
-      ) : (
-        <OfferText offer={pair.offer} />
       )}
       {hasControls ? <Again pair={pair} /> : null}
       {parting === null || pair.offer !== null ? null : (
@@ -133,6 +135,21 @@ function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null 
     <button type="button" className="pair-again button primary" data-testid="again" onClick={runs[0].getState().play}>
       {text}
     </button>
+  );
+}
+
+function VerdictText({ says, back }: Verdict): JSX.Element {
+  const t = useWords();
+  const stopAt = usePlayer((state) => state.stopAt);
+  return (
+    <p data-testid="verdict">
+      {t(says)}{' '}
+      {back === null ? null : (
+        <button type="button" onClick={() => stopAt(back)}>
+          {t('lock-step.back')}
+        </button>
+      )}
+    </p>
   );
 }
 

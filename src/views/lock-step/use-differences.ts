@@ -1,7 +1,9 @@
 import { useMemo } from 'react';
+import type { Sentence } from '../../kernel/describe';
 import type { Instant } from '../../kernel/ids';
 import { commandsAfter } from '../../player/command-text';
 import {
+  type Alarm,
   type Difference,
   differencesAt,
   firstOwnAct,
@@ -28,13 +30,15 @@ import type { Cut } from '../../story/telling';
  * How the two runs differ now, and when they part. Null if they never do. Runs of different protocols that answer a question
  * together differ everywhere, and so do different families. Then `now` is null.
  */
-export function useDifferences({ runs: [first, second] }: Pair): {
+export function useDifferences({ runs: [first, second], crux }: Pair): {
   readonly now: readonly Difference[] | null;
   /** Which pairs of processes are cut off from each other in each run. */
   readonly networks: Two<Cut['pairs']>;
   /** Whether only the messages in flight differ. */
   readonly isOnlyFlights: boolean;
   readonly parting: Instant | null;
+  /** What says more than the differences at this moment. */
+  readonly verdict: Verdict | null;
   /** The acts that only one of the runs has had. */
   readonly acts: ReturnType<typeof ownActs>;
 } {
@@ -46,11 +50,11 @@ export function useDifferences({ runs: [first, second] }: Pair): {
     ({ entry, scenario }) => areAkin(entry, second.getState().entry) && !isAboutBoth(scenario),
   );
   const done = [useCommands(first), useCommands(second)] as const;
+  const alarm = useMemo(() => firstOwnAlarm([ours.telling.scenes, theirs.telling.scenes]), [ours, theirs]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the acts belong to the told runs
   const parting = useMemo(() => {
     const cuts = [ours.telling.cuts, theirs.telling.cuts] as const;
-    const scenes = [ours.telling.scenes, theirs.telling.scenes] as const;
-    const instants = [partedAt(twins)[0], networksPartAt(cuts), firstOwnAct(done), firstOwnAlarm(scenes)];
+    const instants = [partedAt(twins)[0], networksPartAt(cuts), firstOwnAct(done), alarm?.at];
     const [earliest = null] = instants.filter((each) => each != null).sort((a, b) => a - b);
     return isComparable ? earliest : null;
   }, [twins, ours, theirs, isComparable]);
@@ -62,7 +66,27 @@ export function useDifferences({ runs: [first, second] }: Pair): {
     now.length === 0 &&
     isSameNetwork(networks) &&
     !haveSameFlights([ours.telling.flights, theirs.telling.flights], [here, there]);
-  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, acts };
+  // A comparison that an author has made ends where its runs differ most, and that difference is its point.
+  const verdict =
+    isComparable && (crux !== undefined || now.length === 0) ? verdictAt([here, there], alarm, crux) : null;
+  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, verdict, acts };
+}
+
+export interface Verdict {
+  readonly says: Sentence;
+  /** The alarm, if the run has gone on since. Its claim then stands above a later picture. */
+  readonly back: Instant | null;
+}
+
+export function verdictAt(instants: Two<Instant>, alarm: Alarm | null, crux: Instant | undefined): Verdict | null {
+  const now = instants[alarm?.side ?? 0] ?? 0;
+  if (alarm === null || now < alarm.at)
+    return instants[0] === crux ? { says: { id: 'lock-step.atCrux', values: {} }, back: null } : null;
+  const isPast = now > alarm.at;
+  return {
+    says: { id: 'lock-step.wrong', values: { number: alarm.side + 1, isPast } },
+    back: isPast ? alarm.at : null,
+  };
 }
 
 function useCommands(run: PlayerStore): ReturnType<typeof commandsAfter> {
