@@ -3,6 +3,8 @@
 /** @typedef {{ readonly numPassedTests: number, readonly numFailedTests: number, readonly testResults: readonly TestFile[] }} VitestReport */
 /** @typedef {{ readonly expected: number, readonly unexpected: number, readonly flaky: number }} PlaywrightStats */
 /** @typedef {{ readonly stats: PlaywrightStats, readonly errors: readonly unknown[] }} PlaywrightReport */
+/** @typedef {{ readonly ok: boolean, readonly file: string, readonly title: string }} Spec */
+/** @typedef {{ readonly specs?: readonly Spec[], readonly suites?: readonly Suite[] }} Suite */
 
 /**
  * Counts the tests in a JSON report of Vitest. A file that does not load has no tests, so it counts as one failure.
@@ -24,6 +26,15 @@ export function countPlaywright(report, hasSucceeded) {
   const { expected, unexpected, flaky } = report.stats;
   return atLeastOneFailure(expected, unexpected + flaky + report.errors.length, hasSucceeded);
 }
+
+/**
+ * The tests that failed in a JSON report of Playwright, each with its file.
+ * @type {(suite: Suite | null) => readonly string[]}
+ */
+export const failedIn = (suite) => [
+  ...(suite?.specs ?? []).filter(({ ok }) => !ok).map(({ file, title }) => `${file}: ${title}`),
+  ...(suite?.suites ?? []).flatMap(failedIn),
+];
 
 /**
  * Reports a failure if the run failed outside its tests, or if there were no tests.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countPlaywright, countVitest } from './count-tests.mjs';
+import { countPlaywright, countVitest, failedIn } from './count-tests.mjs';
 
 describe('countVitest', () => {
   const passing = {
@@ -46,4 +46,10 @@ describe('countPlaywright', () => {
       failed: 1,
     });
   });
+});
+
+it('names the failed tests of Playwright, however deep their suite is', () => {
+  const spec = (title: string, ok: boolean) => ({ file: 'a.spec.ts', title, ok });
+  const file = { specs: [spec('opens', true), spec('closes', false)], suites: [{ specs: [spec('scrolls', false)] }] };
+  expect([failedIn({ suites: [file] }), failedIn(null)]).toEqual([['a.spec.ts: closes', 'a.spec.ts: scrolls'], []]);
 });

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { problemsOfPage, problemsOfSize, sizeTable } from './check-dist.mjs';
 import { problemsOfOffline } from './check-offline.mjs';
-import { countPlaywright, countVitest } from './count-tests.mjs';
+import { countPlaywright, countVitest, failedIn } from './count-tests.mjs';
 import { ensureDependencies, projectRoot } from './dependencies.mjs';
 import { browserVariable, ensureBrowser } from './find-browser.mjs';
 import { runStage, stopStagesOnInterrupt } from './run-stage.mjs';
@@ -15,6 +15,7 @@ import { runStage, stopStagesOnInterrupt } from './run-stage.mjs';
 
 const dist = join(projectRoot, 'dist');
 const results = join(projectRoot, 'test-results');
+const browserReport = join(results, 'e2e.json');
 
 // Colours make a log file unreadable.
 const lint = ['ci', '--error-on-warnings', process.stdout.isTTY ? '--colors=force' : '--colors=off'];
@@ -46,6 +47,8 @@ async function runAll() {
   const passed = counted.reduce((sum, stage) => sum + stage.passed, 0);
   const failed = counted.reduce((sum, stage) => sum + stage.failed, 0);
   console.log(heading('summary'));
+  // Their own output is thousands of lines further up.
+  for (const test of failedIn(readJson(browserReport))) console.log(`failed in the browser: ${test}`);
   for (const stage of counted) {
     console.log(`${stage.name.padEnd(50)} ${countText(stage).padEnd(26)} ${stage.seconds.padStart(8)}`);
   }
@@ -115,13 +118,12 @@ async function runBuild(print) {
 
 /** @type {Stage['run']} */
 async function runPlaywright(print) {
+  rmSync(browserReport, { force: true });
   const browser = await ensureBrowser(print);
   if (browser === null) return oneCheck(false);
   print(`Browser: ${browser}\n`);
-  const report = join(results, 'e2e.json');
-  rmSync(report, { force: true });
   const ok = await runStage([tool('playwright', 'cli.js'), 'test'], { env: { [browserVariable]: browser }, print });
-  return countPlaywright(readJson(report), ok);
+  return countPlaywright(readJson(browserReport), ok);
 }
 
 /** @type {(...args: readonly string[]) => Stage['run']} */
