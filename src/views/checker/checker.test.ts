@@ -177,12 +177,15 @@ describe('a counterexample', () => {
     ]);
   });
 
-  it('says in a note where the rule is missing, and still ends with its alarm', () => {
+  it('says in notes where the rule is missing and what a crash loses, and still ends with its alarm', () => {
     const [played, title] = toPlay(plan, finding.what, found.run, t);
     const opened = openScenario(scenarioOf(played, title), { entries });
     assert(opened.ok && opened.problem === null, 'the page can play it');
     expect(opened.notes).toMatchObject([
       { step: played.crux?.step, text: { en: 'P2 says Yes before that is on its disk. Here the rule is missing.' } },
+      {
+        text: { en: 'P2 crashes just after it sends VOTE. Its last change was not on its disk yet, so that is lost.' },
+      },
     ]);
     expect(opened.trace.violations).toEqual(off.violations);
   });

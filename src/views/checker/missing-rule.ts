@@ -7,10 +7,12 @@ import { eventName, repeat, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
+import type { StepNote } from '../../scenario/write-acts';
 import { tell } from '../../story/telling';
 import type { Crux, FoundRun } from './found-run';
 import type { Planned } from './plan';
 import { ownText, ruleText } from './words';
+import { actSentence, lostWrite } from './written-run';
 
 interface Missed {
   readonly step: StepIndex;
@@ -35,16 +37,28 @@ export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Cr
   const scenes = toArray(tell(trace, subject.entry.story).scenes);
   // A note would replace the alarm of its step.
   const end = scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? run.steps - 1;
-  const notes = missedIn(subject, trace, t)
-    .filter(({ step }) => step < end)
-    .map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` }));
+  const missed = missedIn(subject, trace, t);
+  const notes = [
+    ...missed.map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` })),
+    ...missed.slice(-1).flatMap((last) => lossAfter(last, subject, trace, t)),
+  ].filter(({ step }) => step < end);
   const told = (): StepIndex | undefined => {
     const [first] = stepsThatDiffer(trace, subject.model, () => '');
     return first && scenes.find(({ step }) => step >= first.step)?.step;
   };
-  const step = notes[0]?.step ?? told();
+  const step = missed.find((each) => each.step < end)?.step ?? told();
   return step === undefined ? null : { step, notes };
 }
+
+/** The story tells what a crash means for the others. After a missing rule about the disk, it matters more what the crash loses. */
+function lossAfter(missed: Missed, { entry }: Subject, trace: AnyTrace, t: Translate): readonly StepNote[] {
+  const crash = crashAfter(missed, trace);
+  const [says, because] = crash ? [actSentence(entry, trace, crash), lostWrite(trace, crash)] : [];
+  return crash && says && because ? [{ step: crash.step, text: `${t(says)} ${t(because)}` }] : [];
+}
+
+const crashAfter = ({ step, process }: Missed, { interventions }: AnyTrace) =>
+  toArray(interventions).find(({ act, step: then }) => act.type === 'crash' && act.process === process && then > step);
 
 /**
  * With the rules, the process would have done something else in these steps. `idOf` returns the text about that for the name of
@@ -67,9 +81,7 @@ function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) =>
     const about = event.kind === 'message' ? { ...plainIn(event.message), from: nameIn(trace, event.from) } : {};
     return [{ step, process, says: { id, values: { ...about, name: nameIn(trace, process) } } }];
   });
-  const crashes = toArray(trace.interventions).filter(({ act }) => act.type === 'crash');
-  const isBeforeCrash = ({ step, process }: Missed): boolean =>
-    crashes.some((crash) => crash.step > step && 'process' in crash.act && crash.act.process === process);
+  const isBeforeCrash = (missed: Missed): boolean => crashAfter(missed, trace) !== undefined;
   return [...new Set(all.map(({ says }) => says.id))].flatMap((id) => {
     const alike = all.filter(({ says }) => says.id === id);
     // A rule about the disk matters to the process that crashes. The last step has its alarm anyway.

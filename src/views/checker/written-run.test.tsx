@@ -127,6 +127,12 @@ describe('the counterexample of a rule names the step at which the rule is missi
     expect(cruxOf(plan, finding.run, t)).toEqual({ step: vote?.step, notes: [] });
   });
 
+  it('and a played run says what the next crash of that process loses', () => {
+    const [plan, finding] = searched('raft', 'vote-on-disk');
+    assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
+    expect(cruxOf(plan, finding.run, t)?.notes.at(-1)?.text).toMatch(/^S\d crashes.* not on its disk yet/);
+  });
+
   it('shows that the coordinator has forgotten', () =>
     expect(rowsOf('two-phase-commit', 'decision-before-ack').at(-1)?.places[0]?.kept).toMatchObject([
       { id: 'atomic-commit.story.kept.forgotten' },

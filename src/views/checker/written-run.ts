@@ -132,7 +132,7 @@ function actLines(entry: ProtocolEntry, trace: AnyTrace, scenes: readonly Scene[
 }
 
 /** Rules about the disk matter only if a crash comes before a write is done. */
-function lostWrite(trace: AnyTrace, { act, step }: Done): Sentence | null {
+export function lostWrite(trace: AnyTrace, { act, step }: Done): Sentence | null {
   const isLost = act.type === 'crash' && processOf(worldAt(trace, step - 1), act.process)?.disk.writing;
   return isLost ? { id: 'check.act.lostWrite', values: {} } : null;
 }
@@ -160,7 +160,7 @@ export function stepSentence(entry: ProtocolEntry, trace: AnyTrace, step: StepIn
   return (isEvent ? told : entry.portrait.narrate(trace, done)[0]) ?? null;
 }
 
-function actSentence(entry: ProtocolEntry, trace: AnyTrace, { act, step }: Done): Sentence | null {
+export function actSentence(entry: ProtocolEntry, trace: AnyTrace, { act, step }: Done): Sentence | null {
   const said = (id: string, values: Facts): Sentence => ({ id: `check.act.${id}`, values });
   const name = 'process' in act ? nameIn(trace, act.process) : '';
   if (act.type === 'start')
