@@ -165,7 +165,7 @@ describe('a run with an alarm next to one without', () => {
       null,
       ['Here run 1 does without t', null],
       ['Only run 1 has gone wrong', null],
-      ['Only run 1 has gone wrong', 9],
+      ['Only run 1 went wrong, ea', 9],
     ]);
   });
 });
