@@ -93,8 +93,8 @@ function Other({
   if (typeof choice === 'string') return lines(t('find.do', { what: choice }));
   if ('labelId' in choice) {
     // Several protocols can have the same rule.
-    const about = [...(choice.isRule ? (choice.nameIds ?? []) : []), choice.aboutId];
-    return lines(t(choice.labelId), <Chevron />, about.map((id) => t(id)).join(' · '));
+    const danger = [...(choice.nameIds ?? []).map((id) => t(id)), t('check.danger', { danger: t(choice.aboutId) })];
+    return lines(t(choice.labelId), <Chevron />, choice.isRule ? danger.join(' · ') : t(choice.aboutId));
   }
   if ('action' in choice)
     return lines(t('find.do', { what: t(`find.action.${choice.action}`) }), choice.cap && <kbd>{choice.cap}</kbd>);
