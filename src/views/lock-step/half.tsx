@@ -64,7 +64,8 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
   const player = usePlayerStore();
   const title = usePlayer((state) => state.title);
   const other = pair.runs[otherSide(side)];
-  const isShared = useRun(other, (state) => state.title) === title;
+  const theirTitle = useRun(other, (state) => state.title);
+  const [start, end] = splitTitle(title, theirTitle);
   const { name, variant } = useProtocolName();
   const theirs = useRun(other, (state) => protocolNameIn(state.entry, currentTrace(state), t).variant);
   const theirName = useRun(other, (state) => protocolNameIn(state.entry, currentTrace(state), t).name);
@@ -87,11 +88,25 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
       <strong>
         {side + 1} {hasProtocol && name}
       </strong>
-      {hasProtocol && `${variant === theirs ? '' : ` ${variant}`} ·`} {isShared && branch ? null : title}
+      {hasProtocol && `${variant === theirs ? '' : ` ${variant}`} ·`}{' '}
+      {title === theirTitle && branch ? null : (
+        <>
+          <strong>{start}</strong>
+          {end}
+        </>
+      )}
       {branch === undefined ? null : <strong> {branchName(branch, player.getState(), t)}</strong>}
       {hasProtocol && variant === theirs && variant !== '' && ` · ${variant}`}
     </p>
   );
+}
+
+/** Splits off the first words of a title if only they differ from the other title, as in “Without” and “With”. */
+export function splitTitle(title: string, other: string): readonly [string, string] {
+  let shared = 0;
+  while (shared < title.length && title.at(-1 - shared) === other.at(-1 - shared)) shared++;
+  const own = shared > title.length / 2 ? title.length - shared : 0;
+  return [title.slice(0, own), title.slice(own)];
 }
 
 /** The head of the page, the title of a run and the bar. */
