@@ -55,7 +55,12 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       )}
       {hasControls ? <Again pair={pair} /> : null}
       {parting === null || pair.offer !== null ? null : (
-        <button type="button" data-testid="parting" onClick={() => player.getState().stopAt(pair.crux ?? parting)}>
+        <button
+          type="button"
+          className="pair-parting"
+          data-testid="parting"
+          onClick={() => player.getState().stopAt(pair.crux ?? parting)}
+        >
           {t(pair.crux === undefined ? 'lock-step.parting' : 'lock-step.crux')}
         </button>
       )}
