@@ -8,6 +8,7 @@ export const usualGroups = [
   'trace',
   'frames',
   'open',
+  'animation',
   'size',
   'play',
 ] as const;

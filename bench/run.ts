@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { projectRoot } from '../scripts/dependencies.mjs';
 import { buildChild, buildPage, withTemporaryFolder } from './build';
 import { type Figure, isReached } from './figures';
+import { animationFigures } from './groups/animation';
 import { checkerFigures } from './groups/checker';
 import { clientFigures } from './groups/clients';
 import type { Bench } from './groups/context';
@@ -31,6 +32,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   trace: traceFigures,
   frames: frameFigures,
   open: openFigures,
+  animation: animationFigures,
   size: sizeFigures,
   play: playFigures,
   lighthouse: lighthouseFigures,

@@ -27,6 +27,18 @@ export async function saved(page: Page, kind: string): Promise<SavedFile> {
   return readDownload(download);
 }
 
+/** Starts a clock that runs only while the page or its workers use a processor. It tells seconds. */
+export async function processorClock(page: Page): Promise<() => Promise<number>> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const now = async (): Promise<number> => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    return metrics.find(({ name }) => name === 'ProcessTime')?.value ?? Number.NaN;
+  };
+  const start = await now();
+  return async () => (await now()) - start;
+}
+
 async function readDownload(download: Download): Promise<SavedFile> {
   const path = await download.path();
   const bytes = readFileSync(path);

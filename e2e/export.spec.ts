@@ -3,7 +3,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { command, exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
-import { chooseSteps, openExport, pngSize, readGif, readSvg, saved } from './export-files';
+import { chooseSteps, openExport, pngSize, processorClock, readGif, readSvg, saved } from './export-files';
 import { openPair } from './pair-page';
 
 test.use(inWorkbench);
@@ -101,9 +101,9 @@ test('an animation has the announced frames, shows progress, and can be cancelle
   await expect(page.getByTestId('export-said')).toHaveText('Cancelled. The page has saved nothing.');
 
   await chooseSteps(page, 20, 32);
-  const begin = Date.now();
+  const processorSeconds = await processorClock(page);
   const gif = await saved(page, 'animation');
-  const seconds = (Date.now() - begin) / 1000;
+  const seconds = await processorSeconds();
   const said = (await page.getByTestId('export-said').textContent()) ?? '';
   const frames = Number(/(\d+) frames/.exec(said)?.[1]);
   const { width, delays } = readGif(gif.bytes);
@@ -111,7 +111,8 @@ test('an animation has the announced frames, shows progress, and can be cancelle
   expect(frames).toBeGreaterThan(5);
   expect(delays).toHaveLength(frames);
   expect(delays.slice(0, -1).every((delay) => delay === 8)).toBe(true);
-  // Making it takes less time than watching it, on a machine that does nothing else.
+  // The bench compares making it with watching it by the real clock, which depends on what else the machine does.
+  expect(seconds).toBeGreaterThan(0);
   expect(seconds).toBeLessThan((4 * delays.reduce((sum, delay) => sum + delay, 0)) / 100);
 });
 
