@@ -211,6 +211,14 @@ describe('a counterexample', () => {
     expect(needsText(plan, finding, t)).toBe('2 participants, 1 crash');
   });
 
+  it('tells bad timing from a run in which nothing is disturbed, and waiting from harm', () => {
+    const needs = (...acts: readonly object[]) =>
+      needsText(plan, { ...finding, run: { ...found.run, acts: acts.map((act) => ({ step: 0, act })) } } as never, t);
+    expect(needs({ type: 'request' })).toBe('2 participants, no crash or loss');
+    expect(needs({ type: 'request' }, { type: 'delay' })).toBe('2 participants, only bad timing');
+    expect(harmText(plan, 'blocked', [], t)).toMatch(/^Nothing is lost, but/);
+  });
+
   it('says of a decision only what the searches have tried', () => {
     const cut = intervene(on, { type: 'partition', groups: [on.setup.processes.slice(0, 1).map(({ id }) => id)] });
     assert(cut.ok, 'a partition is always possible');

@@ -18,6 +18,8 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
 
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */
 export function harmText(plan: Planned, what: string, rows: readonly Row[], t: Translate): string {
+  // Next to rows about lost data, it must be clear that this one is only about waiting.
+  if (what === 'blocked') return t('check.table.blocked');
   if (plan.question?.goal) return foundName(plan, what, t);
   const alarm = rows.find(({ kind }) => kind === 'alarm');
   return alarm ? t(alarm.says) : t('check.table.broken', { name: foundName(plan, what, t) });
@@ -29,15 +31,18 @@ const faultOfAct: Readonly<Record<string, Fault>> = {
   ...{ drop: 'losses', duplicate: 'copies', partition: 'cuts' },
 };
 
+const timingActs: readonly string[] = ['delay', 'deliverNow', 'timer', 'slowDisk'];
+
 /** “3 servers, 1 crash” */
 export function needsText({ model, sizes }: Planned, { run }: Found, t: Translate): string {
   const faults = run?.acts.flatMap(({ act }) => faultOfAct[act.type] ?? []) ?? [];
+  const isTimed = run?.acts.some(({ act }) => timingActs.includes(act.type));
   return t('check.table.after', {
     sizes: Object.entries(sizes).map(([kind, count]) => t(`check.size.${kind}`, { count })),
     faults: [...new Set(faults)].map((fault) =>
       t(faultPhrase(model, fault, faults.filter((each) => each === fault).length)),
     ),
-    kind: run === null ? 'unknown' : faults.length > 0 ? 'some' : 'none',
+    kind: run === null ? 'unknown' : faults.length > 0 ? 'some' : isTimed ? 'timing' : 'none',
   });
 }
 
