@@ -126,7 +126,11 @@ export function verdictSentences(verdict: Verdict, isRule = false): readonly [Se
 }
 
 /** What the search has checked, although the bounds do not say so. A search for a goal ignores the properties. */
-export function checkedSentences({ entry, model, bounds }: Scope, goal: string | null, say: Say): readonly Sentence[] {
+export function checkedSentences(
+  { entry, model, bounds, requests }: Scope,
+  goal: string | null,
+  say: Say,
+): readonly Sentence[] {
   const names = model.protocol.auditor.invariants.map(({ id }) =>
     say({ id: `${entry.portrait.catalogue}.invariant.${id}.name`, values: {} }),
   );
@@ -134,6 +138,7 @@ export function checkedSentences({ entry, model, bounds }: Scope, goal: string |
     goal === null
       ? said('checked.properties', { names: names.map((name) => `“${name}”`) })
       : said('checked.goal', { goal: say(reachedSentence(goal)) }),
+    ...(goal === null && requests.length === 0 ? [said('checked.idle')] : []),
     ...(model.choices === undefined ? [] : [said('checked.votes')]),
     ...(bounds.crashes > 0 ? [said('checked.crashes')] : []),
   ];

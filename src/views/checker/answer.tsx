@@ -3,6 +3,7 @@ import type { Finding, Question } from '../../checker/check';
 import type { Progress } from '../../checker/search';
 import { useWords } from '../../i18n/use-words';
 import {
+  askSentence,
   checkedSentences,
   doubtSentences,
   meaningSentences,
@@ -10,6 +11,7 @@ import {
   uncheckedSentences,
   verdictSentences,
 } from '../../player/check-words';
+import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
 import { harmText, linesOf } from './row-words';
@@ -24,8 +26,13 @@ interface AnswerProps {
   readonly checker: Checker;
 }
 
+interface Asking {
+  /** Asks another question about the same cluster. */
+  ask(goal: string): void;
+}
+
 /** The answer, or how far the search has come. A search that will hardly end waits for a click. The children follow a doubt. */
-export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProps>): JSX.Element {
+export function Answer({ plan, checker, ask, children }: PropsWithChildren<AnswerProps & Asking>): JSX.Element {
   const t = useWords();
   const { question, isLarge, setup } = plan;
   const [choice, choose] = useState<{ readonly question: Question | null; readonly isOn: boolean } | null>(null);
@@ -56,7 +63,7 @@ export function Answer({ plan, checker, children }: PropsWithChildren<AnswerProp
       return [
         finding.type,
         t(verdictSentences(finding, plan.isRule)[0]),
-        <Unchecked key="rest" {...{ plan, finding, children }} />,
+        <Unchecked key="rest" {...{ plan, finding, ask, children }} />,
       ];
     const about = (text: ReactNode, button: string): JSX.Element => (
       <>
@@ -91,8 +98,9 @@ function SoFar({ progress, goal }: { readonly progress: Progress | null; readonl
 function Unchecked({
   plan,
   finding,
+  ask,
   children,
-}: PropsWithChildren<{ readonly plan: Planned; readonly finding: Finding }>): JSX.Element {
+}: PropsWithChildren<Asking & { readonly plan: Planned; readonly finding: Finding }>): JSX.Element {
   const t = useWords();
   const [, ...why] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
@@ -109,6 +117,11 @@ function Unchecked({
         </p>
       ))}
       <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
+      {goal === null && plan.model.goals.some(({ id }) => id === 'blocked') && (
+        <p>
+          {t('check.never.blocking')} <Link id={askSentence('blocked').id} act={() => ask('blocked')} />
+        </p>
+      )}
       <Gaps plan={plan} exceeded={finding.exceeded} />
     </>
   );

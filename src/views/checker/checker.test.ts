@@ -22,7 +22,7 @@ import { withSecond } from '../story/find/use-search';
 import { assumptionsOf, type Decision, decisionTexts } from './decision';
 import { scenarioOf, withRulesOn } from './found-run';
 import type { Job, Report } from './job';
-import { inquiryAbout, planned, subjectOf, whyNot } from './plan';
+import { inquiryAbout, type Planned, planned, subjectOf, whyNot } from './plan';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { searchAll } from './rules-table';
 import { toPlay } from './use-play';
@@ -131,6 +131,11 @@ describe('the words of an answer', () => {
     expect(checked('blocked')[0]).toBe('It looked only for this: “All running participants are blocked.”');
   });
 
+  it('admit that without requests, nothing has tested the properties about them', () => {
+    const isIdle = (plan: Planned) => checkedSentences(plan, null, t).some(({ id }) => id === 'check.checked.idle');
+    expect([planOf('raft', { rule: 'vote-on-disk' }), planOf('two-phase-commit')].map(isIdle)).toEqual([true, false]);
+  });
+
   it('name the highest term, because the search can begin in a later one', () =>
     expect(unchecked('raft', { rule: 'entries-on-disk' })).toContain('terms up to 2'));
 
@@ -162,6 +167,15 @@ describe('a counterexample', () => {
 
   it('ends with a summary if the rule has kept every property', () =>
     expect(withRulesOn(found, source, { title: 'on', summary: 'safe' }).parts.fields.summary).toBe('safe'));
+
+  it('says where the run with the rule obeys it, and keeps the acts', () => {
+    const [played] = toPlay(plan, finding.what, found.run, t);
+    const twin = withRulesOn(played, source, { title: 'on', obeys: (name) => `${name} obeys.` });
+    const opened = openScenario(twin, { entries });
+    assert(opened.ok && opened.problem === null, 'the page can play it');
+    expect(opened.notes).toMatchObject([{ text: { en: 'P2 obeys.' } }]);
+    expect(opened.trace.interventions).toEqual(on.interventions);
+  });
 
   it('is told in plain words', () => {
     expect(actSentences(found).map((each) => t(each))).toContainEqual(
@@ -216,7 +230,7 @@ describe('a counterexample', () => {
       needsText(plan, { ...finding, run: { ...found.run, acts: acts.map((act) => ({ step: 0, act })) } } as never, t);
     expect(needs({ type: 'request' })).toBe('2 participants, no crash or loss');
     expect(needs({ type: 'request' }, { type: 'delay' })).toBe('2 participants, only bad timing');
-    expect(harmText(plan, 'blocked', [], t)).toMatch(/^Nothing is lost, but/);
+    expect(harmText({ ...plan, isRule: true }, 'blocked', [], t)).toMatch(/^Nothing is lost, but/);
   });
 
   it('says of a decision only what the searches have tried', () => {

@@ -3,9 +3,10 @@ import type { ProtocolEntry } from '../../kernel/entry';
 import type { StepIndex } from '../../kernel/ids';
 import type { Goal } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
-import { repeat } from '../../kernel/run';
-import type { Recipe } from '../../kernel/trace';
-import { last, slice } from '../../kernel/vector';
+import { actorOf, arrivalIn, eventName, repeat, rewind } from '../../kernel/run';
+import type { Recipe, Step } from '../../kernel/trace';
+import { at, last, slice, toArray } from '../../kernel/vector';
+import { nameIn } from '../../kernel/world';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
@@ -14,6 +15,7 @@ import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
 import { type StepNote, writeActs } from '../../scenario/write-acts';
+import { tell } from '../../story/telling';
 
 export interface Crux {
   readonly step: StepIndex;
@@ -42,6 +44,13 @@ export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: 
   return { id: 'found', parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };
 }
 
+interface TwinTexts {
+  readonly title: string;
+  readonly summary?: string;
+  /** The note at the step in which the process of the crux obeys the rule. */
+  obeys?(name: string): string;
+}
+
 /**
  * The same acts with all rules on. They wait for the same messages if those still come. Otherwise they come at the same instants,
  * without those that are no longer possible, such as the loss of a message that is never sent.
@@ -49,7 +58,7 @@ export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: 
 export function withRulesOn(
   found: FoundRun,
   { parts }: ScenarioSource,
-  { title, summary }: { readonly title: string; readonly summary?: string },
+  { title, summary, obeys }: TwinTexts,
 ): ScenarioSource {
   const { entry, run } = found;
   // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
@@ -82,9 +91,28 @@ export function withRulesOn(
     if (again.ok && again.problem === null && lostIn(again.trace) < lostIn(opened.trace))
       [lines, opened] = [later, again];
   }
+  if (!opened.ok) return sourceOf(lines);
+  const whole = foresee(opened.trace, entry);
+  const same = found.crux?.notes.length ? sameStepIn(whole, trace, found.crux.step) : undefined;
+  // If the story tells that step, it says more than the note.
+  if (obeys && same && toArray(tell(whole, entry.story).scenes).every(({ step }) => step !== same.step)) {
+    const { step, name } = same;
+    const longer = step < opened.trace.steps.length ? opened.trace : rewind(whole, step);
+    lines = writeActs(longer, entry, [], { milestones: false, notes: [{ step, text: obeys(name) }] });
+  }
   // The summary says that no property is broken.
-  const isSafe = opened.ok && foresee(opened.trace, entry).violations.length === 0;
-  return sourceOf(lines, isSafe && summary ? { summary } : {});
+  return sourceOf(lines, whole.violations.length === 0 && summary ? { summary } : {});
+}
+
+/** The step of `twin` in which the same process handles the same kind of event, for the same time. */
+function sameStepIn(twin: AnyTrace, trace: AnyTrace, index: StepIndex) {
+  const kindOf = (step?: Step<ProtocolTypes>) =>
+    step?.occurrence.type === 'event' &&
+    [actorOf(step), eventName(step.occurrence.event), arrivalIn(step)?.from].join();
+  const kind = kindOf(at(trace.steps, index));
+  const alike = ({ steps }: AnyTrace) => toArray(steps).filter((step) => kindOf(step) === kind);
+  const same = alike(twin)[alike(trace).findIndex((step) => step.index === index)];
+  return same?.occurrence.type === 'event' && { step: same.index, name: nameIn(twin, same.occurrence.process) };
 }
 
 /** The messages that get lost before the last act. */

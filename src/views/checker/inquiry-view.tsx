@@ -94,7 +94,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       ) : (
         <>
           <BoundsText {...{ plan, inquiry, change }} />
-          <Answer {...{ plan, checker }}>
+          <Answer {...{ plan, checker }} ask={(next) => change({ goal: next })}>
             <Link id="check.to.rule" act={() => setInquiry({ protocol, goal: null, own, rule: off[0] ?? null })} />
           </Answer>
         </>

@@ -19,7 +19,7 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */
 export function harmText(plan: Planned, what: string, rows: readonly Row[], t: Translate): string {
   // Next to rows about lost data, it must be clear that this one is only about waiting.
-  if (what === 'blocked') return t('check.table.blocked');
+  if (plan.isRule && what === 'blocked') return t('check.table.blocked');
   if (plan.question?.goal) return foundName(plan, what, t);
   const alarm = rows.find(({ kind }) => kind === 'alarm');
   return alarm ? t(alarm.says) : t('check.table.broken', { name: foundName(plan, what, t) });

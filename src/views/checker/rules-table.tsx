@@ -14,7 +14,7 @@ import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { type RuleRow, reportsOf } from './rule-rows';
 import { knownFinding, startSearch } from './use-search';
-import { ruleText } from './words';
+import { dangerText, ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -194,6 +194,9 @@ function Result({ plan, report }: { readonly plan: Planned; readonly report: Rep
         {harm || t(`check.table.${finding.type}`)}
         <Chevron />
       </span>
+      {finding.type === 'found' && finding.run && (
+        <small>{dangerText({ entry: plan.entry, run: finding.run }, t)}</small>
+      )}
       {finding.type === 'found' && <small>{needsText(plan, finding, t)}</small>}
       <small>{givenText(plan, t)}</small>
     </>

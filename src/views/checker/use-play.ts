@@ -2,6 +2,7 @@ import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
 import { startOfStory } from '../../player/beginning';
+import { rulesText } from '../../player/check-words';
 import { lastInquiry } from '../../player/checking';
 import { endLockStep } from '../../player/lock-step';
 import { changePair } from '../../player/pair';
@@ -51,6 +52,7 @@ export function usePlay(workshop: Workshop): Play {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
         summary: rulesTitle(found, 'saves', t),
+        obeys: (name) => t('check.obeys', { name, rule: rulesText(found.entry, found.run.setup.rulesOff, t) }),
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);

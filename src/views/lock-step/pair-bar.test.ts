@@ -157,14 +157,14 @@ describe('a run with an alarm next to one without', () => {
     expect([firstOwnAlarm([off, on]), firstOwnAlarm([off, off])]).toEqual([{ side: 0, at: alarm }, null]);
   });
 
-  it('has a verdict at the missing rule and from the alarm on, with a way back', () => {
+  it('has a verdict at the missing rule and from the alarm on, with a link to the other moment', () => {
     const verdicts = [4, 5, 9, 10].map((now) =>
-      verdictAt([instant(now), instant(now)], { side: 0, at: instant(9) }, instant(5)),
+      verdictAt([instant(now), instant(now)], { side: 0, at: instant(9) }, instant(5), instant(6)),
     );
-    expect(verdicts.map((each) => each && [t(each.says).slice(0, 25), each.back])).toEqual([
+    expect(verdicts.map((each) => each && [t(each.says).slice(0, 25), each.link?.to])).toEqual([
       null,
-      ['Here run 1 does without t', null],
-      ['Only run 1 has gone wrong', null],
+      ['Here run 1 does without t', 6],
+      ['Only run 1 has gone wrong', undefined],
       ['Only run 1 went wrong, ea', 9],
     ]);
   });

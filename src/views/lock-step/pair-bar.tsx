@@ -143,15 +143,15 @@ function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null 
   );
 }
 
-function VerdictText({ says, back }: Verdict): JSX.Element {
+function VerdictText({ says, link }: Verdict): JSX.Element {
   const t = useWords();
   const stopAt = usePlayer((state) => state.stopAt);
   return (
     <p data-testid="verdict">
       {t(says)}{' '}
-      {back === null ? null : (
-        <button type="button" onClick={() => stopAt(back)}>
-          {t('lock-step.back')}
+      {link === null ? null : (
+        <button type="button" onClick={() => stopAt(link.to)}>
+          {t(link.text)}
         </button>
       )}
     </p>

@@ -66,26 +66,40 @@ export function useDifferences({ runs: [first, second], crux }: Pair): {
     now.length === 0 &&
     isSameNetwork(networks) &&
     !haveSameFlights([ours.telling.flights, theirs.telling.flights], [here, there]);
+  const obeyed = useRun(second, ({ notes }) => notes[0]?.at);
   // A comparison that an author has made ends where its runs differ most, and that difference is its point.
   const verdict =
-    isComparable && (crux !== undefined || now.length === 0) ? verdictAt([here, there], alarm, crux) : null;
+    isComparable && (crux !== undefined || now.length === 0) ? verdictAt([here, there], alarm, crux, obeyed) : null;
   return { now: isComparable ? now : null, networks, isOnlyFlights, parting, verdict, acts };
 }
 
 export interface Verdict {
   readonly says: Sentence;
-  /** The alarm, if the run has gone on since. Its claim then stands above a later picture. */
-  readonly back: Instant | null;
+  /** Another moment that belongs to this one. */
+  readonly link: { readonly text: string; readonly to: Instant } | null;
 }
 
-export function verdictAt(instants: Two<Instant>, alarm: Alarm | null, crux: Instant | undefined): Verdict | null {
+/** `obeyed`: when the second run gets to the step at which the first lacks the rule. A rule about the disk makes it later. */
+export function verdictAt(
+  instants: Two<Instant>,
+  alarm: Alarm | null,
+  crux?: Instant,
+  obeyed?: Instant,
+): Verdict | null {
   const now = instants[alarm?.side ?? 0] ?? 0;
-  if (alarm === null || now < alarm.at)
-    return instants[0] === crux ? { says: { id: 'lock-step.atCrux', values: {} }, back: null } : null;
+  if (alarm === null || now < alarm.at) {
+    if (instants[0] !== crux) return null;
+    const isLater = obeyed !== undefined && obeyed > instants[1];
+    return {
+      says: { id: 'lock-step.atCrux', values: {} },
+      link: isLater ? { text: 'lock-step.obeyed', to: obeyed } : null,
+    };
+  }
+  // The claim of the alarm then stands above a later picture.
   const isPast = now > alarm.at;
   return {
     says: { id: 'lock-step.wrong', values: { number: alarm.side + 1, isPast } },
-    back: isPast ? alarm.at : null,
+    link: isPast ? { text: 'lock-step.back', to: alarm.at } : null,
   };
 }
 
