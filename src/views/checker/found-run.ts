@@ -94,17 +94,20 @@ export function withRulesOn(
   if (!opened.ok) return sourceOf(lines);
   const whole = foresee(opened.trace, entry);
   const same = found.crux?.notes.length ? sameStepIn(whole, trace, found.crux.step) : undefined;
-  // If the story tells that step, it says more than the note.
-  if (obeys && same && toArray(tell(whole, entry.story).scenes).every(({ step }) => step !== same.step)) {
-    const { step, name } = same;
-    const longer = step < opened.trace.steps.length ? opened.trace : rewind(whole, step);
-    lines = writeActs(longer, entry, [], { milestones: false, notes: [{ step, text: obeys(name) }] });
-  }
+  const noted =
+    obeys && same ? withNote(opened.trace, whole, entry, { step: same.step, text: obeys(same.name) }) : null;
   // The summary says that no property is broken.
-  return sourceOf(lines, whole.violations.length === 0 && summary ? { summary } : {});
+  return sourceOf(noted ?? lines, whole.violations.length === 0 && summary ? { summary } : {});
 }
 
-/** The step of `twin` in which the same process handles the same kind of event, for the same time. */
+/** The commands of a run with a note, which can be in its future `whole`. Null if the story tells that step, because it says more. */
+function withNote(trace: AnyTrace, whole: AnyTrace, entry: ProtocolEntry, note: StepNote): readonly string[] | null {
+  if (toArray(tell(whole, entry.story).scenes).some(({ step }) => step === note.step)) return null;
+  const longer = note.step < trace.steps.length ? trace : rewind(whole, note.step);
+  return writeActs(longer, entry, [], { milestones: false, notes: [note] });
+}
+
+/** The step of `twin` that matches a step of `trace`: for example, the second RequestVote that S2 gets from S1. */
 function sameStepIn(twin: AnyTrace, trace: AnyTrace, index: StepIndex) {
   const kindOf = (step?: Step<ProtocolTypes>) =>
     step?.occurrence.type === 'event' &&
