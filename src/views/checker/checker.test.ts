@@ -134,6 +134,8 @@ describe('the words of an answer', () => {
   it('admit that without requests, nothing has tested the properties about them', () => {
     const isIdle = (plan: Planned) => checkedSentences(plan, null, t).some(({ id }) => id === 'check.checked.idle');
     expect([planOf('raft', { rule: 'vote-on-disk' }), planOf('two-phase-commit')].map(isIdle)).toEqual([true, false]);
+    // Here the opening sends the request.
+    expect(isIdle(planOf('three-phase-commit', { rule: 'last-to-fail-decides', isOwn: false }))).toBe(false);
   });
 
   it('name the highest term, because the search can begin in a later one', () =>

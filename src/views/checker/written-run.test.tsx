@@ -83,7 +83,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['three-phase-commit', 'last-to-fail-decides', 'decides without waiting: abort'],
     ['paxos', 'promise-on-disk', 'just after it sends Promise. Its last change was not on its disk yet'],
     ['three-phase-commit', 'precommit-before-commit', /skips PreCommit. Here the rule.*so it assumes that nobody/],
-    ['three-phase-commit', 'commit-needs-all-yes', /P3 says No.*C goes on, although/],
+    ['three-phase-commit', 'commit-needs-all-yes', /P3 says No.*C goes on before/],
     ['three-phase-commit', 'backup-precommits-first', /P1 decides at once.*P1 decides for all/],
     ['two-phase-commit', 'prepared-before-yes', /P3 says Yes before.*All have said Yes/],
     ['paxos-commit', 'vote-on-disk', /P2 sends its vote before.*P2 crashes/],

@@ -163,7 +163,7 @@ describe('a run with an alarm next to one without', () => {
     );
     expect(verdicts.map((each) => each && [t(each.says).slice(0, 25), each.link?.to])).toEqual([
       null,
-      ['Here run 1 does without t', 6],
+      ['By now run 1 has skipped ', 6],
       ['Only run 1 has gone wrong', undefined],
       ['Only run 1 went wrong, ea', 9],
     ]);
