@@ -114,6 +114,15 @@ export function ownActs(done: Two<Done>, [first, second]: Two<Instant>): Two<Don
 export const firstOwnAct = (done: Two<Done>): Instant | null =>
   [without(...done), without(done[1], done[0])].flatMap(([first]) => first?.at ?? []).sort((a, b) => a - b)[0] ?? null;
 
+/** Whether the second run gets the same acts as the first, but some of them later, and none earlier. */
+export function lagsBehind([ours, theirs]: Two<Done>): boolean {
+  const lags = ours.map(({ at }, i) => (theirs[i]?.at ?? 0) - at);
+  return firstOwnAct([ours, theirs]) === null && Math.min(...lags) > -jitter && Math.max(...lags) >= jitter;
+}
+
+/** In microseconds. Steps that share an instant move apart by less than this. */
+const jitter = 100;
+
 /** The first acts without the second ones. An act that occurs twice must be there twice. */
 function without(acts: Done, others: Done): Done {
   // The number of a message depends on what else is in flight. Its sentence does not say how late it is.

@@ -6,7 +6,7 @@ import type { Place } from '../../kernel/story';
 import { at } from '../../kernel/vector';
 import { advance, placeAt } from '../../player/advance';
 import { commandsAfter } from '../../player/command-text';
-import { type Difference, firstOwnAlarm, haveSameFlights } from '../../player/differences';
+import { type Difference, firstOwnAlarm, haveSameFlights, lagsBehind } from '../../player/differences';
 import { playerOf } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
 import { beforeFirst } from '../../player/timeline';
@@ -157,15 +157,34 @@ describe('a run with an alarm next to one without', () => {
     expect([firstOwnAlarm([off, on]), firstOwnAlarm([off, off])]).toEqual([{ side: 0, at: alarm }, null]);
   });
 
-  it('has a verdict at the missing rule and from the alarm on, with a link to the other moment', () => {
-    const verdicts = [4, 5, 9, 10].map((now) =>
-      verdictAt([instant(now), instant(now)], { side: 0, at: instant(9) }, instant(5), instant(6)),
-    );
-    expect(verdicts.map((each) => each && [t(each.says).slice(0, 25), each.link?.to])).toEqual([
+  const verdictsOf = (isLagging: boolean) =>
+    [4, 5, 9, 10].map(instant).map((now) => {
+      const rule = { crux: instant(5), obeyed: instant(6), isLagging };
+      const verdict = verdictAt([now, now], { side: 0, at: instant(9) }, rule);
+      return verdict && [t(verdict.says), verdict.link?.to];
+    });
+
+  it('has a verdict at the missing rule and from the alarm on, with a link to the other moment', () =>
+    expect(verdictsOf(false)).toEqual([
       null,
-      ['By now run 1 has skipped ', 6],
-      ['Only run 1 has gone wrong', undefined],
-      ['Only run 1 went wrong, ea', 9],
-    ]);
-  });
+      ['By now run 1 has skipped the rule. Run 2 gets there later.', 6],
+      ['Only run 1 has gone wrong.', undefined],
+      ['Only run 1 went wrong, earlier.', 9],
+    ]));
+
+  it('says that the same faults come later in the run with the rule, unless there is more to say', () =>
+    expect(verdictsOf(true)).toEqual([
+      ['Run 2 gets the same faults, but later, because the rule makes it wait.', undefined],
+      ...verdictsOf(false).slice(1),
+    ]));
+});
+
+it.each([
+  ['a later crash', 'crash S1', 3000, true],
+  ['a crash that is only some microseconds later', 'crash S1', 2002, false],
+  ['an earlier crash', 'crash S1', 1000, false],
+  ['a later crash of another server', 'crash S2', 3000, false],
+])('the bar knows whether a run with %s only lags behind', (_, text, at, lags) => {
+  const acts = (...all: readonly (readonly [string, number])[]) => all.map(([text, at]) => ({ text, at })) as never;
+  expect(lagsBehind([acts(['heal', 0], ['crash S1', 2000]), acts(['heal', 0], [text, at])])).toBe(lags);
 });

@@ -10,6 +10,7 @@ import {
   firstOwnAlarm,
   haveSameFlights,
   isSameNetwork,
+  lagsBehind,
   networksAt,
   networksPartAt,
   ownActs,
@@ -68,8 +69,10 @@ export function useDifferences({ runs: [first, second], crux }: Pair): {
     !haveSameFlights([ours.telling.flights, theirs.telling.flights], [here, there]);
   const obeyed = useRun(second, ({ notes }) => notes[0]?.at);
   // A comparison that an author has made ends where its runs differ most, and that difference is its point.
-  const verdict =
-    isComparable && (crux !== undefined || now.length === 0) ? verdictAt([here, there], alarm, crux, obeyed) : null;
+  const hasVerdict = isComparable && (crux !== undefined || now.length === 0);
+  // Before the missing rule, and until an act reaches run 2, the runs differ only in their timing.
+  const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lagsBehind(done);
+  const verdict = hasVerdict ? verdictAt([here, there], alarm, { crux, obeyed, isLagging }) : null;
   return { now: isComparable ? now : null, networks, isOnlyFlights, parting, verdict, acts };
 }
 
@@ -79,19 +82,23 @@ export interface Verdict {
   readonly link: { readonly text: string; readonly to: Instant } | null;
 }
 
-/** `obeyed`: when the second run gets to the step at which the first lacks the rule. A rule about the disk makes it later. */
-export function verdictAt(
-  instants: Two<Instant>,
-  alarm: Alarm | null,
-  crux?: Instant,
-  obeyed?: Instant,
-): Verdict | null {
+/** What is known of two runs that differ only in a rule. */
+interface AboutRule {
+  readonly crux: Instant | undefined;
+  /** When the second run gets to the step at which the first lacks the rule. A rule about the disk makes it later. */
+  readonly obeyed: Instant | undefined;
+  /** Whether the differences of this moment only come from that delay. */
+  readonly isLagging: boolean;
+}
+
+export function verdictAt(instants: Two<Instant>, alarm: Alarm | null, rule: AboutRule): Verdict | null {
+  const { crux, obeyed, isLagging } = rule;
   const now = instants[alarm?.side ?? 0] ?? 0;
   if (alarm === null || now < alarm.at) {
-    if (instants[0] !== crux) return null;
+    if (instants[0] !== crux) return isLagging ? { says: { id: 'lock-step.lagging', values: {} }, link: null } : null;
     const isLater = obeyed !== undefined && obeyed > instants[1];
     return {
-      says: { id: 'lock-step.atCrux', values: {} },
+      says: { id: 'lock-step.atCrux', values: { isLater } },
       link: isLater ? { text: 'lock-step.obeyed', to: obeyed } : null,
     };
   }
