@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Instant } from '../kernel/ids';
+import type { Instant, ProcessId } from '../kernel/ids';
 import { type PlayerStore, switchTo } from './player';
 
 export type Side = 0 | 1;
@@ -24,8 +24,8 @@ export interface Pair {
   readonly offer: Offer | null;
   /** Whether every act also happens in the other run. */
   readonly isMirrored: boolean;
-  /** When the first run needed a rule that only the second has. The rule can shift the timing long before that. */
-  readonly crux?: Instant;
+  /** When a process of the first run needed a rule that only the second has. The rule can shift the timing long before that. */
+  readonly crux?: { readonly at: Instant; readonly process: ProcessId };
   /** Shows only the first run again. */
   end(): void;
 }

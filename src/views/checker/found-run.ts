@@ -1,6 +1,6 @@
 import { assert } from '../../kernel/assert';
 import type { ProtocolEntry } from '../../kernel/entry';
-import type { StepIndex } from '../../kernel/ids';
+import type { ProcessId, StepIndex } from '../../kernel/ids';
 import type { Goal } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, arrivalIn, eventName, repeat, rewind } from '../../kernel/run';
@@ -19,6 +19,7 @@ import { tell } from '../../story/telling';
 
 export interface Crux {
   readonly step: StepIndex;
+  readonly process: ProcessId;
   /** What the story does not tell by itself. */
   readonly notes: readonly StepNote[];
 }

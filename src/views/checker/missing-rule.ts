@@ -1,6 +1,6 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
-import type { StepIndex } from '../../kernel/ids';
+import type { ProcessId, StepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { eventName, repeat, worldAt } from '../../kernel/run';
@@ -16,7 +16,7 @@ import { actSentence, lostWrite } from './written-run';
 
 interface Missed {
   readonly step: StepIndex;
-  readonly process: number;
+  readonly process: ProcessId;
   readonly says: Sentence;
 }
 
@@ -42,12 +42,13 @@ export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Cr
     ...missed.map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` })),
     ...missed.slice(-1).flatMap((last) => lossAfter(last, subject, trace, t)),
   ].filter(({ step }) => step < end);
-  const told = (): StepIndex | undefined => {
+  const told = (): Missed | undefined => {
     const [first] = stepsThatDiffer(trace, subject.model, () => '');
-    return first && scenes.find(({ step }) => step >= first.step)?.step;
+    const scene = first && scenes.find(({ step }) => step >= first.step);
+    return scene && { ...first, step: scene.step };
   };
-  const step = missed.find((each) => each.step < end)?.step ?? told();
-  return step === undefined ? null : { step, notes };
+  const crux = missed.find(({ step }) => step < end) ?? told();
+  return crux === undefined ? null : { step: crux.step, process: crux.process, notes };
 }
 
 /** The story tells what a crash means for the others. After a missing rule about the disk, it matters more what the crash loses. */

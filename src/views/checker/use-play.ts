@@ -56,7 +56,9 @@ export function usePlay(workshop: Workshop): Play {
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);
-      if (found.crux) changePair({ crux: instantOf(currentTrace(player.getState()), found.crux.step) });
+      const { crux } = found;
+      if (crux)
+        changePair({ crux: { at: instantOf(currentTrace(player.getState()), crux.step), process: crux.process } });
     }
     if (!isStartByHand()) player.getState().play();
   };

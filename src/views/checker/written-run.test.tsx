@@ -124,7 +124,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     const [plan, finding] = searched('raft', 'one-vote-a-term');
     assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
     const vote = linesOf(plan, finding, t).find(({ says }) => t(says).includes('votes again'));
-    expect(cruxOf(plan, finding.run, t)).toEqual({ step: vote?.step, notes: [] });
+    expect(cruxOf(plan, finding.run, t)).toMatchObject({ step: vote?.step, notes: [] });
   });
 
   it('and a played run says what the next crash of that process loses', () => {

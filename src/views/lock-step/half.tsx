@@ -38,7 +38,11 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
         onFocusCapture={() => lookAt(side)}
       >
         {isShort ? (
-          <ShortStory page={page} height={page.kind === 'phone' ? 176 : page.height / 2 - 62} time={time}>
+          <ShortStory
+            {...{ page, time }}
+            height={page.kind === 'phone' ? 176 : page.height / 2 - 62}
+            watched={pair.crux?.process}
+          >
             <RunTitle side={side} pair={pair} />
           </ShortStory>
         ) : (

@@ -59,7 +59,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
           type="button"
           className="pair-parting"
           data-testid="parting"
-          onClick={() => player.getState().stopAt(pair.crux ?? parting)}
+          onClick={() => player.getState().stopAt(pair.crux?.at ?? parting)}
         >
           {t(pair.crux === undefined ? 'lock-step.parting' : 'lock-step.crux')}
         </button>

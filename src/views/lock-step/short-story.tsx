@@ -1,8 +1,13 @@
 import { type JSX, type ReactNode, useMemo } from 'react';
+import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
-import { currentTrace } from '../../player/selectors';
+import type { ProcessId } from '../../kernel/ids';
+import { nameIn, processOf } from '../../kernel/world';
+import type { PlayerState } from '../../player/contract';
+import { currentTrace, worldAtPlayhead } from '../../player/selectors';
 import { usePlayer } from '../../player/use-player';
 import type { Measures } from '../story/measures';
+import { describeDisk } from '../story/stage/describe-card';
 import { ProtocolName } from '../story/talk/protocol-name';
 import { type SharedTime, StoryTime } from '../story/time/story-time';
 import { MeasuresContext, useScene } from '../story/use-story';
@@ -13,11 +18,13 @@ interface ShortStoryProps {
   /** Of the time line, in the units of the page. */
   readonly height: number;
   readonly time?: SharedTime | undefined;
+  /** The process whose disk matters. Two runs that differ only in a rule show it instead of their protocol. */
+  readonly watched?: ProcessId | undefined;
   readonly children?: ReactNode;
 }
 
 /** A run without its cards: the claim, the reason and the time line. So two runs fit into a frame or on a phone. */
-export function ShortStory({ page, height, time, children }: ShortStoryProps): JSX.Element {
+export function ShortStory({ page, height, time, watched, children }: ShortStoryProps): JSX.Element {
   const t = useWords();
   const scene = useScene();
   const count = usePlayer((state) => currentTrace(state).setup.processes.length);
@@ -26,14 +33,17 @@ export function ShortStory({ page, height, time, children }: ShortStoryProps): J
   return (
     <div className="short">
       <div className="short-says">
-        <p className="short-protocol">
-          <ProtocolName />
-        </p>
+        {watched === undefined && (
+          <p className="short-protocol">
+            <ProtocolName />
+          </p>
+        )}
         {children}
         <h1 className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="claim">
           {claim === undefined ? null : t(claim.says.id, claim.says.values)}
         </h1>
         <p>{claim?.because ? t(claim.because.id, claim.because.values) : null}</p>
+        {watched !== undefined && <Disk id={watched} />}
       </div>
       <div className="short-time" style={{ height: `calc(${height} * var(--u))` }}>
         <MeasuresContext value={measures}>
@@ -42,6 +52,34 @@ export function ShortStory({ page, height, time, children }: ShortStoryProps): J
       </div>
     </div>
   );
+}
+
+function Disk({ id }: { readonly id: ProcessId }): JSX.Element {
+  const t = useWords();
+  const text = usePlayer((state) => diskText(state, id, t));
+  return (
+    <p className="short-disk" data-testid="short-disk">
+      {text}
+    </p>
+  );
+}
+
+/** The end of a log says the most, and the line is short. */
+const mostCells = 3;
+
+export function diskText(state: PlayerState, id: ProcessId, t: Translate): string {
+  const world = worldAtPlayhead(state);
+  const process = processOf(world, id);
+  if (process === undefined) return '';
+  const { kept = [], cells } = state.entry.story.place(process, world);
+  const log = cells.filter(({ where }) => where === 'disk').map(({ label }) => label);
+  const parts = [
+    ...describeDisk({ kept, cells: [] }, t),
+    ...(log.length === 0
+      ? []
+      : [t('lock-step.log', { entries: log.slice(-mostCells), isCut: log.length > mostCells })]),
+  ];
+  return t('lock-step.disk', { name: nameIn(currentTrace(state), id), parts, count: parts.length });
 }
 
 const widestPitch = 60;

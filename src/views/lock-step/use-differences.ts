@@ -31,7 +31,7 @@ import type { Cut } from '../../story/telling';
  * How the two runs differ now, and when they part. Null if they never do. Runs of different protocols that answer a question
  * together differ everywhere, and so do different families. Then `now` is null.
  */
-export function useDifferences({ runs: [first, second], crux }: Pair): {
+export function useDifferences(pair: Pair): {
   readonly now: readonly Difference[] | null;
   /** Which pairs of processes are cut off from each other in each run. */
   readonly networks: Two<Cut['pairs']>;
@@ -43,6 +43,7 @@ export function useDifferences({ runs: [first, second], crux }: Pair): {
   /** The acts that only one of the runs has had. */
   readonly acts: ReturnType<typeof ownActs>;
 } {
+  const [[first, second], crux] = [pair.runs, pair.crux?.at];
   const [ours, theirs] = [useRun(first, toldRun), useRun(second, toldRun)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lanes belong to the told runs
   const twins = useMemo(() => twinsIn([first.getState(), second.getState()]), [first, second, ours, theirs]);

@@ -11,7 +11,11 @@ export function describeCard(name: string, place: Place, words: Translate): stri
 }
 
 /** What is on disk and in the log, such as "epoch 1" and "1.1", or "1.1 /a" in full. */
-export function describeDisk({ kept, cells }: Place, words: Translate, isFull = false): readonly string[] {
+export function describeDisk(
+  { kept, cells }: Pick<Place, 'kept' | 'cells'>,
+  words: Translate,
+  isFull = false,
+): readonly string[] {
   const log = cells.flatMap(({ label: name, committed, writes, where }) => {
     const label = isFull && writes !== undefined ? `${name} ${writes}` : name;
     if (where === 'memory' && !isFull) return words('story.stage.unsaved', { label });
