@@ -166,6 +166,9 @@ interface ListingProps {
   readonly parts: readonly JSX.Element[];
 }
 
+/** It must not begin a line. */
+const punctuation = /^\p{P}/u;
+
 /** A text with a list of elements in it. */
 function Listing({ id, name, values, parts }: ListingProps): ReactNode {
   const t = useWords();
@@ -175,8 +178,11 @@ function Listing({ id, name, values, parts }: ListingProps): ReactNode {
       {first}
       {parts.map((part, i) => (
         <Fragment key={part.key}>
-          {part}
-          {rest[i]}
+          <span className="checker-phrase">
+            {part}
+            {rest[i]?.match(punctuation)}
+          </span>
+          {rest[i]?.replace(punctuation, '')}
         </Fragment>
       ))}
     </>
