@@ -6,6 +6,7 @@ import type { OverviewId } from '../../player/contract';
 import { usePlayer } from '../../player/use-player';
 import { Cover } from '../modal/cover';
 import { Chevron } from '../story/talk/chevron';
+import { useKeptProtocol } from './chosen-protocol';
 import { DecidedView } from './decided-view';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
@@ -25,6 +26,7 @@ const tabOf = (id: OverviewId): (typeof tabs)[number] =>
 export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const openDialog = usePlayer((state) => state.openDialog);
+  useKeptProtocol();
   const sought = ruleRows(checker.models).find((each) => each.id === id);
   const view = sought === undefined ? id : checkDialogs.rules;
   const views: Readonly<Record<OverviewId, ReactNode>> = {

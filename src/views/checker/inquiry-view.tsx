@@ -9,6 +9,7 @@ import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
 import { BoundsText, Link } from './bounds-text';
+import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
 import { inquiryAbout, modelsWith, planned, subjectOf, whyNot } from './plan';
@@ -36,6 +37,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
     };
   }, [player, inquiry, dialog]);
   const { protocol, goal, rule, own } = inquiry;
+  useKeptProtocol(protocol);
   const subject = useMemo(() => subjectOf(checker, protocol), [checker, protocol]);
   const { entries } = checker.registry;
   const entry = entries.find((each) => each.protocol.id === protocol);
@@ -43,13 +45,8 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const change = (changes: Partial<Inquiry>): void => setInquiry({ ...inquiry, ...changes });
   const having = modelsWith(goal, checker.models);
   const choose = (id: string): void =>
-    setInquiry(
-      inquiryAbout(
-        goal,
-        currentTrace(player.getState()).setup,
-        having.filter((model) => model.protocol.id === id),
-      ),
-    );
+    setInquiry(inquiryAbout(goal, currentTrace(player.getState()).setup, having, id));
+  const sought = plan?.question?.goal ?? goal;
   const isAboutRule = rule !== null && goal === null;
   const reason = subject && whyNot(subject.model, rule);
   const asked = plan?.setup ? plan.rulesAsked : rule === null ? [] : [rule];
@@ -58,7 +55,13 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
     <>
       <div className="checker-head">
         <h1 tabIndex={-1}>
-          {t(isAboutRule && off.length > 0 ? 'check.show.rule' : askSentence(plan?.question?.goal ?? goal))}
+          {t(
+            isAboutRule && off.length > 0
+              ? 'check.show.rule'
+              : isAboutRule && sought === null
+                ? 'check.show.rulesOn'
+                : askSentence(sought),
+          )}
         </h1>
         <ProtocolChoice
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
@@ -133,6 +136,7 @@ function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerStat
   if (last?.dialog === dialog && last.scenarios.includes(state.scenario)) return last.inquiry;
   const own = currentTrace(state).setup;
   const goal = models.flatMap(({ goals }) => goals).find(({ id }) => goalDialog(id) === dialog);
-  if (goal !== undefined) return inquiryAbout(goal.id, own, models);
+  const chosen = dialog === checkDialogs.rule ? own.protocol : chosenProtocol(state);
+  if (goal !== undefined || chosen !== own.protocol) return inquiryAbout(goal?.id ?? null, own, models, chosen);
   return { protocol: own.protocol, own, goal: null, rule: (dialog === checkDialogs.rule && own.rulesOff[0]) || null };
 }

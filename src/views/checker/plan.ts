@@ -27,11 +27,11 @@ export function subjectOf({ registry, models }: Pick<Checker, 'registry' | 'mode
 export const modelsWith = (goal: string | null, models: readonly Model[]): readonly Model[] =>
   models.filter(({ goals }) => goal === null || goals.some(({ id }) => id === goal));
 
-/** Asks about a goal in the user's protocol, or else in the first that has this goal. */
-export function inquiryAbout(goal: string | null, own: Setup<Any>, models: readonly Model[]): Inquiry {
+/** Asks about a goal in the chosen protocol. If that lacks the goal, it takes the user's, or else the first that has it. */
+export function inquiryAbout(goal: string | null, own: Setup<Any>, models: readonly Model[], chosen?: string): Inquiry {
   const having = modelsWith(goal, models).map(({ protocol }) => protocol.id);
-  const isOwn = having.includes(own.protocol);
-  return { protocol: isOwn ? own.protocol : (having[0] ?? own.protocol), own: isOwn ? own : null, goal, rule: null };
+  const protocol = [chosen, own.protocol, ...having].find((id) => having.some((each) => each === id)) ?? own.protocol;
+  return { protocol, own: protocol === own.protocol ? own : null, goal, rule: null };
 }
 
 /** The id of the text that says why the checker cannot show what this rule is for. */

@@ -3,10 +3,10 @@ import type { Question } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { RuleId } from '../../kernel/protocol';
-import { type Inquiry, lastInquiry, openInquiry } from '../../player/checking';
-import type { ScenarioSource } from '../../player/contract';
-import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { type Inquiry, openInquiry } from '../../player/checking';
+import { usePlayerStore } from '../../player/use-player';
 import { Chevron } from '../story/talk/chevron';
+import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import { type Checker, glance, patience, type Report, type StartJob } from './job';
 import { NoModel } from './no-model';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from './plan';
@@ -22,23 +22,12 @@ interface TableProps {
   readonly sought?: RuleRow | undefined;
 }
 
-/** The last choice of the user, and the run in which they made it. The way back from a counterexample returns there. */
-let left: { readonly scenario: ScenarioSource; readonly chosen: string } | null = null;
-
 /** What each safety rule is for. The checker turns each one off and searches, so the table has no typed results. */
 export function RulesTable({ checker, sought }: TableProps): JSX.Element {
   const t = useWords();
-  const current = usePlayer(({ entry, scenario }) => {
-    // The user can come from a question about another protocol.
-    const last = lastInquiry.getState();
-    return last?.scenarios.includes(scenario) ? last.inquiry.protocol : entry.protocol.id;
-  });
-  const scenario = usePlayer((state) => state.scenario);
-  const [chosen, setChosen] = useState(sought?.protocol ?? (left?.scenario === scenario ? left.chosen : current));
-  const choose = (protocol: string): void => {
-    left = { scenario, chosen: protocol };
-    setChosen(protocol);
-  };
+  const player = usePlayerStore();
+  const [chosen, choose] = useState(() => sought?.protocol ?? chosenProtocol(player.getState()));
+  useKeptProtocol(chosen);
   const { entries } = checker.registry;
   const entry = entries.find(({ protocol }) => protocol.id === chosen);
   const subject = useMemo(() => subjectOf(checker, chosen), [checker, chosen]);

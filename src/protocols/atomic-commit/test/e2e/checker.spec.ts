@@ -30,6 +30,14 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByTestId('rule-prepared-before-yes').getByRole('button').click();
   await expect(page.getByTestId('check-answer')).toContainText(/crashes just after it sends VOTE/, { timeout: 60_000 });
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
+  await page.getByRole('button', { name: 'Properties' }).click();
+  await expect(page.getByTestId('bounds')).toContainText('A small cluster: Paxos');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('/');
+  await page.getByTestId('find').fill('check every run');
+  await page.getByTestId('find-overview-check').click();
+  await expect(page.getByTestId('bounds')).toContainText('Two-phase commit');
 });
 
 test('the checker says what it has not checked, and a long search can be cancelled', async ({ page }) => {

@@ -1,0 +1,24 @@
+import { useEffect } from 'react';
+import type { PlayerState, ScenarioSource } from '../../player/contract';
+import { usePlayerStore } from '../../player/use-player';
+
+/** The protocol that the checker has shown last, and the run in which the user asked. */
+let last: { readonly scenario: ScenarioSource; readonly protocol: string } | null = null;
+
+/** The protocol with which a view of the checker opens: that of the view before it, or else that of the run. */
+export const chosenProtocol = ({ scenario, entry }: PlayerState): string =>
+  last?.scenario === scenario ? last.protocol : entry.protocol.id;
+
+/** Keeps the protocol of this view for the next one, and for the way back from a run that it opens. */
+export function useKeptProtocol(protocol: string | null = null): void {
+  const player = usePlayerStore();
+  useEffect(() => {
+    const { scenario } = player.getState();
+    if (protocol !== null) last = { scenario, protocol };
+    return () => {
+      const now = player.getState();
+      // The user has closed the checker. The next visit is about the current run again.
+      if (now.dialog === null && now.scenario === scenario) last = null;
+    };
+  }, [player, protocol]);
+}
