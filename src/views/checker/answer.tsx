@@ -117,6 +117,7 @@ function Unchecked({
         </p>
       ))}
       <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
+      {goal === null && <Properties plan={plan} />}
       {goal === null && plan.model.goals.some(({ id }) => id === 'blocked') && (
         <p>
           {t('check.never.blocking')} <Link id={askSentence('blocked').id} act={() => ask('blocked')} />
@@ -124,6 +125,22 @@ function Unchecked({
       )}
       <Gaps plan={plan} exceeded={finding.exceeded} />
     </>
+  );
+}
+
+function Properties({ plan: { entry } }: { readonly plan: Planned }): JSX.Element {
+  const t = useWords();
+  return (
+    <details className="checker-checked">
+      <summary>{t('check.checked.meaning')}</summary>
+      <ul className="checker-small">
+        {entry.protocol.auditor.invariants.map(({ id }) => (
+          <li key={id}>
+            <strong>{t(`${invariantText(entry, id)}.name`)}</strong> {t(invariantText(entry, id))}
+          </li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

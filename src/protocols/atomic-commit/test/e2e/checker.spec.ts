@@ -53,6 +53,8 @@ test('the checker says what it has not checked, and a long search can be cancell
   await expect(answer).toContainText(/No, not within these bounds.* situations.*these bounds: 0 crashes/, {
     timeout: 60_000,
   });
+  await page.getByText('What these properties mean').click();
+  await expect(page.getByText('A participant that has decided holds no lock.')).toBeVisible();
   for (const name of [/More than: \d lost/, /More than: \d crash/])
     await page.getByRole('button', { name }).click({ clickCount: 6 });
   await expect(answer).toContainText(/Nothing is broken in up to \d+ steps?/);
