@@ -19,7 +19,7 @@ import { openScenario } from '../../player/opening';
 import { beforeFirst } from '../../player/timeline';
 import { packages } from '../../protocols/packages';
 import { withSecond } from '../story/find/use-search';
-import { assumptionsOf, type Decision, decisionTexts } from './decision';
+import { assumptionsOf, type Decision, knownSentence } from './decision';
 import { scenarioOf, withRulesOn } from './found-run';
 import type { Job, Report } from './job';
 import { inquiryAbout, type Planned, planned, subjectOf, whyNot } from './plan';
@@ -248,7 +248,7 @@ describe('a counterexample', () => {
     expect(said(on, null)).toEqual(['order.any', 'timers.inTime', 'decided.beyond']);
     expect(said(cut.trace, 0)).toEqual(['decided.oneOrder', 'timers.inTime', 'decided.cut', 'decided.beyond']);
     const last = decision(on, null);
-    expect(decisionTexts({ ...last, step: stepIndex(last.known - 2) }, on, t)[1]).toMatch(/2 steps and .* ms later/);
+    expect(t(knownSentence({ ...last, step: stepIndex(last.known - 2) }, on))).toMatch(/2 steps and .* ms later/);
   });
 
   it('has the same acts with the rule on', () => {

@@ -7,16 +7,19 @@ import type { AnyTrace } from '../../player/contract';
 import { currentTrace } from '../../player/selectors';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
-import { assumptionsOf, type Decision, decisionTexts, useDeciding, useDecision } from './decision';
+import { useProtocolName } from '../story/talk/protocol-name';
+import { decidedRows } from './decided-rows';
+import { assumptionsOf, type Decision, onlySentence, useDeciding, useDecision } from './decision';
 import { type Checker, longPatience } from './job';
 import { reachOf, type Subject, subjectOf } from './plan';
+import { RunList } from './run-list';
 import { usePlay } from './use-play';
-import { stepSentence } from './written-run';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const trace = usePlayer(currentTrace);
+  const { name } = useProtocolName();
   const decided = useDecision();
   // The page may have tried for a moment only.
   const [earlier] = useState(decided?.type === 'tooLarge' ? decided : null);
@@ -30,7 +33,9 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
   return (
     <>
       <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
-      <p className="checker-reason">{t('check.about.decided')}</p>
+      <p className="checker-reason">
+        <strong>{t('check.decided.run', { name })}</strong> {t('check.about.decided')}
+      </p>
       <section className="checker-answer" data-state={state} data-testid="check-answer">
         {subject !== null && known?.type === 'decided' ? (
           <Moment decision={known} {...{ subject, trace, checker }} />
@@ -97,8 +102,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const play = usePlay(checker);
   const { entry, model } = subject;
   const { step, other, bounds } = decision;
-  const event = useMemo(() => stepSentence(entry, trace, step), [entry, trace, step]);
-  const [only, knew] = decisionTexts(decision, trace, t);
+  const rows = useMemo(() => decidedRows(entry, trace, decision), [entry, trace, decision]);
   const run = other?.run;
   const goThere = (): void => {
     player.getState().openDialog(null);
@@ -106,12 +110,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   };
   return (
     <>
-      <h2>{only}</h2>
-      <p className="checker-reason">
-        {event && <strong>{t('check.decided.step', { text: t(event) })}</strong>}{' '}
-        {other === null ? t('check.decided.always') : t('check.decided.before', { outcome: other.outcome })}
-      </p>
-      <p>{knew}</p>
+      <h2>{t(onlySentence(decision, trace))}</h2>
+      <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" />
+      <small>{t('check.cards')}</small>
       <h3>{t('check.decided.bounds', { count: bounds.length })}</h3>
       <ul className="checker-small">
         {bounds.map((each) => (

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Decided } from '../../checker/decided';
-import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { Model } from '../../kernel/model';
 import { worldAt } from '../../kernel/run';
@@ -64,23 +63,20 @@ export function useDeciding(
 /** Small times need their decimals. */
 const inMs = (microseconds: number): number => Number((microseconds / 1000).toFixed(microseconds < 100 ? 3 : 1));
 
-/** “After 5.7 ms, only commit was possible.” and “C knew it 3 steps and 1.2 ms later.” */
-export function decisionTexts(
-  { outcome, step, known, by }: Decision,
-  trace: AnyTrace,
-  t: Translate,
-): readonly [string, string] {
-  const [at, name] = [instantOf(trace, step), nameIn(trace, by)];
-  return [
-    t('check.decided.only', { outcome, ms: inMs(at) }),
-    t(known === step ? 'check.decided.atOnce' : 'check.decided.later', {
-      name,
-      outcome,
-      steps: known - step,
-      ms: inMs(instantOf(trace, known) - at),
-    }),
-  ];
-}
+/** “From 5.7 ms on, only commit was possible.” */
+export const onlySentence = ({ outcome, step }: Decision, trace: AnyTrace): Sentence => ({
+  id: 'check.decided.only',
+  values: { outcome, ms: inMs(instantOf(trace, step)) },
+});
+
+/** “C was the first to know it, 3 steps and 1.2 ms later.” */
+export const knownSentence = ({ outcome, step, known, by }: Decision, trace: AnyTrace): Sentence => ({
+  id: known === step ? 'check.decided.atOnce' : 'check.decided.later',
+  values: {
+    ...{ name: nameIn(trace, by), outcome, steps: known - step },
+    ms: inMs(instantOf(trace, known) - instantOf(trace, step)),
+  },
+});
 
 /** What the searches have assumed besides their numbers of faults. Each sentence comes once. */
 export function assumptionsOf({ bounds, step }: Decision, trace: AnyTrace, model: Model): readonly Sentence[] {

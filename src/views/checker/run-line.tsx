@@ -6,7 +6,7 @@ import { currentTrace } from '../../player/selectors';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
-import { decisionTexts, useDeciding, useDecision } from './decision';
+import { knownSentence, onlySentence, useDeciding, useDecision } from './decision';
 import { glance, type StartJob } from './job';
 import './run-line.css';
 
@@ -39,7 +39,11 @@ export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | 
           data-testid="decided-line"
           onClick={() => player.getState().openDialog(checkDialogs.decided)}
         >
-          {!isPhone && <span>{decisionTexts(decided, trace, t).join(' ')}</span>}{' '}
+          {!isPhone && (
+            <span>
+              {t(onlySentence(decided, trace))} {t(knownSentence(decided, trace))}
+            </span>
+          )}{' '}
           {t(isPhone ? 'check.show.decided' : 'check.decided.how')} <Chevron />
         </button>
       )}

@@ -1,13 +1,17 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../checker/check';
+import { usualRun } from '../../checker/question';
 import { finished } from '../../checker/search';
 import { entries } from '../../cli/entries';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
+import { repeat, worldAt } from '../../kernel/run';
+import { toArray } from '../../kernel/vector';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { packages } from '../../protocols/packages';
+import { decidedRows } from './decided-rows';
 import { cruxOf } from './missing-rule';
 import { planned, subjectOf } from './plan';
 import { linesOf } from './row-words';
@@ -144,4 +148,29 @@ describe('the counterexample of a rule names the step at which the rule is missi
     expect(onDisk.map((cells) => cells?.map(({ label }) => label).join())).toEqual(Array(4).fill('2.1'));
     expect(textsOf(rows).filter((text) => text.includes('already has the log'))).toHaveLength(1);
   });
+});
+
+describe('the moments of a decision', () => {
+  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, 'raft');
+  const run = subject && usualRun(subject.entry, subject.model);
+  assert(subject !== null && run !== null, 'Raft has a usual run');
+  const trace = repeat(subject.entry.protocol, run);
+  const { outcome, by } = subject.model.stake?.(trace)?.knownIn(trace.head.world) ?? {};
+  // The search is slow and has its own tests. It finds the second of the three writes to a disk.
+  const isKnown = (step: number) => subject.model.stake?.(trace)?.knownIn(worldAt(trace, step)) != null;
+  const known = toArray(trace.steps).find(({ index }) => isKnown(index))?.index ?? 0;
+  const step = toArray(trace.steps)
+    .slice(0, known)
+    .filter(({ occurrence }) => occurrence.type === 'event' && occurrence.event.kind === 'synced')
+    .at(-2)?.index;
+  const rows = decidedRows(subject.entry, trace, { outcome, by, step, known, other: { outcome: 'lost' } } as never);
+
+  it('name the write and the majority that has it', () =>
+    expect(rows.map(({ says, because }) => [t(says), because && t(because)]).slice(0, 2)).toEqual([
+      ['One step earlier, the write could still be lost.', null],
+      ['S2 now has the write “x = 1” on its disk.', 'A majority has it on disk: S1, S2.'],
+    ]));
+
+  it('show a commit only where it is known', () =>
+    expect(rows.at(-1)?.places.map(({ cells }) => cells.at(-1)?.committed)).toEqual([true, false, false]));
 });

@@ -1,6 +1,5 @@
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
-import type { StepIndex } from '../../kernel/ids';
 import type { Facts } from '../../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../../kernel/run';
 import type { Cell, Place } from '../../kernel/story';
@@ -62,25 +61,30 @@ export function writtenRun(
     .filter(({ step }) => step <= end)
     .sort((a, b) => a.step - b.step)
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
-  return withPlaces(kept, entry, trace, end);
+  return withCommitsKept(withPlaces(kept, entry, trace, end));
 }
 
 /** Adds how the processes look after each line. The first line shows them once they have started, and the last one at `end`. */
-function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: AnyTrace, end: number): readonly Row[] {
-  // On the stage, a process can forget a commit. Next to “1.2 was committed”, a hollow 1.2 would look like a contradiction.
-  const committed = new Set<string>();
+export function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: AnyTrace, end: number): readonly Row[] {
   const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
   return lines.map((line, i) => {
     const world = worldAt(trace, i === lines.length - 1 ? end : Math.max(begin, line.step));
-    const places = world.processes.map((process) => entry.story.place(process, world));
-    for (const cell of places.flatMap(({ cells }) => cells)) if (cell.committed) committed.add(keyOf(cell));
-    const known = (cell: Cell): Cell =>
-      cell.where === 'disk' && committed.has(keyOf(cell)) ? { ...cell, committed: true } : cell;
-    return { ...line, places: places.map((place) => ({ ...place, cells: place.cells.map(known) })) };
+    return { ...line, places: world.processes.map((process) => entry.story.place(process, world)) };
   });
 }
 
-const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
+/** On the stage, a process can forget a commit. Next to “1.2 was committed”, a hollow 1.2 would look like a contradiction. */
+function withCommitsKept(rows: readonly Row[]): readonly Row[] {
+  const committed = new Set<string>();
+  const known = (cell: Cell): Cell =>
+    cell.where === 'disk' && committed.has(keyOf(cell)) ? { ...cell, committed: true } : cell;
+  return rows.map((row) => {
+    for (const cell of row.places.flatMap(({ cells }) => cells)) if (cell.committed) committed.add(keyOf(cell));
+    return { ...row, places: row.places.map((place) => ({ ...place, cells: place.cells.map(known) })) };
+  });
+}
+
+export const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
 
 const missing: Sentence = { id: 'check.missing', values: {} };
 
@@ -147,17 +151,6 @@ function joinedWith(first: Sentence, { id, values }: Sentence): Sentence | null 
 export function actSentences({ entry, run }: Run): readonly Sentence[] {
   const trace = repeat(entry.protocol, run);
   return run.acts.flatMap((done) => actSentence(entry, trace, done) ?? []);
-}
-
-/** One step in plain words. The narration of an act says “you”, but the checker may have made this run. */
-export function stepSentence(entry: ProtocolEntry, trace: AnyTrace, step: StepIndex): Sentence | null {
-  const done = at(trace.steps, step);
-  if (done === undefined) return null;
-  if (done.occurrence.type === 'act') return actSentence(entry, trace, { act: done.occurrence.act, step });
-  // The story is plainer, but it can tell a result instead of the event: “x is chosen.”
-  const told = toArray(tell(trace, entry.story).scenes).find((scene) => scene.step === step)?.claim.says;
-  const isEvent = told?.values.name === nameIn(trace, done.occurrence.process);
-  return (isEvent ? told : entry.portrait.narrate(trace, done)[0]) ?? null;
 }
 
 export function actSentence(entry: ProtocolEntry, trace: AnyTrace, { act, step }: Done): Sentence | null {

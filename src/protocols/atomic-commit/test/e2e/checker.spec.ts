@@ -69,7 +69,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.keyboard.press('End');
   await expect(page.getByTestId('decided-marks')).toContainText('decided: commit', { timeout: 60_000 });
   await page.getByTestId('decided-line').click();
-  await expect(page.getByTestId('check-answer')).toContainText('The deciding step: C decides to commit.');
+  await expect(page.getByTestId('check-answer')).toContainText(/abort was still possible.*C decides to commit/);
   await page.getByRole('button', { name: 'How it could have gone otherwise' }).click();
   await expect(page).toHaveTitle(/otherwise/);
   await expect(page.getByText('decided: commit')).toHaveCount(0);
