@@ -52,10 +52,7 @@ interface TwinTexts {
   obeys?(name: string): string;
 }
 
-/**
- * The same acts with all rules on. They wait for the same messages if those still come. Otherwise they come at the same instants,
- * without those that are no longer possible, such as the loss of a message that is never sent.
- */
+/** The same acts with all rules on. */
 export function withRulesOn(
   found: FoundRun,
   { parts }: ScenarioSource,
@@ -70,28 +67,9 @@ export function withRulesOn(
     id: 'found-with-rules',
     parts: { fields: { ...fields, title, ...more }, firstLine: 1, lines },
   });
-  const open = (lines: readonly string[]) => openScenario(sourceOf(lines), { entries: [entry] });
+  const open: Open = (lines) => ({ lines, opened: openScenario(sourceOf(lines), { entries: [entry] }) });
   const trace = repeat(entry.protocol, run);
-  // A rule can make a commit later. An act that waited for it would come later too, and the timing would seem to be the cure.
-  const written = writeActs(trace, entry, [], { milestones: false });
-  let lines: readonly string[] = written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1);
-  let opened = open(lines);
-  if (opened.problem?.place) {
-    lines = commandLines(trace, entry);
-    opened = open(lines);
-  }
-  while (opened.problem?.place && opened.problem.place.line <= lines.length) {
-    lines = lines.toSpliced(opened.problem.place.line - 1, 1);
-    opened = open(lines);
-  }
-  // The rule can postpone a crash and its restart. A late message must not get lost meanwhile, or that would seem to be the cure.
-  if (opened.ok && lostIn(opened.trace) > lostIn(trace)) {
-    const drift = (last(opened.trace.interventions)?.at ?? 0) - (run.acts.at(-1)?.at ?? 0);
-    const later = lines.map((line) => delayedBy(line, drift));
-    const again = open(later);
-    if (again.ok && again.problem === null && lostIn(again.trace) < lostIn(opened.trace))
-      [lines, opened] = [later, again];
-  }
+  const { lines, opened } = withoutNewLosses(possibleActs(trace, entry, open), trace, open);
   if (!opened.ok) return sourceOf(lines);
   const whole = foresee(opened.trace, entry);
   const same = found.crux?.notes.length ? sameStepIn(whole, trace, found.crux.step) : undefined;
@@ -99,6 +77,39 @@ export function withRulesOn(
     obeys && same ? withNote(opened.trace, whole, entry, { step: same.step, text: obeys(same.name) }) : null;
   // The summary says that no property is broken.
   return sourceOf(noted ?? lines, whole.violations.length === 0 && summary ? { summary } : {});
+}
+
+/** Commands, and the run that they give with all rules on. */
+interface Attempt {
+  readonly lines: readonly string[];
+  readonly opened: ReturnType<typeof openScenario>;
+}
+
+type Open = (lines: readonly string[]) => Attempt;
+
+/**
+ * The acts wait for the same messages if those still come. Otherwise they come at the same instants, without those that are no
+ * longer possible, such as the loss of a message that is never sent.
+ */
+function possibleActs(trace: AnyTrace, entry: ProtocolEntry, open: Open): Attempt {
+  // A rule can make a commit later. An act that waited for it would come later too, and the timing would seem to be the cure.
+  const written = writeActs(trace, entry, [], { milestones: false });
+  const waiting = open(written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1));
+  let attempt = waiting.opened.problem?.place ? open(commandLines(trace, entry)) : waiting;
+  while (attempt.opened.problem?.place && attempt.opened.problem.place.line <= attempt.lines.length)
+    attempt = open(attempt.lines.toSpliced(attempt.opened.problem.place.line - 1, 1));
+  return attempt;
+}
+
+/** The rule can postpone a crash and its restart. A late message must not get lost meanwhile, or that would seem to be the cure. */
+function withoutNewLosses(attempt: Attempt, trace: AnyTrace, open: Open): Attempt {
+  const { lines, opened } = attempt;
+  if (!opened.ok || lostIn(opened.trace) <= lostIn(trace)) return attempt;
+  const drift = (last(opened.trace.interventions)?.at ?? 0) - (last(trace.interventions)?.at ?? 0);
+  const later = open(lines.map((line) => delayedBy(line, drift)));
+  const isBetter =
+    later.opened.ok && later.opened.problem === null && lostIn(later.opened.trace) < lostIn(opened.trace);
+  return isBetter ? later : attempt;
 }
 
 /** The commands of a run with a note, which can be in its future `whole`. Null if the story tells that step, because it says more. */
