@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type Download, expect, type Page } from '@playwright/test';
+import { metricsOf } from './metrics';
 
 export interface SavedFile {
   readonly name: string;
@@ -31,10 +32,7 @@ export async function saved(page: Page, kind: string): Promise<SavedFile> {
 export async function processorClock(page: Page): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
-  const now = async (): Promise<number> => {
-    const { metrics } = await session.send('Performance.getMetrics');
-    return metrics.find(({ name }) => name === 'ProcessTime')?.value ?? Number.NaN;
-  };
+  const now = async (): Promise<number> => (await metricsOf(session)).get('ProcessTime') ?? Number.NaN;
   const start = await now();
   return async () => (await now()) - start;
 }

@@ -1,4 +1,5 @@
-import type { CDPSession, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { metricsOf } from '../../e2e/metrics';
 
 export interface FrameTimes {
   readonly frames: number;
@@ -24,9 +25,9 @@ export async function measureFrames(page: Page, seconds: number): Promise<FrameT
   const session = await page.context().newCDPSession(page);
   // Thread time excludes other programs.
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const before = await metrics(session);
+  const before = await metricsOf(session);
   const { frames, elapsedMs } = await page.evaluate(countFrames, seconds * 1000);
-  const after = await metrics(session);
+  const after = await metricsOf(session);
   await session.detach();
   const perFrame = (name: string): number => (((after.get(name) ?? 0) - (before.get(name) ?? 0)) * 1000) / frames;
   return {
@@ -35,11 +36,6 @@ export async function measureFrames(page: Page, seconds: number): Promise<FrameT
     styleMs: perFrame('RecalcStyleDuration'),
     layoutMs: perFrame('LayoutDuration'),
   };
-}
-
-async function metrics(session: CDPSession): Promise<ReadonlyMap<string, number>> {
-  const { metrics } = await session.send('Performance.getMetrics');
-  return new Map(metrics.map(({ name, value }) => [name, value]));
 }
 
 // The functions below run in the page, so they must contain everything that they need. They use methods, because tsx

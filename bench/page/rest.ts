@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
+import { metricsOf } from '../../e2e/metrics';
 
 const lookMs = 250;
 /** An idle main thread works less than this in that time. */
@@ -10,10 +11,7 @@ const longestLooks = 480;
 export async function atRest(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const worked = async (): Promise<number> => {
-    const { metrics } = await session.send('Performance.getMetrics');
-    return (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN) * 1000;
-  };
+  const worked = async (): Promise<number> => ((await metricsOf(session)).get('TaskDuration') ?? Number.NaN) * 1000;
   for (let look = 0, before = await worked(); look < longestLooks; look++) {
     await wait(lookMs);
     const now = await worked();
