@@ -18,6 +18,8 @@ type Any = ProtocolTypes;
 export type Decided =
   /** The run has no outcome yet, or the searches have reached a limit. */
   | { readonly type: 'open' | 'tooLarge' }
+  /** Even after a process knew the outcome, another process could still reach the other one. */
+  | { readonly type: 'split'; readonly by: ProcessId; readonly outcome: string; readonly other: Other }
   | {
       readonly type: 'decided';
       readonly outcome: string;
@@ -46,22 +48,26 @@ export function* whenDecided(model: Model, recipe: Recipe<Any>, limits: Limits):
   if (stake === null || moments === null) return { type: 'open' };
   const { begun, known, outcome, by } = moments;
   const bounds = stake.bounds.map((each) => ({ ...noFaults, ...each }));
-  const calm = { ...noFaults, detours: 0, growth: bounds[0]?.growth ?? {} };
-  const otherIn = (world: World<Any>): string | null => {
-    const found = stake.knownIn(world)?.outcome ?? outcome;
-    return found === outcome ? null : found;
-  };
+  const calm = { ...noFaults, detours: 0, growth: stake.outage ?? {} };
+  const otherIn = (world: World<Any>): string | null =>
+    (stake.allKnownIn?.(world) ?? [stake.knownIn(world)?.outcome ?? outcome]).find((each) => each !== outcome) ?? null;
   const goal = { id: 'other', isReached: (world: World<Any>) => otherIn(world) !== null };
-  const isOver = (cluster: Cluster): boolean => stake.knownIn(cluster.world()) !== null;
+  const otherAfter = (step: number, goesOn = stake.goesOn) => {
+    const isOver = (cluster: Cluster): boolean => !goesOn && stake.knownIn(cluster.world()) !== null;
+    const runs = { model, goal, isOver, requests: stake.requests ?? [] };
+    const all = startsAt(trace, step).flatMap((start) => bounds.map((each) => ({ ...runs, start, bounds: each })));
+    const outages = stake.outage ? outagesAt(trace, step) : [];
+    return firstFound([...outages.map((start) => ({ ...runs, start, bounds: calm })), ...all], limits);
+  };
+  const late = stake.allKnownIn ? yield* otherAfter(known, true) : null;
+  if (late === 'tooLarge') return { type: late };
+  if (late !== null) return { type: 'split', by, outcome, other: otherRun(late, otherIn) };
   // After the step `open`, the outcome could still change, and after `fixed` it could not. Strides double, and then halve.
   let [open, fixed]: [number, number] = [begun - 1, known];
   let other: (() => Other) | null = null;
   for (let stride = 1; fixed - open > 1; stride *= 2) {
     const step: number = other === null ? Math.max(open + 1, fixed - stride) : Math.floor((open + fixed) / 2);
-    const runs = { model, goal, isOver, requests: stake.requests ?? [] };
-    const all = startsAt(trace, step).flatMap((start) => bounds.map((each) => ({ ...runs, start, bounds: each })));
-    const outages = stake.triesOutage ? outagesAt(trace, step) : [];
-    const found = yield* firstFound([...outages.map((start) => ({ ...runs, start, bounds: calm })), ...all], limits);
+    const found = yield* otherAfter(step);
     if (found === 'tooLarge') return { type: found };
     if (found === null) fixed = step;
     else [open, other] = [step, () => otherRun(found, otherIn)];

@@ -126,12 +126,21 @@ export interface Goal<P extends ProtocolTypes> extends Omit<Plan<P>, 'fields' | 
 export interface Stake<P extends ProtocolTypes> {
   /** Each has a search of its own. One search with all these faults would be too large. */
   readonly bounds: readonly Partial<Bounds>[];
-  /** Whether to try a power failure too, from which all processes but one return. Within `bounds`, it would need too many faults. */
-  readonly triesOutage?: true;
+  /**
+   * How far counters can grow after a power failure, from which all processes but one return. Without this, the checker does not
+   * try one. Within `bounds`, it would need too many faults.
+   */
+  readonly outage?: Bounds['growth'];
   /** The outcome and a process that knows it, or null if no process knows it in this world. */
   knownIn(world: World<P>): { readonly outcome: string; readonly by: ProcessId } | null;
+  /** All outcomes that processes know, if they can disagree. Then the checker first asks whether they still can in this run. */
+  allKnownIn?(world: World<P>): readonly string[];
+  /** Whether every search goes on after a process knows an outcome. In most protocols that would take too long. */
+  readonly goesOn?: boolean;
   /** Whether the question is open in this world. Before that, the search does not look. */
   hasBegun(world: World<P>): boolean;
+  /** The request whose fate this is, if a run can have several. */
+  readonly request?: number;
   /** What rivals may still ask for. */
   readonly requests?: readonly Asked<P>[];
 }

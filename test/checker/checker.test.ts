@@ -189,6 +189,12 @@ describe('when it was decided', () => {
     expect(decided.type === 'decided' && decided.known > (ends[2] ?? 0)).toBe(true);
   });
 
+  it('3PC is not decided if a timer can still commit after the first abort', () => {
+    const commands = ['C transfer 10', 'run until P1 receives PreCommit', 'partition C P1 / P2 P3', 'run 3s'];
+    const { decided } = decidedIn('protocol: three-phase-commit', ...commands);
+    expect(decided).toMatchObject({ type: 'split', outcome: 'abort', other: { outcome: 'commit' } });
+  });
+
   it('a cut of the run can heal, so a write on one disk of Raft is still open', () => {
     const first = [
       'run 1ms',

@@ -85,6 +85,14 @@ function Questions({ checker }: { readonly checker: Checker }): JSX.Element {
             </li>
           );
         })}
+        <li>
+          <button type="button" onClick={() => openDialog(checkDialogs.decided)}>
+            <span>
+              {t('check.show.decided')} <Chevron />
+            </span>
+            <small>{t('check.tab.decided')}</small>
+          </button>
+        </li>
       </ul>
     </>
   );

@@ -245,8 +245,14 @@ describe('a counterexample', () => {
     };
     const said = (trace: AnyTrace, detours: number | null) =>
       assumptionsOf(decision(trace, detours), trace, model).map(({ id }) => id.replace('check.', ''));
-    expect(said(on, null)).toEqual(['order.any', 'timers.inTime', 'decided.beyond']);
-    expect(said(cut.trace, 0)).toEqual(['decided.oneOrder', 'timers.inTime', 'decided.cut', 'decided.beyond']);
+    expect(said(on, null)).toEqual(['order.any', 'timers.inTime', 'decided.untilKnown', 'decided.beyond']);
+    expect(said(cut.trace, 0)).toEqual([
+      'decided.oneOrder',
+      'timers.inTime',
+      'decided.cut',
+      'decided.untilKnown',
+      'decided.beyond',
+    ]);
     const last = decision(on, null);
     expect(t(knownSentence({ ...last, step: stepIndex(last.known - 2) }, on))).toMatch(/2 steps and .* ms later/);
   });

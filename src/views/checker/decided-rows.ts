@@ -1,3 +1,4 @@
+import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { ProcessId } from '../../kernel/ids';
@@ -5,9 +6,10 @@ import type { Facts } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import type { Cell } from '../../kernel/story';
 import { at, toArray } from '../../kernel/vector';
-import { nameIn } from '../../kernel/world';
+import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { tell } from '../../story/telling';
+import { describeDisk } from '../story/stage/describe-card';
 import { type Decision, knownSentence } from './decision';
 import { actSentence, keyOf, type Line, type Row, withPlaces } from './written-run';
 
@@ -16,10 +18,10 @@ type Told = Pick<Line, 'says' | 'because'>;
 const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.decided.${id}`, values });
 
 /** Three moments of a run: before the deciding step, that step, and when the first process knows the outcome. */
-export function decidedRows(entry: ProtocolEntry, trace: AnyTrace, decision: Decision): readonly Row[] {
+export function decidedRows(entry: ProtocolEntry, trace: AnyTrace, decision: Decision, t: Translate): readonly Row[] {
   const { step, known, other } = decision;
   const before = other === null ? said('always') : said('before', { outcome: other.outcome });
-  const deciding = stepTold(entry, trace, decision);
+  const deciding = stepTold(entry, trace, decision, t);
   const lines: readonly Line[] = [
     { step: step - 1, kind: 'news', says: before, because: null },
     ...(deciding === null ? [] : [{ step, kind: 'act', ...deciding } as const]),
@@ -29,7 +31,7 @@ export function decidedRows(entry: ProtocolEntry, trace: AnyTrace, decision: Dec
 }
 
 /** The deciding step in plain words. The narration of an act says “you”, but the checker may have made this run. */
-function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Decision): Told | null {
+function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Decision, t: Translate): Told | null {
   const done = at(trace.steps, step);
   if (done === undefined) return null;
   const alone = (says?: Sentence | null): Told | null => (says ? { says, because: null } : null);
@@ -40,7 +42,22 @@ function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Deci
   // The story is plainer, but it can tell a result instead of the event: “x is chosen.”
   const told = toArray(tell(trace, entry.story).scenes).find((scene) => scene.step === step)?.claim;
   if (told?.says.values.name === nameIn(trace, occurrence.process)) return { says: told.says, because: told.because };
-  return alone(entry.portrait.narrate(trace, done)[0]);
+  const saved =
+    occurrence.type === 'event' && occurrence.event.kind === 'synced'
+      ? savedIn(entry, trace, step, occurrence.process, t)
+      : null;
+  return alone(saved ?? entry.portrait.narrate(trace, done)[0]);
+}
+
+/** What a disk has besides its log, if this step has changed that. For example, an epoch. */
+function savedIn({ story }: ProtocolEntry, trace: AnyTrace, step: number, actor: ProcessId, t: Translate) {
+  const [before = [], after = []] = [step - 1, step].map((when) => {
+    const world = worldAt(trace, when);
+    const process = processOf(world, actor);
+    return process && describeDisk({ ...story.place(process, world), cells: [] }, t);
+  });
+  const parts = after.filter((part) => !before.includes(part));
+  return parts.length === 0 ? null : said('saved', { name: nameIn(trace, actor), parts });
 }
 
 /** The entry that reaches the disk of a process in this step, and who has it by then. Null if none does. */

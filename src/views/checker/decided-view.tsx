@@ -1,6 +1,9 @@
-import { type JSX, useMemo, useState } from 'react';
+import { type JSX, type ReactNode, useMemo, useState } from 'react';
+import type { Decided } from '../../checker/decided';
 import { usualRun } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
+import { at } from '../../kernel/vector';
+import { nameIn } from '../../kernel/world';
 import { limitsSentence } from '../../player/check-words';
 import { canBeDecided, checkDialogs } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
@@ -8,15 +11,44 @@ import { currentTrace } from '../../player/selectors';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { useProtocolName } from '../story/talk/protocol-name';
+import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
 import { assumptionsOf, type Decision, onlySentence, useDeciding, useDecision } from './decision';
+import type { FoundRun } from './found-run';
 import { type Checker, longPatience } from './job';
 import { reachOf, type Subject, subjectOf } from './plan';
+import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
 import { usePlay } from './use-play';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
+  const t = useWords();
+  const own = usePlayer(({ entry }) => entry.protocol.id);
+  const [chosen, choose] = useState(own);
+  const other = chosen === own ? null : subjectOf(checker, chosen);
+  const { entries: all } = checker.registry;
+  const entries = all.filter(({ protocol: { id } }) => id === own || subjectOf(checker, id)?.model.stake);
+  return (
+    <>
+      <div className="checker-head">
+        <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
+        <ProtocolChoice {...{ entries, chosen, choose }} isList />
+      </div>
+      <p className="checker-reason">{t('check.about.decided')}</p>
+      {other === null ? (
+        <ThisRun checker={checker} />
+      ) : (
+        <section className="checker-answer" data-state="elsewhere" data-testid="check-answer">
+          <h2>{t('check.decided.elsewhere')}</h2>
+          <Example subject={other} checker={checker} />
+        </section>
+      )}
+    </>
+  );
+}
+
+function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const trace = usePlayer(currentTrace);
   const { name } = useProtocolName();
@@ -30,33 +62,63 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
   const asked = known === null && obstacle === null ? trace : null;
   const { failure, count: seen } = useDeciding(checker.start, asked, longPatience);
   const state = obstacle ?? known?.type ?? 'running';
+  const shown = (): ReactNode => {
+    if (subject !== null && known?.type === 'decided')
+      return <Moment decision={known} {...{ subject, trace, checker }} />;
+    if (subject !== null && known?.type === 'split') return <Split split={known} {...{ subject, trace, checker }} />;
+    if (failure !== null)
+      return (
+        <>
+          <h2>{t('check.failure')}</h2>
+          <p>{failure || t('check.failure.load')}</p>
+        </>
+      );
+    return (
+      <>
+        <h2>
+          {t(state === 'noModel' || state === 'running' ? `check.${state}` : `check.decided.${state}`, { count, name })}
+        </h2>
+        <p>{t(state === 'noModel' ? 'check.noModel.why' : `check.decided.${state}.why`, longPatience)}</p>
+        {state !== 'running' && subject?.model.stake && <Example {...{ subject, checker }} />}
+        {state === 'running' && seen > 0 && <p>{t('check.decided.soFar', { count: seen })}</p>}
+      </>
+    );
+  };
+  return (
+    <section className="checker-answer" data-state={state} data-testid="check-answer">
+      {shown()}
+    </section>
+  );
+}
+
+/** No moment has decided this run, because its processes could still disagree. */
+function Split({
+  split: { by, outcome, other },
+  subject: { entry },
+  trace,
+  checker,
+}: Omit<MomentProps, 'decision'> & { readonly split: Extract<Decided, { readonly type: 'split' }> }): JSX.Element {
+  const t = useWords();
   return (
     <>
-      <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
-      <p className="checker-reason">
-        <strong>{t('check.decided.run', { name })}</strong> {t('check.about.decided')}
-      </p>
-      <section className="checker-answer" data-state={state} data-testid="check-answer">
-        {subject !== null && known?.type === 'decided' ? (
-          <Moment decision={known} {...{ subject, trace, checker }} />
-        ) : failure === null ? (
-          <>
-            <h2>
-              {t(state === 'noModel' || state === 'running' ? `check.${state}` : `check.decided.${state}`, { count })}
-            </h2>
-            <p>{t(state === 'noModel' ? 'check.noModel.why' : `check.decided.${state}.why`, longPatience)}</p>
-            {state !== 'running' && subject?.model.stake && <Example {...{ subject, checker }} />}
-            {state === 'running' && seen > 0 && <p>{t('check.decided.soFar', { count: seen })}</p>}
-          </>
-        ) : (
-          <>
-            <h2>{t('check.failure')}</h2>
-            <p>{failure || t('check.failure.load')}</p>
-          </>
-        )}
-      </section>
+      <h2>{t('check.decided.split')}</h2>
+      <p>{t('check.decided.split.why', { name: nameIn(trace, by), outcome })}</p>
+      <footer>
+        <Otherwise {...{ entry, checker }} run={other.run} />
+      </footer>
     </>
   );
+}
+
+function Otherwise({
+  entry,
+  run,
+  checker,
+}: Pick<Subject, 'entry'> & Pick<MomentProps, 'checker'> & { readonly run: FoundRun['run'] | null }): ReactNode {
+  const t = useWords();
+  const play = usePlay(checker);
+  const id = 'check.decided.otherwise';
+  return run && <Link id={id} act={() => play({ entry, run, goal: {} }, t(id), 'alone')} />;
 }
 
 /** Opens a run that has an outcome, and asks again. */
@@ -99,11 +161,10 @@ interface MomentProps {
 function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const play = usePlay(checker);
   const { entry, model } = subject;
   const { step, other, bounds } = decision;
-  const rows = useMemo(() => decidedRows(entry, trace, decision), [entry, trace, decision]);
-  const run = other?.run;
+  const rows = useMemo(() => decidedRows(entry, trace, decision, t), [entry, trace, decision, t]);
+  const asked = at(trace.head.world.requests, model.stake?.(trace)?.request ?? -1);
   const goThere = (): void => {
     player.getState().openDialog(null);
     player.getState().stopAt(instantOf(trace, step));
@@ -111,6 +172,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   return (
     <>
       <h2>{t(onlySentence(decision, trace))}</h2>
+      {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" />
       <small>{t('check.cards')}</small>
       <h3>{t('check.decided.bounds', { count: bounds.length })}</h3>
@@ -127,15 +189,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         </small>
       </p>
       <footer>
-        {run && (
-          <button
-            type="button"
-            className="checker-link"
-            onClick={() => play({ entry, run, goal: {} }, t('check.decided.otherwise'), 'alone')}
-          >
-            {t('check.decided.otherwise')}
-          </button>
-        )}
+        <Otherwise {...{ entry, checker }} run={other?.run ?? null} />
         <button type="button" className="checker-primary" onClick={goThere}>
           {t('check.decided.go')}
         </button>

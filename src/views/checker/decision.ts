@@ -85,9 +85,10 @@ export function assumptionsOf({ bounds, step }: Decision, trace: AnyTrace, model
   const all = [
     ...bounds.map((each) => (each.detours === 0 ? said('oneOrder') : orderSentence(each))),
     ...bounds.map((each) => timersSentence({ model, bounds: each })),
-    ...(stake?.triesOutage ? [said('outage')] : []),
+    ...(stake?.outage ? [said('outage')] : []),
     ...(stake?.requests?.length ? [said('rival')] : []),
     ...(hasCutLink(worldAt(trace, step)) ? [said('cut')] : []),
+    ...(stake?.goesOn ? [] : [said('untilKnown')]),
     said('beyond'),
   ];
   return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];

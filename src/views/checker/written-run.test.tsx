@@ -163,13 +163,16 @@ describe('the moments of a decision', () => {
     .slice(0, known)
     .filter(({ occurrence }) => occurrence.type === 'event' && occurrence.event.kind === 'synced')
     .at(-2)?.index;
-  const rows = decidedRows(subject.entry, trace, { outcome, by, step, known, other: { outcome: 'lost' } } as never);
+  const rows = decidedRows(subject.entry, trace, { outcome, by, step, known, other: { outcome: 'lost' } } as never, t);
 
   it('name the write and the majority that has it', () =>
     expect(rows.map(({ says, because }) => [t(says), because && t(because)]).slice(0, 2)).toEqual([
       ['One step earlier, the write could still be lost.', null],
       ['S2 now has the write “x = 1” on its disk.', 'A majority has it on disk: S1, S2.'],
     ]));
+
+  it('are about a request that the page can name', () =>
+    expect(subject.model.stake?.(trace)?.request).toBe(toArray(trace.head.world.requests).at(-1)?.id));
 
   it('show a commit only where it is known', () =>
     expect(rows.at(-1)?.places.map(({ cells }) => cells.at(-1)?.committed)).toEqual([true, false, false]));

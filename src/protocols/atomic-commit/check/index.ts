@@ -39,19 +39,18 @@ const outcomesIn = ({ processes }: World<AtomicCommit>) =>
   processes.filter(isParticipant).flatMap((each) => decisionAt(placeOf(each)) ?? []);
 
 /** A process knows the outcome once it acts on it. Before that, a crash can still erase what it has written. */
+const knowersIn = ({ processes }: World<AtomicCommit>) =>
+  processes.filter(isRunning).flatMap((process) => {
+    const { context } = process.state;
+    const told = context.type === 'coordinator' && context.client === null ? context.decision : null;
+    const outcome = decisionAt(placeOf(process)) ?? told;
+    return outcome === null ? [] : [{ outcome, by: process.id }];
+  });
+
 const stake: Stake<AtomicCommit> = {
   bounds: [returns, { losses: 1 }],
   hasBegun: ({ processes }) => processes.some((each) => isRunning(each) && each.state.context.tx !== null),
-  knownIn({ processes }) {
-    for (const process of processes) {
-      if (!isRunning(process)) continue;
-      const { context } = process.state;
-      const told = context.type === 'coordinator' && context.client === null ? context.decision : null;
-      const outcome = decisionAt(placeOf(process)) ?? told;
-      if (outcome !== null) return { outcome, by: process.id };
-    }
-    return null;
-  },
+  knownIn: (world) => knowersIn(world)[0] ?? null,
 };
 
 const family: Omit<Commit, 'protocol' | 'trials'> = {
@@ -138,6 +137,12 @@ const totalFailure: Plan<AtomicCommit>['opening'] = [
 const threePhase: Commit = {
   ...family,
   protocol: threePhaseCommit,
+  // After a partition, and in the book's variant even after a crash, a timer can decide against the others.
+  stake: ({ setup }) => ({
+    ...stake,
+    allKnownIn: (world) => knowersIn(world).map(({ outcome }) => outcome),
+    goesOn: setup.config.variant !== 'skeen',
+  }),
   withRules,
   trials: {
     'prepared-before-yes': { fields: skeen, bounds: returns },

@@ -63,6 +63,7 @@ function stake(trace: Trace<MultiPaxos>): Stake<MultiPaxos> | null {
   return {
     bounds: stakeFaults({ ballots: next - ballot }),
     requests: [{ to: heir ?? null, request: { type: 'propose', value: rivalValue(trace) } }],
+    request,
     hasBegun: (world) => votesIn(world).some(({ vote }) => vote?.request === request),
     knownIn(world) {
       const knowing = votesIn(world).find(({ vote }) => vote?.chosen);

@@ -97,9 +97,13 @@ function stake<P extends Paxos>(trace: Trace<P>): Stake<P> {
   // The proposers own the classic ballots in turn. An idle one needs less than a whole turn to get ahead.
   const growth = { ballots: config.proposers.length - (idle === undefined || config.quorums.type === 'fast' ? 0 : 1) };
   const hasRival = config.proposers.length > 1;
+  // With a leader, the idle proposer can be that leader, and already have the value. So each proposer is tried.
+  const rival = config.main === null ? (idle ?? [...busy].at(-1) ?? null) : null;
   return {
     bounds: hasRival ? stakeFaults(growth) : [{ growth }],
-    requests: hasRival ? [proposal(idle ?? [...busy].at(-1) ?? null, rivalValue(trace))] : [],
+    // A rival that already wants a value must crash too, to forget it. A leader that returns takes a whole turn of ballots.
+    ...(hasRival && (idle === undefined || config.main !== null) && { outage: { ballots: config.proposers.length } }),
+    requests: hasRival ? [proposal(rival, rivalValue(trace))] : [],
     hasBegun: ({ requests }) => requests.length > (asked[0]?.id ?? Number.POSITIVE_INFINITY),
     knownIn({ processes }) {
       for (const { id: by, state } of processes.filter(isRunning))

@@ -27,6 +27,12 @@ it('decides a value when a quorum has it on disk, although the rival of the run 
   expect(outcomes).toEqual(['x', 'z']);
 });
 
+it('does not decide a value when only the leader has it, because the proposer that sent it can come with another', () => {
+  const setup = 'protocol: paxos\nlearners: 0\nconfig: {main: P1, ahead: on}';
+  const commands = ['run settled', 'P2 propose x', 'run settled'];
+  expect(outcomesOf<Paxos>(setup, commands, ({ accepted }) => accepted !== null)).toEqual(['x', 'y']);
+});
+
 it('decides the last command of Multi-Paxos when a quorum has it on disk', () => {
   const commands = ['timer S1 silence in 0ms', 'run settled', 'S1 propose a', 'run until request 1 ok'];
   const outcomes = outcomesOf<MultiPaxos>('protocol: multi-paxos', commands, ({ slots }) => voteIn(slots, 1) !== null);

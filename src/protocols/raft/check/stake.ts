@@ -13,6 +13,7 @@ export function stake(trace: Trace<Raft>): Stake<Raft> | null {
   if (entry === undefined) return null;
   return {
     bounds: stakeFaults({ terms: 1, heartbeats: 0 }),
+    request: entry.request,
     hasBegun: ({ processes }) =>
       processes.filter(isRunning).some(({ state }) => termAt(state.context.stable.log, entry.index) === entry.term),
     knownIn({ processes }) {
@@ -25,10 +26,14 @@ export function stake(trace: Trace<Raft>): Stake<Raft> | null {
   };
 }
 
-const lastWrite = ({ head: { world }, steps }: Trace<Raft>): Position | undefined =>
+const lastWrite = ({ head: { world }, steps }: Trace<Raft>): (Position & { readonly request: number }) | undefined =>
   toArray(world.requests)
-    .flatMap(({ request, step }) => (isWrite(request) ? (at(steps, step)?.effects ?? []) : []))
-    .flatMap((effect) => (effect.type === 'persist' ? [lastPosition(effect.stable.log)] : []))
+    .filter(({ request }) => isWrite(request))
+    .flatMap(({ id: request, step }) =>
+      (at(steps, step)?.effects ?? []).flatMap((effect) =>
+        effect.type === 'persist' ? [{ ...lastPosition(effect.stable.log), request }] : [],
+      ),
+    )
     .at(-1);
 
 /** What a server knows from its committed entries. The terms in a log never decrease, so a newer entry before this one ends it too. */

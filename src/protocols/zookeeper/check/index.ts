@@ -34,13 +34,14 @@ function stake({ head, steps }: Trace<ZooKeeper>): Stake<ZooKeeper> | null {
     .flatMap(({ effects }) => effects)
     .flatMap((effect) => (effect.type === 'persist' ? toArray(effect.stable.history) : []));
   const txn = asked && written.find(isOwn);
-  if (txn === undefined) return null;
+  if (asked === undefined || txn === undefined) return null;
   const positionIn = ({ stable }: ServerContext): number =>
     toArray(stable.history).findIndex((each) => each.zxid === txn.zxid && isOwn(each));
   return {
     // The leader is cut off, and a follower crashes while it writes. The others need it back for a majority.
     bounds: [{ crashes: 1, restarts: 1, cuts: 1, detours: 0, growth: { elections: 1 } }],
-    triesOutage: true,
+    outage: { elections: 1 },
+    request: asked.id,
     hasBegun: ({ processes }) => processes.some((each) => isRunning(each) && positionIn(each.state.context) !== -1),
     knownIn({ processes }) {
       for (const { id: by, state } of processes.filter(isRunning)) {
