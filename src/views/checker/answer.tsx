@@ -16,7 +16,7 @@ import type { Checker } from './job';
 import type { Planned } from './plan';
 import { harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
-import { toPlay, usePlay } from './use-play';
+import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
 import { dangerText, foundName, invariantText, ownText } from './words';
 import type { Row } from './written-run';
@@ -171,8 +171,10 @@ function Found({
   const play = usePlay(checker);
   const { entry, question } = plan;
   const { run, what } = finding;
-  const danger = run === null ? '' : dangerText({ entry, run }, t);
-  const count = run?.setup.rulesOff.length ?? 0;
+  const off = plan.setup?.rulesOff ?? [];
+  const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
+  const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
+  const count = isBlamed ? off.length : 0;
   return (
     <>
       <p>
@@ -180,8 +182,9 @@ function Found({
           t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
         {ownText(`${entry.portrait.catalogue}.check.counts.${question?.goal}`, t)}{' '}
         {danger !== '' && t('check.danger', { danger })}
+        {run !== null && off.length > 0 && !isBlamed && t('check.blameless')}
       </p>
-      {meaningSentences(question?.goal ?? null, plan.setup?.rulesOff ?? []).map((meaning) => (
+      {meaningSentences(question?.goal ?? null, off).map((meaning) => (
         <p key={meaning.id}>{t(meaning)}</p>
       ))}
       <h3>

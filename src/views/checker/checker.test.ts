@@ -90,8 +90,8 @@ describe('the plan of a question', () => {
 
   it('asks about a goal in another protocol only if the current one lacks it', () => {
     const { own } = clusterOf('raft', {}).inquiry;
-    expect(inquiryAbout('stale-read', own, models)).toMatchObject({ protocol: 'raft', own });
-    expect(inquiryAbout('blocked', own, models)).toMatchObject({ protocol: 'two-phase-commit', own: null });
+    expect(inquiryAbout('stale-read', own, models, 'paxos')).toMatchObject({ protocol: 'raft', own });
+    expect(inquiryAbout('blocked', own, models, 'raft')).toMatchObject({ protocol: 'two-phase-commit', own: null });
   });
 
   it.each(languages)('has a text in %s for each goal, counter, size and reason', (language) => {

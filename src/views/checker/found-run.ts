@@ -35,6 +35,8 @@ export interface FoundRun {
   readonly crux?: Crux | null;
 }
 
+export const foundId = 'found';
+
 export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: string, summary = ''): ScenarioSource {
   const last = run.acts.at(-1);
   // The story says more about the answer to a request than a note could.
@@ -42,7 +44,7 @@ export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: 
   const notes = answer === undefined || isTold ? crux?.notes : [{ step: run.steps - 1, text: answer }];
   const cut = cutPlain({ file: 'found', text: foundText(entry, run, title, goal, notes) });
   assert(cut.ok, 'the page can read the scenario of a finding');
-  return { id: 'found', parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };
+  return { id: foundId, parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };
 }
 
 interface TwinTexts {

@@ -10,6 +10,7 @@ import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
 import { BoundsText, Link } from './bounds-text';
 import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { foundId } from './found-run';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
 import { inquiryAbout, modelsWith, planned, subjectOf, whyNot } from './plan';
@@ -44,8 +45,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const plan = useMemo(() => subject && planned(subject, inquiry), [subject, inquiry]);
   const change = (changes: Partial<Inquiry>): void => setInquiry({ ...inquiry, ...changes });
   const having = modelsWith(goal, checker.models);
-  const choose = (id: string): void =>
-    setInquiry(inquiryAbout(goal, currentTrace(player.getState()).setup, having, id));
+  const choose = (id: string): void => setInquiry(inquiryAbout(goal, usersCluster(player.getState()), having, id));
   const sought = plan?.question?.goal ?? goal;
   const isAboutRule = rule !== null && goal === null;
   const reason = subject && whyNot(subject.model, rule);
@@ -135,8 +135,15 @@ function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerStat
   const last = lastInquiry.getState();
   if (last?.dialog === dialog && last.scenarios.includes(state.scenario)) return last.inquiry;
   const own = currentTrace(state).setup;
+  if (dialog === checkDialogs.rule) return { protocol: own.protocol, own, goal: null, rule: own.rulesOff[0] ?? null };
   const goal = models.flatMap(({ goals }) => goals).find(({ id }) => goalDialog(id) === dialog);
-  const chosen = dialog === checkDialogs.rule ? own.protocol : chosenProtocol(state);
-  if (goal !== undefined || chosen !== own.protocol) return inquiryAbout(goal?.id ?? null, own, models, chosen);
-  return { protocol: own.protocol, own, goal: null, rule: (dialog === checkDialogs.rule && own.rulesOff[0]) || null };
+  const chosen = chosenProtocol(state);
+  // Without a model, the page explains why it cannot check the user's cluster.
+  if (goal === undefined && chosen === own.protocol)
+    return { protocol: chosen, own: usersCluster(state), goal: null, rule: null };
+  return inquiryAbout(goal?.id ?? null, usersCluster(state), models, chosen);
 }
+
+/** Null in a run that the checker has opened. Its missing rule must not creep into the next question. */
+const usersCluster = (state: PlayerState): Inquiry['own'] =>
+  state.scenario.id === foundId ? null : currentTrace(state).setup;

@@ -28,10 +28,15 @@ export const modelsWith = (goal: string | null, models: readonly Model[]): reado
   models.filter(({ goals }) => goal === null || goals.some(({ id }) => id === goal));
 
 /** Asks about a goal in the chosen protocol. If that lacks the goal, it takes the user's, or else the first that has it. */
-export function inquiryAbout(goal: string | null, own: Setup<Any>, models: readonly Model[], chosen?: string): Inquiry {
+export function inquiryAbout(
+  goal: string | null,
+  own: Setup<Any> | null,
+  models: readonly Model[],
+  chosen: string,
+): Inquiry {
   const having = modelsWith(goal, models).map(({ protocol }) => protocol.id);
-  const protocol = [chosen, own.protocol, ...having].find((id) => having.some((each) => each === id)) ?? own.protocol;
-  return { protocol, own: protocol === own.protocol ? own : null, goal, rule: null };
+  const protocol = [chosen, own?.protocol, ...having].find((id) => having.some((each) => each === id)) ?? chosen;
+  return { protocol, own: protocol === own?.protocol ? own : null, goal, rule: null };
 }
 
 /** The id of the text that says why the checker cannot show what this rule is for. */

@@ -1,6 +1,7 @@
 import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
+import { repeat } from '../../kernel/run';
 import { startOfStory } from '../../player/beginning';
 import { rulesText } from '../../player/check-words';
 import { lastInquiry } from '../../player/checking';
@@ -20,12 +21,16 @@ import { dangerText, foundName, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
 
+/** Whether a rule that is off is to blame. A run that reaches a goal and breaks no property may need no missing rule. */
+export const blamesRule = ({ entry, isRule }: Planned, run: FoundRun['run']): boolean =>
+  run.setup.rulesOff.length > 0 && (isRule || repeat(entry.protocol, run).violations.length > 0);
+
 /** The run of a finding, and its title. */
 export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Translate): readonly [FoundRun, string] {
   const goal = plan.model.goals.find(({ id }) => id === plan.question?.goal) ?? null;
   const found = { entry: plan.entry, run, goal };
   const name = foundName(plan, what, t);
-  if (run.setup.rulesOff.length > 0) return [{ ...found, crux: cruxOf(plan, run, t) }, rulesTitle(found, 'without', t)];
+  if (blamesRule(plan, run)) return [{ ...found, crux: cruxOf(plan, run, t) }, rulesTitle(found, 'without', t)];
   return goal === null ? [found, t('check.run.broken', { name })] : [{ ...found, answer: name }, name];
 }
 
@@ -35,7 +40,7 @@ export function usePlay(workshop: Workshop): Play {
   const player = usePlayerStore();
   return (found, title, company) => {
     const count = found.run.setup.rulesOff.length;
-    const source = scenarioOf(found, title, dangerText(found, t));
+    const source = scenarioOf(found, title, found.answer === undefined ? dangerText(found, t) : '');
     endLockStep();
     player.getState().setWorkbench(false);
     player.getState().open(source);

@@ -16,6 +16,7 @@ import { cruxOf } from './missing-rule';
 import { planned, subjectOf } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
+import { toPlay } from './use-play';
 import type { Row } from './written-run';
 
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
@@ -176,4 +177,13 @@ describe('the moments of a decision', () => {
 
   it('show a commit only where it is known', () =>
     expect(rows.at(-1)?.places.map(({ cells }) => cells.at(-1)?.committed)).toEqual([true, false, false]));
+});
+
+it('does not blame a missing rule for a stale read that breaks no property', () => {
+  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, 'zookeeper');
+  const plan =
+    subject && planned(subject, { protocol: 'zookeeper', own: null, goal: 'stale-read', rule: 'log-before-ack' });
+  const finding = plan?.question && finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
+  assert(plan !== null && finding?.type === 'found' && finding.run !== null, 'a read can be stale');
+  expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses a write that was already confirmed.');
 });

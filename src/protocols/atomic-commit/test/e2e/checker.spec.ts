@@ -74,3 +74,17 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page).toHaveTitle(/otherwise/);
   await expect(page.getByText('decided: commit')).toHaveCount(0);
 });
+
+test('the missing rule of a counterexample is on again in the next question', async ({ page }) => {
+  await page.goto('/#scenario=main-two-phase');
+  await expect(page.getByTestId('story')).toContainText('Two-phase commit');
+  await page.keyboard.press('/');
+  await page.getByTestId('find').fill('What is each rule for?');
+  await page.getByTestId('find-overview-check-rules').click();
+  await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
+  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Back to the checker' }).click();
+  await page.getByRole('button', { name: 'Questions' }).click();
+  await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
+  await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
+});
