@@ -291,3 +291,14 @@ describe('the page', () => {
     expect(of(1).playhead).toBe(there);
   });
 });
+
+it.each(['play', 'togglePlay', 'stepForward', 'stepBack', 'nextScene', 'previousScene'] as const)(
+  'two runs that were paused apart move on together with %s',
+  (move) => {
+    pair()?.stopApart(instant(10_000), instant(30_000));
+    expect([of(0).playhead, of(1).playhead]).toEqual([10_000, 30_000]);
+    of(1)[move]();
+    expectTogether();
+    expect(of(0).playhead).not.toBeGreaterThan(move.endsWith('Scene') ? 400_000 : 20_000);
+  },
+);

@@ -1,4 +1,5 @@
 import type { Instant } from '../kernel/ids';
+import { placeAt } from './advance';
 import type { Player } from './contract';
 import { storeOver } from './first-player';
 import { jointReading } from './joint-reading';
@@ -8,7 +9,7 @@ import { firstRun, type PlayerStore, switchTo } from './player';
 import { currentTrace } from './selectors';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { toldRun } from './told-run';
-import { createTransports, hasEnded } from './transport';
+import { createTransports, hasEnded, moved } from './transport';
 
 let release = (): void => undefined;
 
@@ -39,7 +40,17 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
   first.getState().pause();
   const alone = runs.map((run) => run.getState());
   const scenes = scenesOfAll(runs);
-  for (const [i, run] of runs.entries()) run.setState({ ...joint[i], ...scenes });
+  const { stopAt, seek } = joint[0] ?? first.getState();
+  const rejoin = (): void => {
+    const { playhead } = first.getState();
+    if (second.getState().playhead !== playhead) seek(playhead);
+  };
+  for (const [i, run] of runs.entries()) run.setState(eachAfter(rejoin, { ...joint[i], ...scenes }));
+  const stopApart = (ours: Instant, theirs: Instant): void => {
+    stopAt(ours);
+    const state = second.getState();
+    moving(() => second.setState(moved(state, placeAt(currentTrace(state), theirs))));
+  };
   const follow = (side: Side) => (state: Player, before: Player) => {
     if (movements > 0) return;
     const other = runs[otherSide(side)];
@@ -63,7 +74,17 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
   };
   shareLooks(first.getState(), null, second);
   second.getState().seek(first.getState().playhead);
-  lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, end: endLockStep } });
+  lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, stopApart, end: endLockStep } });
+}
+
+/** The same actions, but `first` comes before each one that starts from where the runs are. */
+function eachAfter(first: () => void, actions: Partial<Player>): Partial<Player> {
+  const names = ['play', 'togglePlay', 'stepForward', 'stepBack', 'nextScene', 'previousScene'] as const;
+  const after = (name: (typeof names)[number]) => (): void => {
+    first();
+    actions[name]?.();
+  };
+  return { ...actions, ...Object.fromEntries(names.map((name) => [name, after(name)])) };
 }
 
 /** Moves both runs to the next or previous sentence of either, so that the reader misses none. */

@@ -16,7 +16,7 @@ export interface Offer {
   readonly after: Instant;
 }
 
-/** Two runs next to each other. They are always at the same instant. */
+/** Two runs next to each other. They move together, at the same instant. */
 export interface Pair {
   readonly runs: readonly [PlayerStore, PlayerStore];
   /** The current run. The inspector, the lists and the keys use it. */
@@ -26,6 +26,8 @@ export interface Pair {
   readonly isMirrored: boolean;
   /** When a process of the first run needed a rule that only the second has. The rule can shift the timing long before that. */
   readonly crux?: { readonly at: Instant; readonly process: ProcessId };
+  /** Pauses each run at an instant of its own. The next move brings the second run back to the first. */
+  stopApart(first: Instant, second: Instant): void;
   /** Shows only the first run again. */
   end(): void;
 }

@@ -167,10 +167,15 @@ describe('a run with an alarm next to one without', () => {
   it('has a verdict at the missing rule and from the alarm on, with a link to the other moment', () =>
     expect(verdictsOf(false)).toEqual([
       null,
-      ['By now run 1 has skipped the rule. Run 2 gets there later.', 6],
+      ['By now run 1 has skipped the rule. Run 2 gets there later.', 'rule'],
       ['Only run 1 has gone wrong.', undefined],
       ['Only run 1 went wrong, earlier.', 9],
     ]));
+
+  it('says so if each run is shown at its own step', () => {
+    const rule = { crux: instant(5), obeyed: instant(6), isLagging: false };
+    expect(verdictAt([instant(5), instant(6)], null, rule)?.says.id).toBe('lock-step.apart');
+  });
 
   it('says that the same faults come later in the run with the rule, unless there is more to say', () =>
     expect(verdictsOf(true)).toEqual([

@@ -2,6 +2,7 @@ import { Fragment, type JSX } from 'react';
 import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
+import { type Instant, instant } from '../../kernel/ids';
 import { isDown, type Place } from '../../kernel/story';
 import { isBroken } from '../../player/advance';
 import { sentenceOfAct } from '../../player/command-text';
@@ -28,7 +29,11 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   const player = usePlayerStore();
   // An embedded page has texts as on a projector.
   const hasControls = useStoryMeasures().kind !== 'projector';
-  const { now, networks, isOnlyFlights, parting, verdict, acts } = useDifferences(pair);
+  const { now, networks, isOnlyFlights, parting, obeyed, verdict, acts } = useDifferences(pair);
+  const goTo = (to: Instant | 'rule'): void => {
+    if (to !== 'rule') player.getState().stopAt(to);
+    else if (pair.crux !== undefined) pair.stopApart(pair.crux.at, instant(Math.max(pair.crux.at, obeyed ?? 0)));
+  };
   // An act in only one run is a difference too, even if no process shows it yet.
   const isActed = now?.length === 0 && isSameNetwork(networks) && acts.some(({ length }) => length > 0);
   const text = now && (isOnlyFlights ? t('lock-step.messages') : differenceText(now, t, networks, !hasControls));
@@ -38,7 +43,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       {pair.offer !== null ? (
         <OfferText offer={pair.offer} />
       ) : verdict !== null ? (
-        <VerdictText {...verdict} />
+        <VerdictText {...verdict} goTo={goTo} />
       ) : (
         <p data-testid="differences" data-count={now?.length}>
           {isActed ? null : text}{' '}
@@ -59,7 +64,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
           type="button"
           className="pair-parting"
           data-testid="parting"
-          onClick={() => player.getState().stopAt(pair.crux?.at ?? parting)}
+          onClick={() => goTo(pair.crux === undefined ? parting : 'rule')}
         >
           {t(pair.crux === undefined ? 'lock-step.parting' : 'lock-step.crux')}
         </button>
@@ -143,14 +148,13 @@ function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null 
   );
 }
 
-function VerdictText({ says, link }: Verdict): JSX.Element {
+function VerdictText({ says, link, goTo }: Verdict & { goTo(to: Instant | 'rule'): void }): JSX.Element {
   const t = useWords();
-  const stopAt = usePlayer((state) => state.stopAt);
   return (
     <p data-testid="verdict">
       {t(says)}{' '}
       {link === null ? null : (
-        <button type="button" onClick={() => stopAt(link.to)}>
+        <button type="button" onClick={() => goTo(link.to)}>
           {t(link.text)}
         </button>
       )}

@@ -38,6 +38,8 @@ export function useDifferences(pair: Pair): {
   /** Whether only the messages in flight differ. */
   readonly isOnlyFlights: boolean;
   readonly parting: Instant | null;
+  /** When the second run obeys the rule that the first lacks. */
+  readonly obeyed: Instant | undefined;
   /** What says more than the differences at this moment. */
   readonly verdict: Verdict | null;
   /** The acts that only one of the runs has had. */
@@ -74,13 +76,13 @@ export function useDifferences(pair: Pair): {
   // Before the missing rule, and until an act reaches run 2, the runs differ only in their timing.
   const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lagsBehind(done);
   const verdict = hasVerdict ? verdictAt([here, there], alarm, { crux, obeyed, isLagging }) : null;
-  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, verdict, acts };
+  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, obeyed, verdict, acts };
 }
 
 export interface Verdict {
   readonly says: Sentence;
-  /** Another moment that belongs to this one. */
-  readonly link: { readonly text: string; readonly to: Instant } | null;
+  /** Another moment that belongs to this one. `rule` shows each run at its own step with or without the rule. */
+  readonly link: { readonly text: string; readonly to: Instant | 'rule' } | null;
 }
 
 /** What is known of two runs that differ only in a rule. */
@@ -97,10 +99,11 @@ export function verdictAt(instants: Two<Instant>, alarm: Alarm | null, rule: Abo
   const now = instants[alarm?.side ?? 0] ?? 0;
   if (alarm === null || now < alarm.at) {
     if (instants[0] !== crux) return isLagging ? { says: { id: 'lock-step.lagging', values: {} }, link: null } : null;
+    if (instants[1] === obeyed && obeyed > crux) return { says: { id: 'lock-step.apart', values: {} }, link: null };
     const isLater = obeyed !== undefined && obeyed > instants[1];
     return {
       says: { id: 'lock-step.atCrux', values: { isLater } },
-      link: isLater ? { text: 'lock-step.obeyed', to: obeyed } : null,
+      link: isLater ? { text: 'lock-step.obeyed', to: 'rule' } : null,
     };
   }
   // The claim of the alarm then stands above a later picture.
