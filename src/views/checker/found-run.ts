@@ -52,13 +52,15 @@ interface TwinTexts {
   readonly summary?: string;
   /** The note at the step in which the process of the crux obeys the rule. */
   obeys?(name: string): string;
+  /** The notes that follow it, in the run with the rule. */
+  after?(twin: AnyTrace, obeyed: Pick<Crux, 'step' | 'process'>): readonly StepNote[];
 }
 
 /** The same acts with all rules on. */
 export function withRulesOn(
   found: FoundRun,
   { parts }: ScenarioSource,
-  { title, summary, obeys }: TwinTexts,
+  { title, summary, obeys, after }: TwinTexts,
 ): ScenarioSource {
   const { entry, run } = found;
   // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
@@ -76,7 +78,15 @@ export function withRulesOn(
   const whole = foresee(opened.trace, entry);
   const same = found.crux?.notes.length ? sameStepIn(whole, trace, found.crux.step) : undefined;
   const noted =
-    obeys && same ? withNote(opened.trace, whole, entry, { step: same.step, text: obeys(same.name) }) : null;
+    obeys && same
+      ? withNotes(
+          opened.trace,
+          whole,
+          entry,
+          { step: same.step, text: obeys(nameIn(whole, same.process)) },
+          after?.(whole, same),
+        )
+      : null;
   // The summary says that no property is broken.
   return sourceOf(noted ?? lines, whole.violations.length === 0 && summary ? { summary } : {});
 }
@@ -115,10 +125,16 @@ function withoutNewLosses(attempt: Attempt, trace: AnyTrace, open: Open): Attemp
 }
 
 /** The commands of a run with a note, which can be in its future `whole`. Null if the story tells that step, because it says more. */
-function withNote(trace: AnyTrace, whole: AnyTrace, entry: ProtocolEntry, note: StepNote): readonly string[] | null {
+function withNotes(
+  trace: AnyTrace,
+  whole: AnyTrace,
+  entry: ProtocolEntry,
+  note: StepNote,
+  later: readonly StepNote[] = [],
+): readonly string[] | null {
   if (toArray(tell(whole, entry.story).scenes).some(({ step }) => step === note.step)) return null;
   const longer = note.step < trace.steps.length ? trace : rewind(whole, note.step);
-  return writeActs(longer, entry, [], { milestones: false, notes: [note] });
+  return writeActs(longer, entry, [], { milestones: false, notes: [note, ...later] });
 }
 
 /** The step of `twin` that matches a step of `trace`: for example, the second RequestVote that S2 gets from S1. */
@@ -129,7 +145,7 @@ function sameStepIn(twin: AnyTrace, trace: AnyTrace, index: StepIndex) {
   const kind = kindOf(at(trace.steps, index));
   const alike = ({ steps }: AnyTrace) => toArray(steps).filter((step) => kindOf(step) === kind);
   const same = alike(twin)[alike(trace).findIndex((step) => step.index === index)];
-  return same?.occurrence.type === 'event' && { step: same.index, name: nameIn(twin, same.occurrence.process) };
+  return same?.occurrence.type === 'event' && { step: same.index, process: same.occurrence.process };
 }
 
 /** The messages that get lost before the last act. */

@@ -58,7 +58,24 @@ function lossAfter(missed: Missed, { entry }: Subject, trace: AnyTrace, t: Trans
   return crash && says && because ? [{ step: crash.step, text: `${t(says)} ${t(because)}` }] : [];
 }
 
-const crashAfter = ({ step, process }: Missed, { interventions }: AnyTrace) =>
+/** The crash that loses a write without the rule, in the run with the rule. Readers must see that it is the same crash. */
+export function keptAfter(
+  { entry, run, crux }: FoundRun,
+  twin: AnyTrace,
+  obeyed: Place,
+  t: Translate,
+): readonly StepNote[] {
+  const hasLost = crux?.notes.some(({ step }) =>
+    run.acts.some((done) => done.step === step && done.act.type === 'crash'),
+  );
+  const crash = hasLost ? crashAfter(obeyed, twin) : undefined;
+  const says = crash && !lostWrite(twin, crash) ? actSentence(entry, twin, crash) : null;
+  return crash && says ? [{ step: crash.step, text: `${t(says)} ${t('check.act.keptWrite')}` }] : [];
+}
+
+type Place = Pick<Missed, 'step' | 'process'>;
+
+const crashAfter = ({ step, process }: Place, { interventions }: AnyTrace) =>
   toArray(interventions).find(({ act, step: then }) => act.type === 'crash' && act.process === process && then > step);
 
 /**

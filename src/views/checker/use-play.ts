@@ -15,7 +15,7 @@ import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
-import { cruxOf } from './missing-rule';
+import { cruxOf, keptAfter } from './missing-rule';
 import type { Planned } from './plan';
 import { dangerText, foundName, rulesTitle } from './words';
 
@@ -58,6 +58,7 @@ export function usePlay(workshop: Workshop): Play {
         title: rulesTitle(found, 'with', t),
         summary: rulesTitle(found, 'saves', t),
         obeys: (name) => t('check.obeys', { name, rule: rulesText(found.entry, found.run.setup.rulesOff, t) }),
+        after: (whole, obeyed) => keptAfter(found, whole, obeyed, t),
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);

@@ -8,11 +8,13 @@ import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { repeat, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
+import { openScenario } from '../../player/opening';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { packages } from '../../protocols/packages';
 import { decidedRows } from './decided-rows';
-import { cruxOf } from './missing-rule';
+import { scenarioOf, withRulesOn } from './found-run';
+import { cruxOf, keptAfter } from './missing-rule';
 import { planned, subjectOf } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
@@ -186,4 +188,19 @@ it('does not blame a missing rule for a stale read that breaks no property', () 
   const finding = plan?.question && finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
   assert(plan !== null && finding?.type === 'found' && finding.run !== null, 'a read can be stale');
   expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses a write that was already confirmed.');
+});
+
+it('tells the same crash in the run with the rule, and that it loses nothing', () => {
+  const [plan, finding] = searched('raft', 'vote-on-disk');
+  assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
+  const [found, title] = toPlay(plan, finding.what, finding.run, t);
+  const twin = withRulesOn(found, scenarioOf(found, title), {
+    ...{ title, obeys: (name) => name },
+    after: (whole, obeyed) => keptAfter(found, whole, obeyed, t),
+  });
+  const opened = openScenario(twin, { entries });
+  expect(opened.ok && opened.notes.map(({ text }) => text.en)).toEqual([
+    'S2',
+    'S2 crashes just after it sends Vote. This time its last change is on its disk.',
+  ]);
 });
