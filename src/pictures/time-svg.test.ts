@@ -34,7 +34,7 @@ describe('a picture of the time line', () => {
 
   test('names each period in the language of the reader', () => {
     expect(drawn('light')).toContain('>epoch 2');
-    expect(drawn('light', 'zh-CN')).toContain('无法写入');
+    expect(drawn('light', 'zh-CN')).toContain('集群不可写');
   });
 
   test('has several rows for a long run, and one for a few steps', () => {
