@@ -8,10 +8,12 @@ import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { repeat, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
+import { foresee } from '../../player/foresee';
 import { openScenario } from '../../player/opening';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { packages } from '../../protocols/packages';
+import { tell } from '../../story/telling';
 import { decidedRows } from './decided-rows';
 import { scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, keptAfter } from './missing-rule';
@@ -188,6 +190,18 @@ it('does not blame a missing rule for a stale read that breaks no property', () 
   const finding = plan?.question && finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
   assert(plan !== null && finding?.type === 'found' && finding.run !== null, 'a read can be stale');
   expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses a write that was already confirmed.');
+});
+
+it('says that a promise has survived the crash in the run with the rule', () => {
+  const [plan, finding] = searched('paxos', 'promise-on-disk');
+  assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
+  const [found, title] = toPlay(plan, finding.what, finding.run, t);
+  const opened = openScenario(withRulesOn(found, scenarioOf(found, title), { title }), { entries });
+  assert(opened.ok, 'the page can play it');
+  const { scenes } = tell(foresee(opened.trace, plan.entry), plan.entry.story);
+  expect(toArray(scenes).map(({ claim }) => claim.because && t(claim.because))).toContain(
+    'It has promised ballot 2. That promise was on disk and survived the crash.',
+  );
 });
 
 it('tells the same crash in the run with the rule, and that it loses nothing', () => {

@@ -86,10 +86,23 @@ export function refusals(past: PaxosPast): readonly Claim[] {
       const acceptor = actorOf(step);
       const refusal = step.effects.find((effect) => effect.type === 'because' && effect.rule === 'refuses');
       if (acceptor !== null && refusal?.type === 'because' && refusal.facts.ballot === ballot)
-        return [claimOf('refuses', acceptor, { ...refusal.facts, name: nameIn(past, acceptor) })];
+        return [refusalBy(past, acceptor, step.index, refusal.facts)];
     }
     return [];
   });
+}
+
+/** If the acceptor has crashed since its promise, the news is that it still knows it. */
+function refusalBy(past: PaxosPast, acceptor: ProcessId, step: number, facts: Facts): Claim {
+  const hasSurvived = [...slice(past.interventions)].some(
+    ({ act, step: then }) =>
+      act.type === 'crash' &&
+      act.process === acceptor &&
+      then < step &&
+      processOf(worldAt(past, then), acceptor)?.disk.stable.promised === facts.promised,
+  );
+  const values = { ...facts, name: nameIn(past, acceptor) };
+  return claimOf('refuses', acceptor, values, hasSurvived ? { because: say('because.keptPromise', values) } : {});
 }
 
 export const opening = ({ setup }: PaxosPast): Claim =>
