@@ -14,6 +14,7 @@ import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { packages } from '../../protocols/packages';
 import { tell } from '../../story/telling';
+import { describeDisk } from '../story/stage/describe-card';
 import { decidedRows } from './decided-rows';
 import { scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, keptAfter } from './missing-rule';
@@ -64,6 +65,11 @@ describe('a run that is written out', () => {
 
   it('does not repeat older news at the step of the alarm', () =>
     expect(textsOf(rowsOf('raft', 'vote-on-disk')).at(-2)).toBe('news: S2 votes again in term 1, now for S3.'));
+
+  it('shows the vote that a crash loses while it is still being written', () => {
+    const missing = rowsOf('raft', 'vote-on-disk').find(({ kind }) => kind === 'missing');
+    expect(missing?.places.map((place) => describeDisk(place, t))[1]).toEqual(['term 0 → 1', 'voted → S1']);
+  });
 
   it('keeps a committed entry filled, even if the new leader lacks it', () =>
     expect(rowsOf('zookeeper', 'current-epoch-last').at(-1)?.places[1]?.cells.at(-1)).toMatchObject({

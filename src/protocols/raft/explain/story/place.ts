@@ -31,9 +31,12 @@ export function place(server: Server, world: World<Raft>): Place {
 function placeNow(server: Server, world: World<Raft>, overview: Overview, committed: number): Partial<Place> {
   const { term, votedFor } = server.disk.stable;
   // The page already speaks of the new term while the disk still writes it.
-  const next = stableOf(server).term;
+  const { term: next, votedFor: vote } = stableOf(server);
   const isWriting = next > term;
-  const voted = votedFor === null || isWriting ? [] : [say('kept.voted', { voted: nameIn(world, votedFor) })];
+  const isSaved = !isWriting && vote === votedFor;
+  // A crash can lose a vote that another server has counted. The vote of a candidate for itself would only flicker.
+  const isShown = vote !== null && (isSaved || vote !== server.id);
+  const voted = isShown ? [say('kept.voted', { voted: `${isSaved ? '' : '→ '}${nameIn(world, vote)}` })] : [];
   return {
     ...standing(server, world, overview),
     life: lifeOf(server),
