@@ -77,9 +77,10 @@ export function diskText(state: PlayerState, id: ProcessId, t: Translate): strin
     ...describeDisk({ kept, cells: [] }, t),
     ...(log.length === 0
       ? []
-      : [t('lock-step.log', { entries: log.slice(-mostCells), isCut: log.length > mostCells })]),
+      : [t('lock-step.log', { count: log.length, entries: log.slice(-mostCells), isCut: log.length > mostCells })]),
   ];
-  return t('lock-step.disk', { name: nameIn(currentTrace(state), id), parts, count: parts.length });
+  const isWriting = Boolean(process.disk.writing);
+  return t('lock-step.disk', { name: nameIn(currentTrace(state), id), isWriting, parts, count: parts.length });
 }
 
 const widestPitch = 60;
