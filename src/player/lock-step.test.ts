@@ -299,6 +299,6 @@ it.each(['play', 'togglePlay', 'stepForward', 'stepBack', 'nextScene', 'previous
     expect([of(0).playhead, of(1).playhead]).toEqual([10_000, 30_000]);
     of(1)[move]();
     expectTogether();
-    expect(of(0).playhead).not.toBeGreaterThan(move.endsWith('Scene') ? 400_000 : 20_000);
+    expect(of(0).playhead > 10_000 && of(0).playhead).toBe((move === 'stepForward' || move === 'nextScene') && 30_000);
   },
 );

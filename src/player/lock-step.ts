@@ -41,11 +41,7 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
   const alone = runs.map((run) => run.getState());
   const scenes = scenesOfAll(runs);
   const { stopAt, seek } = joint[0] ?? first.getState();
-  const rejoin = (): void => {
-    const { playhead } = first.getState();
-    if (second.getState().playhead !== playhead) seek(playhead);
-  };
-  for (const [i, run] of runs.entries()) run.setState(eachAfter(rejoin, { ...joint[i], ...scenes }));
+  for (const [i, run] of runs.entries()) run.setState(rejoining(runs, seek, { ...joint[i], ...scenes }));
   const stopApart = (ours: Instant, theirs: Instant): void => {
     stopAt(ours);
     const state = second.getState();
@@ -77,14 +73,16 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
   lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, stopApart, end: endLockStep } });
 }
 
-/** The same actions, but `first` comes before each one that starts from where the runs are. */
-function eachAfter(first: () => void, actions: Partial<Player>): Partial<Player> {
+/** The same actions, but each first joins two runs that were paused apart. A step forward only lets the first run catch up. */
+function rejoining(runs: Pair['runs'], seek: Player['seek'], actions: Partial<Player>): Partial<Player> {
   const names = ['play', 'togglePlay', 'stepForward', 'stepBack', 'nextScene', 'previousScene'] as const;
-  const after = (name: (typeof names)[number]) => (): void => {
-    first();
-    actions[name]?.();
+  const joined = (name: (typeof names)[number]) => (): void => {
+    const [ours, theirs] = [runs[0].getState().playhead, runs[1].getState().playhead];
+    const catchesUp = ours < theirs && (name === 'stepForward' || name === 'nextScene');
+    if (ours !== theirs) seek(catchesUp ? theirs : ours);
+    if (!catchesUp) actions[name]?.();
   };
-  return { ...actions, ...Object.fromEntries(names.map((name) => [name, after(name)])) };
+  return { ...actions, ...Object.fromEntries(names.map((name) => [name, joined(name)])) };
 }
 
 /** Moves both runs to the next or previous sentence of either, so that the reader misses none. */

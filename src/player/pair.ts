@@ -26,7 +26,7 @@ export interface Pair {
   readonly isMirrored: boolean;
   /** When a process of the first run needed a rule that only the second has. The rule can shift the timing long before that. */
   readonly crux?: { readonly at: Instant; readonly process: ProcessId };
-  /** Pauses each run at an instant of its own. The next move brings the second run back to the first. */
+  /** Pauses each run at an instant of its own. The next move joins them again. */
   stopApart(first: Instant, second: Instant): void;
   /** Shows only the first run again. */
   end(): void;
