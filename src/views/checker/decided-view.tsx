@@ -143,9 +143,12 @@ function Example({ subject: { entry, model }, checker }: Pick<MomentProps, 'subj
 }
 
 /** Why the search does not even start, or null. */
-function obstacleIn(trace: AnyTrace, subject: Subject | null): 'noModel' | 'unsafe' | 'open' | 'tooMany' | null {
+function obstacleIn(
+  trace: AnyTrace,
+  subject: Subject | null,
+): 'noModel' | 'unsafe' | 'broken' | 'open' | 'tooMany' | null {
   if (subject === null) return 'noModel';
-  if (!canBeDecided(trace)) return 'unsafe';
+  if (!canBeDecided(trace)) return trace.setup.rulesOff.length > 0 ? 'unsafe' : 'broken';
   if (!subject.model.stake?.(trace)) return 'open';
   // These searches begin late in a run, so they can afford one more process.
   return trace.setup.processes.length > reachOf(subject) + 1 ? 'tooMany' : null;
