@@ -3,7 +3,8 @@
 /** @typedef {{ readonly numPassedTests: number, readonly numFailedTests: number, readonly testResults: readonly TestFile[] }} VitestReport */
 /** @typedef {{ readonly expected: number, readonly unexpected: number, readonly flaky: number }} PlaywrightStats */
 /** @typedef {{ readonly stats: PlaywrightStats, readonly errors: readonly unknown[] }} PlaywrightReport */
-/** @typedef {{ readonly ok: boolean, readonly file: string, readonly title: string }} Spec */
+/** @typedef {{ readonly error?: { readonly message?: string, readonly location?: { readonly line: number } } }} Result */
+/** @typedef {{ readonly ok: boolean, readonly file: string, readonly title: string, readonly tests?: readonly { readonly results: readonly Result[] }[] }} Spec */
 /** @typedef {{ readonly specs?: readonly Spec[], readonly suites?: readonly Suite[] }} Suite */
 
 /**
@@ -28,13 +29,20 @@ export function countPlaywright(report, hasSucceeded) {
 }
 
 /**
- * The tests that failed in a JSON report of Playwright, each with its file.
+ * The tests that failed in a JSON report of Playwright, each with its place and its error.
  * @type {(suite: Suite | null) => readonly string[]}
  */
 export const failedIn = (suite) => [
-  ...(suite?.specs ?? []).filter(({ ok }) => !ok).map(({ file, title }) => `${file}: ${title}`),
+  ...(suite?.specs ?? []).filter(({ ok }) => !ok).map(failureText),
   ...(suite?.suites ?? []).flatMap(failedIn),
 ];
+
+/** @type {(spec: Spec) => string} */
+function failureText({ file, title, tests = [] }) {
+  const { location, message = '' } = tests[0]?.results[0]?.error ?? {};
+  const [error] = message.split('Call log:');
+  return `${file}${location ? `:${location.line}` : ''}: ${title}\n${error}`.trim();
+}
 
 /**
  * Reports a failure if the run failed outside its tests, or if there were no tests.
