@@ -16,6 +16,12 @@ export interface Offer {
   readonly after: Instant;
 }
 
+/** The same event in a run without a rule and in the run with it. A rule about the disk makes the second one later. */
+export interface Moment {
+  readonly kind: 'rule' | 'crash' | 'harm';
+  readonly at: readonly [Instant, Instant];
+}
+
 /** Two runs next to each other. They move together, at the same instant. */
 export interface Pair {
   readonly runs: readonly [PlayerStore, PlayerStore];
@@ -24,8 +30,8 @@ export interface Pair {
   readonly offer: Offer | null;
   /** Whether every act also happens in the other run. */
   readonly isMirrored: boolean;
-  /** When a process of the first run needed a rule that only the second has. The rule can shift the timing long before that. */
-  readonly crux?: { readonly at: Instant; readonly process: ProcessId };
+  /** The process of the first run that needed a rule that only the second has, and the moments that show it. */
+  readonly crux?: { readonly process: ProcessId; readonly moments: readonly Moment[] };
   /** Pauses each run at an instant of its own. The next move joins them again. */
   stopApart(first: Instant, second: Instant): void;
   /** Shows only the first run again. */

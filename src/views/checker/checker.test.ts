@@ -22,6 +22,7 @@ import { withSecond } from '../story/find/use-search';
 import { assumptionsOf, type Decision, knownSentence } from './decision';
 import { scenarioOf, withRulesOn } from './found-run';
 import type { Job, Report } from './job';
+import { twinNotes } from './missing-rule';
 import { inquiryAbout, type Planned, planned, subjectOf, whyNot } from './plan';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { searchAll } from './rules-table';
@@ -172,10 +173,10 @@ describe('a counterexample', () => {
 
   it('says where the run with the rule obeys it, and keeps the acts', () => {
     const [played] = toPlay(plan, finding.what, found.run, t);
-    const twin = withRulesOn(played, source, { title: 'on', obeys: (name) => `${name} obeys.` });
+    const twin = withRulesOn(played, source, { title: 'on', notes: (...at) => twinNotes(played, ...at, t) });
     const opened = openScenario(twin, { entries });
     assert(opened.ok && opened.problem === null, 'the page can play it');
-    expect(opened.notes).toMatchObject([{ text: { en: 'P2 obeys.' } }]);
+    expect(opened.notes[0]?.text.en).toMatch(/^Here P2 obeys the rule/);
     expect(opened.trace.interventions).toEqual(on.interventions);
   });
 

@@ -6,7 +6,6 @@ import type { ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, arrivalIn, eventName, repeat, rewind } from '../../kernel/run';
 import type { Recipe, Step } from '../../kernel/trace';
 import { at, last, slice, toArray } from '../../kernel/vector';
-import { nameIn } from '../../kernel/world';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
@@ -17,9 +16,12 @@ import { cutPlain } from '../../scenario/plain-fields';
 import { type StepNote, writeActs } from '../../scenario/write-acts';
 import { tell } from '../../story/telling';
 
-export interface Crux {
+export interface Place {
   readonly step: StepIndex;
   readonly process: ProcessId;
+}
+
+export interface Crux extends Place {
   /** What the story does not tell by itself. */
   readonly notes: readonly StepNote[];
 }
@@ -50,17 +52,15 @@ export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: 
 interface TwinTexts {
   readonly title: string;
   readonly summary?: string;
-  /** The note at the step in which the process of the crux obeys the rule. */
-  obeys?(name: string): string;
-  /** The notes that follow it, in the run with the rule. */
-  after?(twin: AnyTrace, obeyed: Pick<Crux, 'step' | 'process'>): readonly StepNote[];
+  /** The notes from the step on in which the process of the crux obeys the rule. */
+  notes?(twin: AnyTrace, obeyed: Place): readonly StepNote[];
 }
 
 /** The same acts with all rules on. */
 export function withRulesOn(
   found: FoundRun,
   { parts }: ScenarioSource,
-  { title, summary, obeys, after }: TwinTexts,
+  { title, summary, notes }: TwinTexts,
 ): ScenarioSource {
   const { entry, run } = found;
   // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
@@ -76,17 +76,8 @@ export function withRulesOn(
   const { lines, opened } = withoutNewLosses(possibleActs(trace, entry, open), trace, open);
   if (!opened.ok) return sourceOf(lines);
   const whole = foresee(opened.trace, entry);
-  const same = found.crux?.notes.length ? sameStepIn(whole, trace, found.crux.step) : undefined;
-  const noted =
-    obeys && same
-      ? withNotes(
-          opened.trace,
-          whole,
-          entry,
-          { step: same.step, text: obeys(nameIn(whole, same.process)) },
-          after?.(whole, same),
-        )
-      : null;
+  const obeyed = obeyedIn(whole, trace, found.crux);
+  const noted = notes && obeyed && withNotes(opened.trace, whole, entry, notes(whole, obeyed));
   // The summary says that no property is broken.
   return sourceOf(noted ?? lines, whole.violations.length === 0 && summary ? { summary } : {});
 }
@@ -124,28 +115,31 @@ function withoutNewLosses(attempt: Attempt, trace: AnyTrace, open: Open): Attemp
   return isBetter ? later : attempt;
 }
 
-/** The commands of a run with a note, which can be in its future `whole`. Null if the story tells that step, because it says more. */
+/** The commands of a run with notes, which can be in its future `whole`. Null if the story tells the first step, because it says more. */
 function withNotes(
   trace: AnyTrace,
   whole: AnyTrace,
   entry: ProtocolEntry,
-  note: StepNote,
-  later: readonly StepNote[] = [],
+  notes: readonly StepNote[],
 ): readonly string[] | null {
-  if (toArray(tell(whole, entry.story).scenes).some(({ step }) => step === note.step)) return null;
+  const [note] = notes;
+  if (note === undefined || toArray(tell(whole, entry.story).scenes).some(({ step }) => step === note.step))
+    return null;
   const longer = note.step < trace.steps.length ? trace : rewind(whole, note.step);
-  return writeActs(longer, entry, [], { milestones: false, notes: [note, ...later] });
+  return writeActs(longer, entry, [], { milestones: false, notes });
 }
 
-/** The step of `twin` that matches a step of `trace`: for example, the second RequestVote that S2 gets from S1. */
-function sameStepIn(twin: AnyTrace, trace: AnyTrace, index: StepIndex) {
+/** The step of `twin` that matches the crux of `trace`: for example, the second RequestVote that S2 gets from S1. */
+export function obeyedIn(twin: AnyTrace, trace: AnyTrace, crux: FoundRun['crux']): Place | null {
+  // Without notes, the crux is a later sentence of the story.
+  if (!crux?.notes.length) return null;
   const kindOf = (step?: Step<ProtocolTypes>) =>
     step?.occurrence.type === 'event' &&
     [actorOf(step), eventName(step.occurrence.event), arrivalIn(step)?.from].join();
-  const kind = kindOf(at(trace.steps, index));
+  const kind = kindOf(at(trace.steps, crux.step));
   const alike = ({ steps }: AnyTrace) => toArray(steps).filter((step) => kindOf(step) === kind);
-  const same = alike(twin)[alike(trace).findIndex((step) => step.index === index)];
-  return same?.occurrence.type === 'event' && { step: same.index, process: same.occurrence.process };
+  const same = alike(twin)[alike(trace).findIndex((step) => step.index === crux.step)];
+  return same?.occurrence.type === 'event' ? { step: same.index, process: same.occurrence.process } : null;
 }
 
 /** The messages that get lost before the last act. */

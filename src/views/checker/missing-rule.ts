@@ -1,22 +1,23 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
-import type { ProcessId, StepIndex } from '../../kernel/ids';
+import { instant, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { eventName, repeat, worldAt } from '../../kernel/run';
-import { toArray } from '../../kernel/vector';
+import { last, toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
+import { rulesText } from '../../player/check-words';
 import type { AnyTrace } from '../../player/contract';
+import type { Moment } from '../../player/pair';
+import { instantOf } from '../../player/timeline';
 import type { StepNote } from '../../scenario/write-acts';
-import { tell } from '../../story/telling';
-import type { Crux, FoundRun } from './found-run';
+import { type Scene, tell } from '../../story/telling';
+import { type Crux, type FoundRun, obeyedIn, type Place } from './found-run';
 import type { Planned } from './plan';
 import { ownText, ruleText } from './words';
 import { actSentence, lostWrite } from './written-run';
 
-interface Missed {
-  readonly step: StepIndex;
-  readonly process: ProcessId;
+interface Missed extends Place {
   readonly says: Sentence;
 }
 
@@ -36,11 +37,11 @@ export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Cr
   const trace = repeat(subject.entry.protocol, run);
   const scenes = toArray(tell(trace, subject.entry.story).scenes);
   // A note would replace the alarm of its step.
-  const end = scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? run.steps - 1;
+  const end = harmIn(scenes, run);
   const missed = missedIn(subject, trace, t);
   const notes = [
     ...missed.map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` })),
-    ...missed.slice(-1).flatMap((last) => lossAfter(last, subject, trace, t)),
+    ...missed.slice(-1).flatMap((each) => lossAfter(each, subject, trace, t)),
   ].filter(({ step }) => step < end);
   const told = (): Missed | undefined => {
     const [first] = stepsThatDiffer(trace, subject.model, () => '');
@@ -58,8 +59,12 @@ function lossAfter(missed: Missed, { entry }: Subject, trace: AnyTrace, t: Trans
   return crash && says && because ? [{ step: crash.step, text: `${t(says)} ${t(because)}` }] : [];
 }
 
-/** The crash that loses a write without the rule, in the run with the rule. Readers must see that it is the same crash. */
-export function keptAfter(
+/** The first alarm, or else the end of what the checker has found. */
+const harmIn = (scenes: readonly Scene[], { steps }: FoundRun['run']) =>
+  scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? stepIndex(steps - 1);
+
+/** The notes of the run with the rule: where it obeys, and the crash that loses a write without the rule. */
+export function twinNotes(
   { entry, run, crux }: FoundRun,
   twin: AnyTrace,
   obeyed: Place,
@@ -70,10 +75,33 @@ export function keptAfter(
   );
   const crash = hasLost ? crashAfter(obeyed, twin) : undefined;
   const says = crash && !lostWrite(twin, crash) ? actSentence(entry, twin, crash) : null;
-  return crash && says ? [{ step: crash.step, text: `${t(says)} ${t('check.act.keptWrite')}` }] : [];
+  const [name, rule] = [nameIn(twin, obeyed.process), rulesText(entry, run.setup.rulesOff, t)];
+  return [
+    { step: obeyed.step, text: t('check.obeys', { name, rule }) },
+    ...(crash && says ? [{ step: crash.step, text: `${t(says)} ${t('check.act.keptWrite')}` }] : []),
+  ];
 }
 
-type Place = Pick<Missed, 'step' | 'process'>;
+/** What a reader must see side by side: the missing rule, the crash of that process, and what goes wrong. */
+export function momentsOf({ entry, run, crux }: FoundRun, trace: AnyTrace, twin: AnyTrace): readonly Moment[] {
+  if (!crux) return [];
+  const moment = (kind: Moment['kind'], step: StepIndex, later = 0): Moment => {
+    const at = instantOf(trace, step);
+    return { kind, at: [at, instant(Math.max(at, later))] };
+  };
+  const obeyed = obeyedIn(twin, trace, crux);
+  const harm = harmIn(toArray(tell(trace, entry.story).scenes), run);
+  const [crash, same] = [crashAfter(crux, trace), crashAfter(obeyed ?? crux, twin)];
+  const [ours, theirs] = [last(trace.interventions), last(twin.interventions)];
+  const lagging = instantOf(trace, harm) + (theirs?.at ?? 0) - (ours?.at ?? 0);
+  // With the rule, the answer to the last act may come after the harm.
+  const answer = toArray(tell(twin, entry.story).scenes).find(({ step }) => theirs && step > theirs.step);
+  return [
+    moment('rule', crux.step, obeyed ? instantOf(twin, obeyed.step) : 0),
+    ...(crash && same && crash.step < harm ? [moment('crash', crash.step, instantOf(twin, same.step))] : []),
+    ...(harm > crux.step ? [moment('harm', harm, Math.max(lagging, answer ? instantOf(twin, answer.step) : 0))] : []),
+  ];
+}
 
 const crashAfter = ({ step, process }: Place, { interventions }: AnyTrace) =>
   toArray(interventions).find(({ act, step: then }) => act.type === 'crash' && act.process === process && then > step);

@@ -3,7 +3,6 @@ import { useWords } from '../../i18n/use-words';
 import { stepIndex } from '../../kernel/ids';
 import { repeat } from '../../kernel/run';
 import { startOfStory } from '../../player/beginning';
-import { rulesText } from '../../player/check-words';
 import { lastInquiry } from '../../player/checking';
 import { endLockStep } from '../../player/lock-step';
 import { changePair } from '../../player/pair';
@@ -15,7 +14,7 @@ import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
-import { cruxOf, keptAfter } from './missing-rule';
+import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
 import { dangerText, foundName, rulesTitle } from './words';
 
@@ -57,14 +56,14 @@ export function usePlay(workshop: Workshop): Play {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
         summary: rulesTitle(found, 'saves', t),
-        obeys: (name) => t('check.obeys', { name, rule: rulesText(found.entry, found.run.setup.rulesOff, t) }),
-        after: (whole, obeyed) => keptAfter(found, whole, obeyed, t),
+        notes: (whole, obeyed) => twinNotes(found, whole, obeyed, t),
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);
-      const { crux } = found;
-      if (crux)
-        changePair({ crux: { at: instantOf(currentTrace(player.getState()), crux.step), process: crux.process } });
+      if (made.ok && found.crux) {
+        const moments = momentsOf(found, currentTrace(player.getState()), currentTrace(made.run.getState()));
+        changePair({ crux: { process: found.crux.process, moments } });
+      }
     }
     if (!isStartByHand()) player.getState().play();
   };

@@ -17,7 +17,7 @@ import { tell } from '../../story/telling';
 import { describeDisk } from '../story/stage/describe-card';
 import { decidedRows } from './decided-rows';
 import { scenarioOf, withRulesOn } from './found-run';
-import { cruxOf, keptAfter } from './missing-rule';
+import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import { planned, subjectOf } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
@@ -210,17 +210,25 @@ it('says that a promise has survived the crash in the run with the rule', () => 
   );
 });
 
-it('tells the same crash in the run with the rule, and that it loses nothing', () => {
+it('shows the missing rule, the crash and the harm next to the same moments with the rule', () => {
   const [plan, finding] = searched('raft', 'vote-on-disk');
   assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
   const [found, title] = toPlay(plan, finding.what, finding.run, t);
-  const twin = withRulesOn(found, scenarioOf(found, title), {
-    ...{ title, obeys: (name) => name },
-    after: (whole, obeyed) => keptAfter(found, whole, obeyed, t),
-  });
-  const opened = openScenario(twin, { entries });
-  expect(opened.ok && opened.notes.map(({ text }) => text.en)).toEqual([
-    'S2',
-    'S2 crashes just after it sends Vote. This time its last change is on its disk.',
+  const source = scenarioOf(found, title);
+  const twin = withRulesOn(found, source, { title, notes: (...at) => twinNotes(found, ...at, t) });
+  const [off, on] = [openScenario(source, { entries }), openScenario(twin, { entries })];
+  assert(off.ok && on.ok, 'the page can play both');
+  const moments = momentsOf(found, off.trace, foresee(on.trace, plan.entry));
+  const noted = moments.map(({ at }) =>
+    [off, on].map(({ notes }, i) => notes.find((note) => note.at === at[i])?.text.en),
+  );
+  expect(moments.map(({ kind }) => kind)).toEqual(['rule', 'crash', 'harm']);
+  expect(noted.slice(0, 2)).toEqual([
+    [expect.stringMatching(/^S2 answers S1 before/), expect.stringMatching(/^Here S2 obeys/)],
+    [
+      expect.stringMatching(/^S2 crashes.* that is lost.$/),
+      'S2 crashes just after it sends Vote. This time its last change is on its disk.',
+    ],
   ]);
+  expect(moments[2]?.at[0]).toBe(toArray(off.trace.violations)[0]?.at);
 });

@@ -13,7 +13,7 @@ import { beforeFirst } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { plainPlace } from '../../protocols/shared/story';
 import { actsText, differenceText, invitation } from './pair-bar';
-import { verdictAt } from './use-differences';
+import { nextMoment, verdictAt } from './use-differences';
 
 const t = createTranslator('en');
 const saying = (text: string): Partial<Place> => ({ stance: [{ id: 'story.plain', values: { text } }] });
@@ -157,29 +157,41 @@ describe('a run with an alarm next to one without', () => {
     expect([firstOwnAlarm([off, on]), firstOwnAlarm([off, off])]).toEqual([{ side: 0, at: alarm }, null]);
   });
 
-  const verdictsOf = (isLagging: boolean) =>
-    [4, 5, 9, 10].map(instant).map((now) => {
-      const rule = { crux: instant(5), obeyed: instant(6), isLagging };
-      const verdict = verdictAt([now, now], { side: 0, at: instant(9) }, rule);
-      return verdict && [t(verdict.says), verdict.link?.to];
-    });
+  const both = (ours: number, theirs: number) => [instant(ours), instant(theirs)] as const;
+  const moments = [
+    { kind: 'rule', at: both(5, 6) },
+    { kind: 'crash', at: both(7, 8) },
+    { kind: 'harm', at: both(9, 10) },
+  ] as const;
+  const verdictOf = (instants: ReturnType<typeof both>, isLagging = false) => {
+    const verdict = verdictAt(instants, { side: 0, at: instant(9) }, moments, isLagging);
+    return verdict && [t(verdict.says), verdict.back];
+  };
+  const verdictsOf = (isLagging: boolean) => [4, 5, 9, 10].map((now) => verdictOf(both(now, now), isLagging));
 
-  it('has a verdict at the missing rule and from the alarm on, with a link to the other moment', () =>
+  it('has a verdict at the missing rule and from the alarm on, with a link back to the alarm', () =>
     expect(verdictsOf(false)).toEqual([
       null,
-      ['By now run 1 has skipped the rule. Run 2 gets there later.', 'rule'],
-      ['Only run 1 has gone wrong.', undefined],
+      ['By now run 1 has skipped the rule. Run 2 gets there later.', null],
+      ['Only run 1 has gone wrong.', null],
       ['Only run 1 went wrong, earlier.', 9],
     ]));
 
-  it('says so if each run is shown at its own step', () => {
-    const rule = { crux: instant(5), obeyed: instant(6), isLagging: false };
-    expect(verdictAt([instant(5), instant(6)], null, rule)?.says.id).toBe('lock-step.apart');
+  it('says so if each run is shown at its own step', () =>
+    expect([both(5, 6), both(7, 8), both(7, 7)].map((instants) => verdictOf(instants)?.[0])).toEqual([
+      'This is the same step in both runs. Run 2 gets there a moment later.',
+      'This is the same crash in both runs. It hits run 2 a moment later.',
+      undefined,
+    ]));
+
+  it('leads from each moment to the next, and from everywhere else to the missing rule', () => {
+    const shown = [both(5, 5), ...moments.map(({ at }) => at)];
+    expect(shown.map((instants) => nextMoment(instants, moments)?.kind)).toEqual(['rule', 'crash', 'harm', 'rule']);
   });
 
   it('says that the same faults come later in the run with the rule, unless there is more to say', () =>
     expect(verdictsOf(true)).toEqual([
-      ['Run 2 gets the same faults, but later, because the rule makes it wait.', undefined],
+      ['Run 2 gets the same faults, but later, because the rule makes it wait.', null],
       ...verdictsOf(false).slice(1),
     ]));
 });

@@ -2,7 +2,6 @@ import { Fragment, type JSX } from 'react';
 import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
-import { type Instant, instant } from '../../kernel/ids';
 import { isDown, type Place } from '../../kernel/story';
 import { isBroken } from '../../player/advance';
 import { sentenceOfAct } from '../../player/command-text';
@@ -29,11 +28,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   const player = usePlayerStore();
   // An embedded page has texts as on a projector.
   const hasControls = useStoryMeasures().kind !== 'projector';
-  const { now, networks, isOnlyFlights, parting, obeyed, verdict, acts } = useDifferences(pair);
-  const goTo = (to: Instant | 'rule'): void => {
-    if (to !== 'rule') player.getState().stopAt(to);
-    else if (pair.crux !== undefined) pair.stopApart(pair.crux.at, instant(Math.max(pair.crux.at, obeyed ?? 0)));
-  };
+  const { now, networks, isOnlyFlights, parting, next, verdict, acts } = useDifferences(pair);
   // An act in only one run is a difference too, even if no process shows it yet.
   const isActed = now?.length === 0 && isSameNetwork(networks) && acts.some(({ length }) => length > 0);
   const text = now && (isOnlyFlights ? t('lock-step.messages') : differenceText(now, t, networks, !hasControls));
@@ -43,7 +38,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       {pair.offer !== null ? (
         <OfferText offer={pair.offer} />
       ) : verdict !== null ? (
-        <VerdictText {...verdict} goTo={goTo} />
+        <VerdictText {...verdict} />
       ) : (
         <p data-testid="differences" data-count={now?.length}>
           {isActed ? null : text}{' '}
@@ -64,9 +59,9 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
           type="button"
           className="pair-parting"
           data-testid="parting"
-          onClick={() => goTo(pair.crux === undefined ? parting : 'rule')}
+          onClick={() => (next ? pair.stopApart(...next.at) : player.getState().stopAt(parting))}
         >
-          {t(pair.crux === undefined ? 'lock-step.parting' : 'lock-step.crux')}
+          {t(next ? `lock-step.go.${next.kind}` : 'lock-step.parting')}
         </button>
       )}
       {hasControls ? (
@@ -148,14 +143,15 @@ function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null 
   );
 }
 
-function VerdictText({ says, link, goTo }: Verdict & { goTo(to: Instant | 'rule'): void }): JSX.Element {
+function VerdictText({ says, back }: Verdict): JSX.Element {
   const t = useWords();
+  const stopAt = usePlayer((state) => state.stopAt);
   return (
     <p data-testid="verdict">
       {t(says)}{' '}
-      {link === null ? null : (
-        <button type="button" onClick={() => goTo(link.to)}>
-          {t(link.text)}
+      {back === null ? null : (
+        <button type="button" onClick={() => stopAt(back)}>
+          {t('lock-step.back')}
         </button>
       )}
     </p>

@@ -19,7 +19,7 @@ import {
   twinsIn,
 } from '../../player/differences';
 import { areAkin, isAboutBoth } from '../../player/opening';
-import type { Pair } from '../../player/pair';
+import type { Moment, Pair } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { currentTrace } from '../../player/selectors';
 import { beforeFirst, instantOf } from '../../player/timeline';
@@ -38,14 +38,15 @@ export function useDifferences(pair: Pair): {
   /** Whether only the messages in flight differ. */
   readonly isOnlyFlights: boolean;
   readonly parting: Instant | null;
-  /** When the second run obeys the rule that the first lacks. */
-  readonly obeyed: Instant | undefined;
+  /** Where the button leads, if the runs differ only in a rule. */
+  readonly next: Moment | undefined;
   /** What says more than the differences at this moment. */
   readonly verdict: Verdict | null;
   /** The acts that only one of the runs has had. */
   readonly acts: ReturnType<typeof ownActs>;
 } {
-  const [[first, second], crux] = [pair.runs, pair.crux?.at];
+  const [[first, second], moments = []] = [pair.runs, pair.crux?.moments];
+  const crux = moments[0]?.at[0];
   const [ours, theirs] = [useRun(first, toldRun), useRun(second, toldRun)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lanes belong to the told runs
   const twins = useMemo(() => twinsIn([first.getState(), second.getState()]), [first, second, ours, theirs]);
@@ -70,48 +71,48 @@ export function useDifferences(pair: Pair): {
     now.length === 0 &&
     isSameNetwork(networks) &&
     !haveSameFlights([ours.telling.flights, theirs.telling.flights], [here, there]);
-  const obeyed = useRun(second, ({ notes }) => notes[0]?.at);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the acts belong to the told runs
+  const lags = useMemo(() => lagsBehind(done), [ours, theirs]);
   // A comparison that an author has made ends where its runs differ most, and that difference is its point.
   const hasVerdict = isComparable && (crux !== undefined || now.length === 0);
   // Before the missing rule, and until an act reaches run 2, the runs differ only in their timing.
-  const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lagsBehind(done);
-  const verdict = hasVerdict ? verdictAt([here, there], alarm, { crux, obeyed, isLagging }) : null;
-  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, obeyed, verdict, acts };
+  const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lags;
+  const verdict = hasVerdict ? verdictAt([here, there], alarm, moments, isLagging) : null;
+  const next = nextMoment([here, there], moments);
+  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, next, verdict, acts };
 }
 
 export interface Verdict {
   readonly says: Sentence;
-  /** Another moment that belongs to this one. `rule` shows each run at its own step with or without the rule. */
-  readonly link: { readonly text: string; readonly to: Instant | 'rule' } | null;
+  /** The alarm, if it is in the past. Its claim then stands above a later picture. */
+  readonly back: Instant | null;
 }
 
-/** What is known of two runs that differ only in a rule. */
-interface AboutRule {
-  readonly crux: Instant | undefined;
-  /** When the second run gets to the step at which the first lacks the rule. A rule about the disk makes it later. */
-  readonly obeyed: Instant | undefined;
-  /** Whether the differences of this moment only come from that delay. */
-  readonly isLagging: boolean;
-}
+const isAt = ([here, there]: Two<Instant>, { at }: Moment): boolean => here === at[0] && there === at[1];
 
-export function verdictAt(instants: Two<Instant>, alarm: Alarm | null, rule: AboutRule): Verdict | null {
-  const { crux, obeyed, isLagging } = rule;
+/** The moment after the one that the runs show. From everywhere else, the first. */
+export const nextMoment = (instants: Two<Instant>, moments: readonly Moment[]): Moment | undefined =>
+  moments[moments.findIndex((moment) => isAt(instants, moment)) + 1] ?? moments[0];
+
+/** `isLagging`: the differences of this instant only come from the delay that a rule causes. */
+export function verdictAt(
+  instants: Two<Instant>,
+  alarm: Alarm | null,
+  moments: readonly Moment[],
+  isLagging: boolean,
+): Verdict | null {
+  const say = (id: string, values = {}, back: Instant | null = null): Verdict => ({
+    says: { id: `lock-step.${id}`, values },
+    back,
+  });
   const now = instants[alarm?.side ?? 0] ?? 0;
-  if (alarm === null || now < alarm.at) {
-    if (instants[0] !== crux) return isLagging ? { says: { id: 'lock-step.lagging', values: {} }, link: null } : null;
-    if (instants[1] === obeyed && obeyed > crux) return { says: { id: 'lock-step.apart', values: {} }, link: null };
-    const isLater = obeyed !== undefined && obeyed > instants[1];
-    return {
-      says: { id: 'lock-step.atCrux', values: { isLater } },
-      link: isLater ? { text: 'lock-step.obeyed', to: 'rule' } : null,
-    };
-  }
-  // The claim of the alarm then stands above a later picture.
-  const isPast = now > alarm.at;
-  return {
-    says: { id: 'lock-step.wrong', values: { number: alarm.side + 1, isPast } },
-    link: isPast ? { text: 'lock-step.back', to: alarm.at } : null,
-  };
+  if (alarm !== null && now >= alarm.at)
+    return say('wrong', { number: alarm.side + 1, isPast: now > alarm.at }, now > alarm.at ? alarm.at : null);
+  const moment = moments.find(({ kind, at }) => kind !== 'harm' && at[0] === instants[0]);
+  const isLater = moment !== undefined && moment.at[1] > moment.at[0];
+  if (moment?.kind === 'rule') return isLater && isAt(instants, moment) ? say('apart') : say('atCrux', { isLater });
+  if (moment !== undefined && isAt(instants, moment)) return say('atCrash', { isLater });
+  return isLagging ? say('lagging') : null;
 }
 
 function useCommands(run: PlayerStore): ReturnType<typeof commandsAfter> {

@@ -29,7 +29,12 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page).toHaveTitle(title);
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByTestId('rule-prepared-before-yes').getByRole('button').click();
-  await expect(page.getByTestId('check-answer')).toContainText(/crashes just after it sends VOTE/, { timeout: 60_000 });
+  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  for (const name of ['Go to the missing rule', 'Next: the crash']) await page.getByRole('button', { name }).click();
+  await expect(page.getByTestId('claim')).toContainText(['P3 crashes just after', 'P3 crashes just after']);
+  await page.getByRole('button', { name: 'Next: what goes wrong' }).click();
+  await expect(page.getByTestId('verdict')).toHaveText('Only run 1 has gone wrong.');
+  await page.goBack();
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
   await page.getByRole('button', { name: 'Properties' }).click();
   await expect(page.getByTestId('bounds')).toContainText('A small cluster: Paxos');
