@@ -50,16 +50,16 @@ export function* whenDecided(model: Model, recipe: Recipe<Any>, limits: Limits):
   const bounds = stake.bounds.map((each) => ({ ...noFaults, ...each }));
   const calm = { ...noFaults, detours: 0, growth: stake.outage ?? {} };
   const otherIn = (world: World<Any>): string | null =>
-    (stake.allKnownIn?.(world) ?? [stake.knownIn(world)?.outcome ?? outcome]).find((each) => each !== outcome) ?? null;
+    stake.knownIn(world).find((each) => each.outcome !== outcome)?.outcome ?? null;
   const goal = { id: 'other', isReached: (world: World<Any>) => otherIn(world) !== null };
-  const otherAfter = (step: number, goesOn = stake.goesOn) => {
-    const isOver = (cluster: Cluster): boolean => !goesOn && stake.knownIn(cluster.world()) !== null;
+  const otherAfter = (step: number, goesOn = stake.goesOn === 'always') => {
+    const isOver = (cluster: Cluster): boolean => !goesOn && stake.knownIn(cluster.world()).length > 0;
     const runs = { model, goal, isOver, requests: stake.requests ?? [] };
     const all = startsAt(trace, step).flatMap((start) => bounds.map((each) => ({ ...runs, start, bounds: each })));
     const outages = stake.outage ? outagesAt(trace, step) : [];
     return firstFound([...outages.map((start) => ({ ...runs, start, bounds: calm })), ...all], limits);
   };
-  const late = stake.allKnownIn ? yield* otherAfter(known, true) : null;
+  const late = stake.goesOn ? yield* otherAfter(known, true) : null;
   if (late === 'tooLarge') return { type: late };
   if (late !== null) return { type: 'split', by, outcome, other: otherRun(late, otherIn) };
   // After the step `open`, the outcome could still change, and after `fixed` it could not. Strides double, and then halve.
@@ -124,8 +124,8 @@ function momentsOf(trace: Trace<Any>, stake: Stake<Any>) {
   for (const step of slice(trace.steps)) {
     world = worldAfter(trace, world, step);
     if (begun === null && stake.hasBegun(world)) begun = step.index;
-    const known = begun === null ? null : stake.knownIn(world);
-    if (begun !== null && known !== null) return { ...known, begun, known: step.index };
+    const [known] = begun === null ? [] : stake.knownIn(world);
+    if (begun !== null && known !== undefined) return { ...known, begun, known: step.index };
   }
   return null;
 }

@@ -131,12 +131,13 @@ export interface Stake<P extends ProtocolTypes> {
    * try one. Within `bounds`, it would need too many faults.
    */
   readonly outage?: Bounds['growth'];
-  /** The outcome and a process that knows it, or null if no process knows it in this world. */
-  knownIn(world: World<P>): { readonly outcome: string; readonly by: ProcessId } | null;
-  /** All outcomes that processes know, if they can disagree. Then the checker first asks whether they still can in this run. */
-  allKnownIn?(world: World<P>): readonly string[];
-  /** Whether every search goes on after a process knows an outcome. In most protocols that would take too long. */
-  readonly goesOn?: boolean;
+  /** The processes that know an outcome in this world. */
+  knownIn(world: World<P>): readonly { readonly outcome: string; readonly by: ProcessId }[];
+  /**
+   * A search ends when a process knows an outcome. If others can still disagree, it goes on: `once`, from the moment at which
+   * this run is known, or `always`, which takes much longer.
+   */
+  readonly goesOn?: 'once' | 'always';
   /** Whether the question is open in this world. Before that, the search does not look. */
   hasBegun(world: World<P>): boolean;
   /** The request whose fate this is, if a run can have several. */

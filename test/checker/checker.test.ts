@@ -217,7 +217,7 @@ describe('when it was decided', () => {
   it.each(subjects.filter(({ model }) => model.stake))('$id has a usual run with an outcome', ({ entry, model }) => {
     const run = usualRun(entry, model);
     const trace = run && repeat(model.protocol, run);
-    expect(trace && model.stake?.(trace)?.knownIn(trace.head.world)?.outcome).toMatch(/^(?:commit|kept|x)$/);
+    expect(trace && model.stake?.(trace)?.knownIn(trace.head.world)[0]?.outcome).toMatch(/^(?:commit|kept|x)$/);
   });
 
   it('a run without an outcome is open', () => {

@@ -88,7 +88,7 @@ export function assumptionsOf({ bounds, step }: Decision, trace: AnyTrace, model
     ...(stake?.outage ? [said('outage')] : []),
     ...(stake?.requests?.length ? [said('rival')] : []),
     ...(hasCutLink(worldAt(trace, step)) ? [said('cut')] : []),
-    ...(stake?.goesOn ? [] : [said('untilKnown')]),
+    ...(stake?.goesOn === 'always' ? [] : [said('untilKnown')]),
     said('beyond'),
   ];
   return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];

@@ -166,9 +166,9 @@ describe('the moments of a decision', () => {
   const run = subject && usualRun(subject.entry, subject.model);
   assert(subject !== null && run !== null, 'Raft has a usual run');
   const trace = repeat(subject.entry.protocol, run);
-  const { outcome, by } = subject.model.stake?.(trace)?.knownIn(trace.head.world) ?? {};
+  const { outcome, by } = subject.model.stake?.(trace)?.knownIn(trace.head.world)[0] ?? {};
   // The search is slow and has its own tests. It finds the second of the three writes to a disk.
-  const isKnown = (step: number) => subject.model.stake?.(trace)?.knownIn(worldAt(trace, step)) != null;
+  const isKnown = (step: number) => subject.model.stake?.(trace)?.knownIn(worldAt(trace, step)).length;
   const known = toArray(trace.steps).find(({ index }) => isKnown(index))?.index ?? 0;
   const step = toArray(trace.steps)
     .slice(0, known)

@@ -39,7 +39,7 @@ const outcomesIn = ({ processes }: World<AtomicCommit>) =>
   processes.filter(isParticipant).flatMap((each) => decisionAt(placeOf(each)) ?? []);
 
 /** A process knows the outcome once it acts on it. Before that, a crash can still erase what it has written. */
-const knowersIn = ({ processes }: World<AtomicCommit>) =>
+const knownIn = ({ processes }: World<AtomicCommit>) =>
   processes.filter(isRunning).flatMap((process) => {
     const { context } = process.state;
     const told = context.type === 'coordinator' && context.client === null ? context.decision : null;
@@ -50,7 +50,7 @@ const knowersIn = ({ processes }: World<AtomicCommit>) =>
 const stake: Stake<AtomicCommit> = {
   bounds: [returns, { losses: 1 }],
   hasBegun: ({ processes }) => processes.some((each) => isRunning(each) && each.state.context.tx !== null),
-  knownIn: (world) => knowersIn(world)[0] ?? null,
+  knownIn,
 };
 
 const family: Omit<Commit, 'protocol' | 'trials'> = {
@@ -138,11 +138,7 @@ const threePhase: Commit = {
   ...family,
   protocol: threePhaseCommit,
   // After a partition, and in the book's variant even after a crash, a timer can decide against the others.
-  stake: ({ setup }) => ({
-    ...stake,
-    allKnownIn: (world) => knowersIn(world).map(({ outcome }) => outcome),
-    goesOn: setup.config.variant !== 'skeen',
-  }),
+  stake: ({ setup }) => ({ ...stake, goesOn: setup.config.variant === 'skeen' ? 'once' : 'always' }),
   withRules,
   trials: {
     'prepared-before-yes': { fields: skeen, bounds: returns },

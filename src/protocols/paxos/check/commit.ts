@@ -73,13 +73,11 @@ function stake({ setup: { config }, interventions }: Trace<PaxosCommit>): Stake<
   return {
     bounds: stakeFaults({ ballots: turns, questions: turns - 1 }),
     hasBegun: ({ processes }) => processes.filter(isRunning).some(({ state }) => state.context.stable.vote !== null),
-    knownIn({ processes }) {
-      for (const { id: by, state } of processes.filter(isRunning)) {
-        const outcome = state.context.decision ?? state.context.stable.outcome;
-        if (outcome !== null) return { outcome, by };
-      }
-      return null;
-    },
+    knownIn: ({ processes }) =>
+      processes.filter(isRunning).flatMap(({ id: by, state: { context } }) => {
+        const outcome = context.decision ?? context.stable.outcome;
+        return outcome === null ? [] : [{ outcome, by }];
+      }),
   };
 }
 

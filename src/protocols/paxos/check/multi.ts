@@ -65,11 +65,10 @@ function stake(trace: Trace<MultiPaxos>): Stake<MultiPaxos> | null {
     requests: [{ to: heir ?? null, request: { type: 'propose', value: rivalValue(trace) } }],
     request,
     hasBegun: (world) => votesIn(world).some(({ vote }) => vote?.request === request),
-    knownIn(world) {
-      const knowing = votesIn(world).find(({ vote }) => vote?.chosen);
-      if (knowing === undefined) return null;
-      return { outcome: knowing.vote?.request === request ? 'kept' : 'lost', by: knowing.id };
-    },
+    knownIn: (world) =>
+      votesIn(world).flatMap(({ id: by, vote }) =>
+        vote?.chosen ? [{ outcome: vote.request === request ? 'kept' : 'lost', by }] : [],
+      ),
   };
 }
 

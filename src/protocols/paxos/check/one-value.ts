@@ -105,10 +105,10 @@ function stake<P extends Paxos>(trace: Trace<P>): Stake<P> {
     ...(hasRival && (idle === undefined || config.main !== null) && { outage: { ballots: config.proposers.length } }),
     requests: hasRival ? [proposal(rival, rivalValue(trace))] : [],
     hasBegun: ({ requests }) => requests.length > (asked[0]?.id ?? Number.POSITIVE_INFINITY),
-    knownIn({ processes }) {
-      for (const { id: by, state } of processes.filter(isRunning))
-        if (state.context.learned !== null) return { outcome: state.context.learned, by };
-      return null;
-    },
+    knownIn: ({ processes }) =>
+      processes.filter(isRunning).flatMap(({ id: by, state: { context } }) => {
+        const outcome = context.learned;
+        return outcome === null ? [] : [{ outcome, by }];
+      }),
   };
 }

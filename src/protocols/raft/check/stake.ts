@@ -16,13 +16,11 @@ export function stake(trace: Trace<Raft>): Stake<Raft> | null {
     request: entry.request,
     hasBegun: ({ processes }) =>
       processes.filter(isRunning).some(({ state }) => termAt(state.context.stable.log, entry.index) === entry.term),
-    knownIn({ processes }) {
-      for (const { id: by, state } of processes.filter(isRunning)) {
-        const outcome = fateOf(entry, state.context);
-        if (outcome !== null) return { outcome, by };
-      }
-      return null;
-    },
+    knownIn: ({ processes }) =>
+      processes.filter(isRunning).flatMap(({ id: by, state: { context } }) => {
+        const outcome = fateOf(entry, context);
+        return outcome === null ? [] : [{ outcome, by }];
+      }),
   };
 }
 

@@ -43,16 +43,14 @@ function stake({ head, steps }: Trace<ZooKeeper>): Stake<ZooKeeper> | null {
     outage: { elections: 1 },
     request: asked.id,
     hasBegun: ({ processes }) => processes.some((each) => isRunning(each) && positionIn(each.state.context) !== -1),
-    knownIn({ processes }) {
-      for (const { id: by, state } of processes.filter(isRunning)) {
+    knownIn: ({ processes }) =>
+      processes.filter(isRunning).flatMap(({ id: by, state }) => {
         const { role, committed } = state.context;
-        if (role?.type !== 'leader' || !serves(state.value)) continue;
+        if (role?.type !== 'leader' || !serves(state.value)) return [];
         const position = positionIn(state.context);
-        if (position !== -1 && position < committed) return { outcome: 'kept', by };
-        if (position === -1 && role.epoch > epochOf(txn.zxid)) return { outcome: 'lost', by };
-      }
-      return null;
-    },
+        if (position !== -1) return position < committed ? [{ outcome: 'kept', by }] : [];
+        return role.epoch > epochOf(txn.zxid) ? [{ outcome: 'lost', by }] : [];
+      }),
   };
 }
 
