@@ -167,7 +167,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const { entry, model } = subject;
   const { step, other, bounds } = decision;
   const rows = useMemo(() => decidedRows(entry, trace, decision, t), [entry, trace, decision, t]);
-  const asked = at(trace.head.world.requests, model.stake?.(trace)?.request ?? -1);
+  const stake = useMemo(() => model.stake?.(trace), [model, trace]);
+  const asked = at(trace.head.world.requests, stake?.request ?? -1);
   const goThere = (): void => {
     player.getState().openDialog(null);
     player.getState().stopAt(instantOf(trace, step));
@@ -186,7 +187,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       </ul>
       <p>
         <small>
-          {assumptionsOf(decision, trace, model)
+          {assumptionsOf(decision, trace, model, stake)
             .map((each) => t(each))
             .join(' ')}
         </small>

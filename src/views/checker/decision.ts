@@ -2,7 +2,8 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Decided } from '../../checker/decided';
 import type { Sentence } from '../../kernel/describe';
-import type { Model } from '../../kernel/model';
+import type { Model, Stake } from '../../kernel/model';
+import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { hasCutLink, nameIn } from '../../kernel/world';
@@ -60,28 +61,29 @@ export function useDeciding(
   return { failure, count };
 }
 
+export const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.decided.${id}`, values });
+
 /** Small times need their decimals. */
 const inMs = (microseconds: number): number => Number((microseconds / 1000).toFixed(microseconds < 100 ? 3 : 1));
 
 /** “From 5.7 ms on, only commit was possible.” */
-export const onlySentence = ({ outcome, step }: Decision, trace: AnyTrace): Sentence => ({
-  id: 'check.decided.only',
-  values: { outcome, ms: inMs(instantOf(trace, step)) },
-});
+export const onlySentence = ({ outcome, step }: Decision, trace: AnyTrace): Sentence =>
+  said('only', { outcome, ms: inMs(instantOf(trace, step)) });
 
 /** “C was the first to know it, 3 steps and 1.2 ms later.” */
-export const knownSentence = ({ outcome, step, known, by }: Decision, trace: AnyTrace): Sentence => ({
-  id: known === step ? 'check.decided.atOnce' : 'check.decided.later',
-  values: {
+export const knownSentence = ({ outcome, step, known, by }: Decision, trace: AnyTrace): Sentence =>
+  said(known === step ? 'atOnce' : 'later', {
     ...{ name: nameIn(trace, by), outcome, steps: known - step },
     ms: inMs(instantOf(trace, known) - instantOf(trace, step)),
-  },
-});
+  });
 
 /** What the searches have assumed besides their numbers of faults. Each sentence comes once. */
-export function assumptionsOf({ bounds, step }: Decision, trace: AnyTrace, model: Model): readonly Sentence[] {
-  const said = (id: string): Sentence => ({ id: `check.decided.${id}`, values: {} });
-  const stake = model.stake?.(trace);
+export function assumptionsOf(
+  { bounds, step }: Decision,
+  trace: AnyTrace,
+  model: Model,
+  stake?: Stake<ProtocolTypes> | null,
+): readonly Sentence[] {
   const all = [
     ...bounds.map((each) => (each.detours === 0 ? said('oneOrder') : orderSentence(each))),
     ...bounds.map((each) => timersSentence({ model, bounds: each })),
