@@ -18,7 +18,7 @@ import { harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { dangerText, foundName, invariantText, ownText } from './words';
+import { cardsText, dangerText, foundName, invariantText, ownText } from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {
@@ -188,12 +188,7 @@ function Found({
         <p key={meaning.id}>{t(meaning)}</p>
       ))}
       <h3>
-        {t(verdictSentences(finding)[0])}{' '}
-        {run !== null && (
-          <small>
-            {t('check.cards')} {ownText(`${entry.portrait.catalogue}.check.cards`, t)}
-          </small>
-        )}
+        {t(verdictSentences(finding)[0])} {run !== null && <small>{cardsText(entry, rows, t)}</small>}
       </h3>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>

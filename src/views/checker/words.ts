@@ -4,6 +4,7 @@ import type { RuleId } from '../../kernel/protocol';
 import { reachedSentence, rulesText } from '../../player/check-words';
 import type { FoundRun } from './found-run';
 import type { Planned } from './plan';
+import type { Row } from './written-run';
 
 export const protocolName = ({ portrait, protocol }: ProtocolEntry): string =>
   `${portrait.catalogue}.name.${protocol.id}`;
@@ -27,6 +28,15 @@ export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: T
   const [rule, ...others] = run.setup.rulesOff;
   return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.otherwise`, t);
 }
+
+/** How to read the cards of a run that is written out. */
+export const cardsText = ({ portrait }: ProtocolEntry, rows: readonly Row[], t: Translate): string => {
+  const hasEntries = rows.some(({ places }) => places.some(({ cells }) => cells.length > 0));
+  const own = [...(hasEntries ? ['entries'] : []), 'cards'].map((id) =>
+    ownText(`${portrait.catalogue}.check.${id}`, t),
+  );
+  return [t('check.cards'), ...own].join(' ');
+};
 
 /** A text that a protocol need not have. */
 export const ownText = (id: string, t: Translate): string => (t(id) === id ? '' : t(id));

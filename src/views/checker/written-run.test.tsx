@@ -22,6 +22,7 @@ import { planned, subjectOf } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
 import { toPlay } from './use-play';
+import { cardsText } from './words';
 import type { Row } from './written-run';
 
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
@@ -231,4 +232,13 @@ it('shows the missing rule, the crash and the harm next to the same moments with
     ],
   ]);
   expect(moments[2]?.at[0]).toBe(toArray(off.trace.violations)[0]?.at);
+});
+
+it.each([
+  ['raft', 'entries-on-disk', /that server knows/],
+  ['paxos', 'reports-accepted', /filled value is chosen/],
+  ['two-phase-commit', 'commit-needs-all-yes', /disk below\.\s*$/],
+])('the cards of %s explain only the entries that they show', (protocol, rule, text) => {
+  const [plan, finding] = searched(protocol, rule);
+  expect(cardsText(plan.entry, linesOf(plan, finding, t), t)).toMatch(text);
 });
