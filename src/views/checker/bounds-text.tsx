@@ -28,6 +28,10 @@ const most = 9;
 /** The other numbers are behind “More” while they are zero. */
 const common: readonly string[] = ['crashes', 'restarts', 'losses'];
 
+/** The numbers that the user has set, as far as every protocol has them. */
+export const commonBounds = ({ bounds = {} }: Inquiry): Partial<Bounds> =>
+  Object.fromEntries(Object.entries(bounds).filter(([name]) => common.includes(name)));
+
 /** The cluster and the bounds as sentences, with numbers that the user can change. */
 export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const t = useWords();

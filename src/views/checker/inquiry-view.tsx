@@ -8,7 +8,7 @@ import type { OverviewId, PlayerState } from '../../player/contract';
 import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
-import { BoundsText, Link } from './bounds-text';
+import { BoundsText, commonBounds, Link } from './bounds-text';
 import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import { foundId } from './found-run';
 import type { Checker } from './job';
@@ -45,7 +45,8 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const plan = useMemo(() => subject && planned(subject, inquiry), [subject, inquiry]);
   const change = (changes: Partial<Inquiry>): void => setInquiry({ ...inquiry, ...changes });
   const having = modelsWith(goal, checker.models);
-  const choose = (id: string): void => setInquiry(inquiryAbout(goal, usersCluster(player.getState()), having, id));
+  const choose = (id: string): void =>
+    setInquiry({ ...inquiryAbout(goal, usersCluster(player.getState()), having, id), bounds: commonBounds(inquiry) });
   const sought = plan?.question?.goal ?? goal;
   const isAboutRule = rule !== null && goal === null;
   const reason = subject && whyNot(subject.model, rule);
