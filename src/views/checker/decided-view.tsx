@@ -13,7 +13,7 @@ import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { useProtocolName } from '../story/talk/protocol-name';
 import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
-import { assumptionsOf, type Decision, onlySentence, useDeciding, useDecision } from './decision';
+import { assumptionsOf, type Decision, onlySentence, said, useDeciding, useDecision } from './decision';
 import type { FoundRun } from './found-run';
 import { type Checker, longPatience } from './job';
 import { reachOf, type Subject, subjectOf } from './plan';
@@ -135,11 +135,11 @@ function Example({ subject: { entry, model }, checker }: Pick<MomentProps, 'subj
     player.getState().openDialog(checkDialogs.decided);
   };
   return (
-    <footer>
+    <p className="checker-example">
       <button type="button" className="checker-primary" onClick={open}>
         {t('check.decided.example')}
       </button>
-    </footer>
+    </p>
   );
 }
 
@@ -173,6 +173,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const goThere = (): void => {
     player.getState().openDialog(null);
     player.getState().stopAt(instantOf(trace, step));
+    // The story may have no sentence for this step, so an older one stands above it.
+    const deciding = rows.find(({ kind }) => kind === 'act');
+    if (deciding) player.getState().tell({ kind: 'info', ...said('here', { text: t(deciding.says) }) });
   };
   return (
     <>

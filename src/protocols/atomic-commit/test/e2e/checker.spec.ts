@@ -77,6 +77,9 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page.getByTestId('decided-marks')).toContainText('decided: commit', { timeout: 60_000 });
   await page.getByTestId('decided-line').click();
   await expect(page.getByTestId('check-answer')).toContainText(/abort was still possible.*C decides to commit/);
+  await page.getByRole('button', { name: 'Go to that step' }).click();
+  await expect(page.getByTestId('notice')).toContainText('Decided here: C decides to commit');
+  await page.getByTestId('decided-line').click();
   await page.getByRole('button', { name: 'How it could have gone otherwise' }).click();
   await expect(page).toHaveTitle(/otherwise/);
   await expect(page.getByText('decided: commit')).toHaveCount(0);
