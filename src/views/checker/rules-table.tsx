@@ -169,24 +169,19 @@ function Result({ plan, report }: { readonly plan: Planned; readonly report: Rep
     [plan, finding, t],
   );
   if (report?.type === 'failure') return <>{`${t('check.failure')} ${report.message}`}</>;
-  if (finding === null)
-    return (
-      <small>
-        {report?.type === 'progress'
-          ? t('check.table.soFar', { count: report.progress.standsFor })
-          : t('check.running')}
-      </small>
-    );
+  const count = report?.type === 'progress' ? report.progress.standsFor : null;
   return (
     <>
-      <span>
-        {harm || t(`check.table.${finding.type}`)}
-        <Chevron />
-      </span>
-      {finding.type === 'found' && finding.run && (
-        <small>{dangerText({ entry: plan.entry, run: finding.run }, t)}</small>
+      {finding === null ? (
+        <small>{count === null ? t('check.running') : t('check.table.soFar', { count })}</small>
+      ) : (
+        <span>
+          {harm || t(`check.table.${finding.type}`)}
+          <Chevron />
+        </span>
       )}
-      {finding.type === 'found' && <small>{needsText(plan, finding, t)}</small>}
+      <small>{plan.start && dangerText({ entry: plan.entry, run: plan.start }, t)}</small>
+      <small>{finding?.type === 'found' && needsText(plan, finding, t)}</small>
       <small>{givenText(plan, t)}</small>
     </>
   );
