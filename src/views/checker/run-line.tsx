@@ -3,6 +3,7 @@ import { useWords } from '../../i18n/use-words';
 import { canBeDecided, checkDialogs, openCheck } from '../../player/checking';
 import { usePair } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
+import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
@@ -14,7 +15,7 @@ import './run-line.css';
 const mostProcesses = 6;
 const idleMs = 1500;
 
-/** The line below the time line: when the run was decided, and the way from a rule that is off to its counterexample. */
+/** The line below the time line: when the run was decided, or else a way to the checker. */
 export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | null {
   const t = useWords();
   const player = usePlayerStore();
@@ -25,11 +26,15 @@ export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | 
   const decided = useDecision();
   const isCheap =
     usePlayer(({ entry }) => !('leader' in entry.dialect.roles)) && trace.setup.processes.length <= mostProcesses;
+  const isAsking = isShown && isCheap && canBeDecided(trace) && decided === null;
   // Only the user's own question shows an error.
-  useDeciding(start, isShown && isCheap && canBeDecided(trace) && decided === null ? trace : null, glance, idleMs);
+  useDeciding(start, isAsking ? trace : null, glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);
   const [rule] = trace.setup.rulesOff;
-  if (!isShown || (rule === undefined && !isPast)) return null;
+  // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.
+  const isOffered =
+    usePlayer((state) => state.entry.replaces === undefined && !state.isPlaying && hasEnded(state)) && !isAsking;
+  if (!isShown || (rule === undefined && !isPast && !isOffered)) return null;
   const isPhone = kind === 'phone';
   return (
     <aside className="story run-line" data-kind={kind} aria-label={t('check.title')}>
@@ -45,6 +50,11 @@ export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | 
             </span>
           )}{' '}
           {t(isPhone ? 'check.show.decided' : 'check.decided.how')} <Chevron />
+        </button>
+      )}
+      {rule === undefined && !isPast && (
+        <button type="button" onClick={() => player.getState().openDialog(checkDialogs.cluster)}>
+          {!isPhone && <span>{t('check.oneRun')}</span>} {t('check.show.cluster')} <Chevron />
         </button>
       )}
       {rule !== undefined && (

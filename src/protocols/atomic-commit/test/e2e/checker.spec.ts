@@ -85,12 +85,15 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page.getByText('decided: commit')).toHaveCount(0);
 });
 
-test('the missing rule of a counterexample is on again in the next question', async ({ page }) => {
-  await page.goto('/#scenario=main-two-phase');
-  await expect(page.getByTestId('story')).toContainText('Two-phase commit');
-  await page.keyboard.press('/');
-  await page.getByTestId('find').fill('What is each rule for?');
-  await page.getByTestId('find-overview-check-rules').click();
+test('the end of a run leads to the checker, and a missing rule is on again in the next question', async ({ page }) => {
+  await page.goto('/#scenario=main-book');
+  await expect(page.getByTestId('story')).toContainText('Three-phase commit');
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'Check every run' }).click();
+  await page.getByRole('button', { name: 'This run' }).click();
+  await expect(page.getByTestId('check-answer')).toContainText('no answer, because it breaks a property');
+  await page.getByRole('button', { name: 'Rules', exact: true }).click();
+  await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Back to the checker' }).click();
