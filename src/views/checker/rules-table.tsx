@@ -14,7 +14,7 @@ import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { type RuleRow, reportsOf } from './rule-rows';
 import { knownFinding, startSearch } from './use-search';
-import { dangerText, ruleText } from './words';
+import { dangerText, ownText, ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -83,7 +83,9 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
       <thead>
         <tr>
           <th scope="col">{t('check.table.rule')}</th>
-          <th scope="col">{t('check.table.without')}</th>
+          <th scope="col">
+            {t('check.table.without')} <small>{ownText(`${entry.portrait.catalogue}.check.labels`, t)}</small>
+          </th>
         </tr>
       </thead>
       <tbody>

@@ -32,7 +32,7 @@ export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: T
 /** How to read the cards of a run that is written out. */
 export const cardsText = ({ portrait }: ProtocolEntry, rows: readonly Row[], t: Translate): string => {
   const hasEntries = rows.some(({ places }) => places.some(({ cells }) => cells.length > 0));
-  const own = [...(hasEntries ? ['entries'] : []), 'cards'].map((id) =>
+  const own = [...(hasEntries ? ['labels', 'entries'] : []), 'cards'].map((id) =>
     ownText(`${portrait.catalogue}.check.${id}`, t),
   );
   return [t('check.cards'), ...own].join(' ');
