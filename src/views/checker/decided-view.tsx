@@ -2,11 +2,14 @@ import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import type { Decided } from '../../checker/decided';
 import { usualRun } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
+import type { Sentence } from '../../kernel/describe';
 import { at } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
+import { sharedSteps } from '../../player/branches';
 import { limitsSentence } from '../../player/check-words';
 import { canBeDecided, checkDialogs } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
+import type { PlayerStore } from '../../player/player';
 import { currentTrace } from '../../player/selectors';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
@@ -173,9 +176,13 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const goThere = (): void => {
     player.getState().openDialog(null);
     player.getState().stopAt(instantOf(trace, step));
-    // The story may have no sentence for this step, so an older one stands above it.
     const deciding = rows.find(({ kind }) => kind === 'act');
-    if (deciding) player.getState().tell({ kind: 'info', ...said('here', { text: t(deciding.says) }) });
+    if (deciding)
+      sayAt(
+        player,
+        `${t(deciding.says)} ${t(onlySentence(decision, trace))}`,
+        said('here', { text: t(deciding.says) }),
+      );
   };
   return (
     <>
@@ -204,4 +211,13 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       </footer>
     </>
   );
+}
+
+/** The story may have no sentence for the deciding step. A note replaces the older one, but only in the steps of the scenario. */
+function sayAt(player: PlayerStore, note: string, notice: Sentence): void {
+  const state = player.getState();
+  const { step, playhead, notes, tell } = state;
+  if (step > sharedSteps(state)) return tell({ kind: 'info', ...notice });
+  const others = notes.filter((each) => each.step !== step);
+  player.setState({ notes: [...others, { at: playhead, step, text: { en: note } }].sort((a, b) => a.step - b.step) });
 }

@@ -78,7 +78,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.getByTestId('decided-line').click();
   await expect(page.getByTestId('check-answer')).toContainText(/abort was still possible.*C decides to commit/);
   await page.getByRole('button', { name: 'Go to that step' }).click();
-  await expect(page.getByTestId('notice')).toContainText('Decided here: C decides to commit');
+  await expect(page.getByTestId('reason')).toContainText('only commit was possible');
   await page.getByTestId('decided-line').click();
   await page.getByRole('button', { name: 'How it could have gone otherwise' }).click();
   await expect(page).toHaveTitle(/otherwise/);
