@@ -2,6 +2,7 @@ import type { Translate } from '../../i18n/translator';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { RuleId } from '../../kernel/protocol';
 import { reachedSentence, rulesText } from '../../player/check-words';
+import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
 import type { Planned } from './plan';
 import type { Row } from './written-run';
@@ -31,8 +32,10 @@ export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: T
 
 /** How to read the cards of a run that is written out. */
 export const cardsText = ({ portrait }: ProtocolEntry, rows: readonly Row[], t: Translate): string => {
-  const hasEntries = rows.some(({ places }) => places.some(({ cells }) => cells.length > 0));
-  const own = [...(hasEntries ? ['labels', 'entries'] : []), 'cards'].map((id) =>
+  const places = rows.flatMap((row) => row.places);
+  const hasEntries = places.some(({ cells }) => cells.length > 0);
+  const hasArrow = places.some((place) => describeDisk(place, t).join().includes('→'));
+  const own = [...(hasEntries ? ['labels', 'entries'] : []), ...(hasArrow ? ['arrow'] : [])].map((id) =>
     ownText(`${portrait.catalogue}.check.${id}`, t),
   );
   return [t('check.cards'), ...own].join(' ');
