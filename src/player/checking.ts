@@ -28,6 +28,8 @@ export interface Inquiry {
   readonly isOwn?: boolean;
   /** The same question and bounds, but with all rules on. */
   readonly hasAllRules?: boolean;
+  /** A position in the variants of the model. */
+  readonly variant?: number | undefined;
   readonly sizes?: Readonly<Record<string, number>>;
   readonly bounds?: Partial<Bounds>;
   readonly isSettled?: boolean;

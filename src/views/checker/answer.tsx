@@ -14,7 +14,7 @@ import {
 import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
-import { harmText, linesOf } from './row-words';
+import { flawText, harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
@@ -182,6 +182,7 @@ function Found({
           t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
         {ownText(`${entry.portrait.catalogue}.check.counts.${question?.goal}`, t)}{' '}
         {danger !== '' && t('check.danger', { danger })}
+        {flawText(plan, rows, t)}
         {run !== null && off.length > 0 && !isBlamed && t('check.blameless')}
       </p>
       {meaningSentences(question?.goal ?? null, off).map((meaning) => (

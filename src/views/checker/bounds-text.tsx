@@ -1,4 +1,5 @@
 import { Fragment, type JSX, type ReactNode, useMemo, useState } from 'react';
+import { smallSetup } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
 import type { Bounds } from '../../kernel/model';
@@ -131,13 +132,46 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
       {isOwnLarge && !isOwn && rule === null && `${t('check.cluster.tooLarge', values)} `}
-      {notes.join(' ')}{' '}
+      {notes.join(' ')} <VariantChoice plan={plan} choose={(variant) => change({ variant, isOwn: false })} />{' '}
       {own !== null && (rule === null || own.rulesOff.includes(rule)) && (
         <Link id={`check.to.${isOwn ? 'small' : 'own'}`} act={() => change({ isOwn: !isOwn })} />
       )}
     </p>
   );
 }
+
+function VariantChoice({
+  plan: { entry, model },
+  choose,
+}: Pick<BoundsProps, 'plan'> & { choose(variant: number): void }): ReactNode {
+  const t = useWords();
+  const names = model.variants?.map((config) => {
+    const read = smallSetup(entry, model, { fields: { config } }, []);
+    return t((read.ok && entry.portrait.variant(read.value)) || protocolName(entry));
+  });
+  return names && <LinkChoice label={t('check.to.variant')} {...{ names, choose }} />;
+}
+
+interface LinkChoiceProps {
+  readonly label: string;
+  readonly names: readonly string[];
+  choose(position: number): void;
+}
+
+/** A list that looks like a link. The sentence next to it says what is chosen. */
+export const LinkChoice = ({ label, names, choose }: LinkChoiceProps): JSX.Element => (
+  <select
+    className="checker-link"
+    aria-label={label}
+    value=""
+    onChange={({ target }) => choose(target.selectedIndex - 1)}
+  >
+    <option value="">{label}</option>
+    {names.map((name) => (
+      <option key={name}>{name}</option>
+    ))}
+  </select>
+);
 
 function Opening({ plan: { entry, question } }: Pick<BoundsProps, 'plan'>): JSX.Element {
   const t = useWords();

@@ -8,7 +8,7 @@ import type { OverviewId, PlayerState } from '../../player/contract';
 import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
-import { BoundsText, commonBounds, Link } from './bounds-text';
+import { BoundsText, commonBounds, Link, LinkChoice } from './bounds-text';
 import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import { foundId } from './found-run';
 import type { Checker } from './job';
@@ -82,7 +82,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           {plan !== null && (
             <RuleChoice
               {...{ entry, own, asked }}
-              choose={(next) => change({ rule: next, hasAllRules: false, isOwn: false })}
+              choose={(next) => change({ rule: next, variant: undefined, hasAllRules: false, isOwn: false })}
             />
           )}
         </p>
@@ -116,17 +116,14 @@ interface RuleChoiceProps extends Pick<Inquiry, 'own'> {
 /** The rules that are off in the user's cluster come first. */
 function RuleChoice({ entry, own, asked, choose }: RuleChoiceProps): JSX.Element {
   const t = useWords();
-  const label = t('check.to.rules', { count: asked.length });
   const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);
+  const rules = [...new Set([...(own?.rulesOff ?? []), ...switches])];
   return (
-    <select className="checker-link" aria-label={label} value="" onChange={({ target }) => choose(target.value)}>
-      <option value="">{label}</option>
-      {[...new Set([...(own?.rulesOff ?? []), ...switches])].map((id) => (
-        <option key={id} value={id}>
-          {t(ruleText(entry, id))}
-        </option>
-      ))}
-    </select>
+    <LinkChoice
+      label={t('check.to.rules', { count: asked.length })}
+      names={rules.map((id) => t(ruleText(entry, id)))}
+      choose={(position) => choose(rules[position] ?? '')}
+    />
   );
 }
 

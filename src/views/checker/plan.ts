@@ -56,13 +56,17 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const isOwn = own !== null && (inquiry.isOwn ?? (rule === null && !isOwnLarge));
   const numbers = Object.entries({ ...model.small, ...usual.fields }).filter(([key]) => model.small[key]);
   const sizes = { ...Object.fromEntries(numbers.filter(isSize)), ...inquiry.sizes };
-  const asked = isOwn ? own : small({ entry, model }, inquiry, { ...usual.fields, ...sizes });
+  const config = model.variants?.[inquiry.variant ?? -1];
+  const asked = isOwn
+    ? own
+    : small({ entry, model }, inquiry, { ...usual.fields, ...sizes, ...(config && { config }) });
   const { setup, forbidden } =
     asked !== null && inquiry.hasAllRules ? withAllRules(entry, asked) : { setup: asked, forbidden: [] };
   const isSettled = inquiry.isSettled ?? usual.isSettled ?? false;
   const growth = { ...usual.bounds?.growth, ...inquiry.bounds?.growth };
   // An opening names processes and waits for their messages, so it fits only its own cluster.
-  const isUsual = !isOwn && numbers.every(([key, count]) => (inquiry.sizes?.[key] ?? count) === count);
+  const isUsual =
+    !isOwn && config === undefined && numbers.every(([key, count]) => (inquiry.sizes?.[key] ?? count) === count);
   const opening = isUsual ? (usual.opening ?? []) : [];
   const plan = {
     ...usual,
@@ -85,7 +89,8 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     /** The settings and disks that were chosen for this rule. */
     prepared: Object.fromEntries(
       Object.entries(usual.fields ?? {}).filter(
-        ([key]) => !isOwn && !(key in sizes) && !forbidden.some((each) => each === key),
+        ([key]) =>
+          !isOwn && !(key in sizes) && !(config && key === 'config') && !forbidden.some((each) => each === key),
       ),
     ),
   };

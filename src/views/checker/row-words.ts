@@ -3,7 +3,7 @@ import type { Translate } from '../../i18n/translator';
 import { type Fault, faultPhrase, reachedSentence } from '../../player/check-words';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
-import { foundName } from './words';
+import { foundName, ownText } from './words';
 import { type Row, writtenRun } from './written-run';
 
 type Found = Extract<Finding, { readonly type: 'found' }>;
@@ -23,6 +23,12 @@ export function harmText(plan: Planned, what: string, rows: readonly Row[], t: T
   if (plan.question?.goal) return foundName(plan, what, t);
   const alarm = rows.find(({ kind }) => kind === 'alarm');
   return alarm ? t(alarm.says) : t('check.table.broken', { name: foundName(plan, what, t) });
+}
+
+/** Why a variant breaks a property although all its rules are on. Empty if that is not what has happened. */
+export function flawText({ entry, setup }: Planned, rows: readonly Row[], t: Translate): string {
+  const variant = setup?.rulesOff.length === 0 && entry.portrait.variant(setup);
+  return variant && rows.some(({ kind }) => kind === 'alarm') ? ownText(`${variant.id}.flaw`, t) : '';
 }
 
 /** The acts that are faults. */

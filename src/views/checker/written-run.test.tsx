@@ -19,7 +19,7 @@ import { decidedRows } from './decided-rows';
 import { scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import { planned, subjectOf } from './plan';
-import { linesOf } from './row-words';
+import { flawText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { toPlay } from './use-play';
 import { cardsText } from './words';
@@ -241,4 +241,17 @@ it.each([
 ])('the cards of %s explain only the entries that they show', (protocol, rule, text) => {
   const [plan, finding] = searched(protocol, rule);
   expect(cardsText(plan.entry, linesOf(plan, finding, t), t)).toMatch(text);
+});
+
+it.each([
+  [0, 'found', /^The book variant is unsafe/],
+  [1, 'never', /^$/],
+])('the user can choose variant %i of 3PC, and learns why one breaks with all rules on', (variant, type, text) => {
+  const protocol = 'three-phase-commit';
+  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
+  const inquiry = { protocol, own: null, goal: null, rule: null, sizes: { participants: 2 }, bounds: { restarts: 0 } };
+  const plan = subject && planned(subject, { ...inquiry, variant });
+  assert(plan?.question != null, 'each variant has a question');
+  const finding = finished(check(plan.model, plan.question, { states: 1e5, bytes: 1e9, walks: 0 }));
+  expect([finding.type, flawText(plan, linesOf(plan, finding, t), t)]).toEqual([type, expect.stringMatching(text)]);
 });

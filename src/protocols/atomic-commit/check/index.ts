@@ -111,6 +111,12 @@ const variant = (name: string) => ({ config: { variant: name } });
 const twoPhase: Commit = {
   ...family,
   protocol: twoPhaseCommit,
+  variants: [
+    { variant: 'presumed-nothing' },
+    { variant: 'presumed-nothing', cooperation: 'on' },
+    { variant: 'presumed-abort' },
+    { variant: 'presumed-commit' },
+  ],
   withRules,
   trials: {
     'prepared-before-yes': { bounds: returns },
@@ -137,6 +143,7 @@ const totalFailure: Plan<AtomicCommit>['opening'] = [
 const threePhase: Commit = {
   ...family,
   protocol: threePhaseCommit,
+  variants: [{ variant: 'book' }, { variant: 'skeen' }],
   // After a partition, and in the book's variant even after a crash, a timer can decide against the others.
   stake: ({ setup }) => ({ ...stake, goesOn: setup.config.variant === 'skeen' ? 'once' : 'always' }),
   withRules,
