@@ -235,7 +235,7 @@ it('shows the missing rule, the crash and the harm next to the same moments with
 });
 
 it.each([
-  ['raft', 'entries-on-disk', /that server knows/],
+  ['raft', 'entries-on-disk', /that server has learnt/],
   ['paxos', 'reports-accepted', /filled value is chosen/],
   ['two-phase-commit', 'commit-needs-all-yes', /disk below\.\s*$/],
 ])('the cards of %s explain only the entries that they show', (protocol, rule, text) => {
@@ -254,4 +254,13 @@ it.each([
   assert(plan?.question != null, 'each variant has a question');
   const finding = finished(check(plan.model, plan.question, { states: 1e5, bytes: 1e9, walks: 0 }));
   expect([finding.type, flawText(plan, linesOf(plan, finding, t), t)]).toEqual([type, expect.stringMatching(text)]);
+});
+
+it('shows the write of a stale read as hollow on the server that has not heard of its commit', () => {
+  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, 'zookeeper');
+  const plan = subject && planned(subject, { protocol: 'zookeeper', own: null, goal: 'stale-read', rule: null });
+  assert(plan?.question != null, 'ZooKeeper has this question');
+  const finding = finished(check(plan.model, plan.question, { states: 1e5, bytes: 1e9, walks: 0 }));
+  const last = linesOf(plan, finding, t).at(-1);
+  expect(last?.places.map(({ cells }) => cells.some(({ committed }) => committed))).toEqual([false, false, true]);
 });

@@ -75,13 +75,17 @@ export function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: 
 
 /** On the stage, a process can forget a commit. Next to “1.2 was committed”, a hollow 1.2 would look like a contradiction. */
 function withCommitsKept(rows: readonly Row[]): readonly Row[] {
-  const committed = new Set<string>();
-  const known = (cell: Cell): Cell =>
-    cell.where === 'disk' && committed.has(keyOf(cell)) ? { ...cell, committed: true } : cell;
-  return rows.map((row) => {
-    for (const cell of row.places.flatMap(({ cells }) => cells)) if (cell.committed) committed.add(keyOf(cell));
-    return { ...row, places: row.places.map((place) => ({ ...place, cells: place.cells.map(known) })) };
-  });
+  // By the position of the process. What only another one knows would hide the cause of a stale read.
+  const learnt = new Set<string>();
+  const known = (cell: Cell, process: number): Cell => {
+    const key = `${process} ${keyOf(cell)}`;
+    if (cell.committed) learnt.add(key);
+    return cell.where === 'disk' && learnt.has(key) ? { ...cell, committed: true } : cell;
+  };
+  return rows.map((row) => ({
+    ...row,
+    places: row.places.map((place, i) => ({ ...place, cells: place.cells.map((cell) => known(cell, i)) })),
+  }));
 }
 
 export const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
