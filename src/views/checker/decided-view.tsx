@@ -29,25 +29,17 @@ import { cardsText } from './words';
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const own = usePlayer(({ entry }) => entry.protocol.id);
-  const [chosen, choose] = useState(own);
-  const other = chosen === own ? null : subjectOf(checker, chosen);
+  const openExample = useExample(checker);
   const { entries: all } = checker.registry;
   const entries = all.filter(({ protocol: { id } }) => id === own || subjectOf(checker, id)?.model.stake);
   return (
     <>
       <div className="checker-head">
         <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
-        <ProtocolChoice {...{ entries, chosen, choose }} isList />
+        <ProtocolChoice entries={entries} chosen={own} choose={openExample} isList />
       </div>
       <p className="checker-reason">{t('check.about.decided')}</p>
-      {other === null ? (
-        <ThisRun checker={checker} />
-      ) : (
-        <section className="checker-answer" data-state="elsewhere" data-testid="check-answer">
-          <h2>{t('check.decided.elsewhere')}</h2>
-          <Example subject={other} checker={checker} />
-        </section>
-      )}
+      <ThisRun key={own} checker={checker} />
     </>
   );
 }
@@ -57,6 +49,7 @@ function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
   const trace = usePlayer(currentTrace);
   const { name } = useProtocolName();
   const decided = useDecision();
+  const openExample = useExample(checker);
   // The page may have tried for a moment only.
   const [earlier] = useState(decided?.type === 'tooLarge' ? decided : null);
   const known = decided === earlier ? null : decided;
@@ -83,7 +76,13 @@ function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
           {t(state === 'noModel' || state === 'running' ? `check.${state}` : `check.decided.${state}`, { count, name })}
         </h2>
         <p>{t(state === 'noModel' ? 'check.noModel.why' : `check.decided.${state}.why`, longPatience)}</p>
-        {state !== 'running' && subject?.model.stake && <Example {...{ subject, checker }} />}
+        {state !== 'running' && subject?.model.stake && (
+          <p className="checker-example">
+            <button type="button" className="checker-primary" onClick={() => openExample(trace.setup.protocol)}>
+              {t('check.decided.example')}
+            </button>
+          </p>
+        )}
         {state === 'running' && seen > 0 && <p>{t('check.decided.soFar', { count: seen })}</p>}
       </>
     );
@@ -125,25 +124,19 @@ function Otherwise({
   return run && <Link id={id} act={() => play({ entry, run, goal: {} }, t(id), 'alone')} />;
 }
 
-/** Opens a run that has an outcome, and asks again. */
-function Example({ subject: { entry, model }, checker }: Pick<MomentProps, 'subject' | 'checker'>): JSX.Element {
+/** Opens a run of a protocol that has an outcome, and asks again. */
+function useExample(checker: Checker): (protocol: string) => void {
   const t = useWords();
   const player = usePlayerStore();
   const play = usePlay(checker);
-  const open = (): void => {
-    const run = usualRun(entry, model);
-    if (run === null) return;
-    play({ entry, run, goal: {} }, t('check.show.decided'));
+  return (protocol) => {
+    const subject = subjectOf(checker, protocol);
+    const run = subject && usualRun(subject.entry, subject.model);
+    if (subject === null || run === null) return;
+    play({ entry: subject.entry, run, goal: {} }, t('check.show.decided'));
     player.getState().pause();
     player.getState().openDialog(checkDialogs.decided);
   };
-  return (
-    <p className="checker-example">
-      <button type="button" className="checker-primary" onClick={open}>
-        {t('check.decided.example')}
-      </button>
-    </p>
-  );
 }
 
 /** Why the search does not even start, or null. */
