@@ -2,7 +2,7 @@ import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import type { Decided } from '../../checker/decided';
 import { usualRun } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
-import type { Sentence } from '../../kernel/describe';
+import { type StepIndex, stepIndex } from '../../kernel/ids';
 import { at } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import { sharedSteps } from '../../player/branches';
@@ -113,15 +113,23 @@ function Split({
   );
 }
 
-function Otherwise({
-  entry,
-  run,
-  checker,
-}: Pick<Subject, 'entry'> & Pick<MomentProps, 'checker'> & { readonly run: FoundRun['run'] | null }): ReactNode {
+interface OtherwiseProps extends Pick<Subject, 'entry'>, Pick<MomentProps, 'checker'> {
+  readonly run: FoundRun['run'] | null;
+  /** The last step that it shares with the current run. */
+  readonly shared?: number;
+}
+
+function Otherwise({ entry, run, shared = -1, checker }: OtherwiseProps): ReactNode {
   const t = useWords();
+  const player = usePlayerStore();
   const play = usePlay(checker);
+  if (run === null) return null;
   const id = 'check.decided.otherwise';
-  return run && <Link id={id} act={() => play({ entry, run, goal: {} }, t(id), 'alone')} />;
+  const open = (): void => {
+    play({ entry, run, goal: {} }, t(id), 'alone');
+    if (shared >= 0) stopWithNote(player, stepIndex(shared), t(said('parting')));
+  };
+  return <Link id={id} act={open} />;
 }
 
 /** Opens a run of a protocol that has an outcome, and asks again. */
@@ -168,14 +176,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const asked = at(trace.head.world.requests, stake?.request ?? -1);
   const goThere = (): void => {
     player.getState().openDialog(null);
-    player.getState().stopAt(instantOf(trace, step));
-    const deciding = rows.find(({ kind }) => kind === 'act');
-    if (deciding)
-      sayAt(
-        player,
-        `${t(deciding.says)} ${t(onlySentence(decision, trace))}`,
-        said('here', { text: t(deciding.says) }),
-      );
+    const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
+    stopWithNote(player, step, told.map((each) => t(each)).join(' '));
   };
   return (
     <>
@@ -197,7 +199,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         </small>
       </p>
       <footer>
-        <Otherwise {...{ entry, checker }} run={other?.run ?? null} />
+        <Otherwise {...{ entry, checker }} run={other?.run ?? null} shared={step - 1} />
         <button type="button" className="checker-primary" onClick={goThere}>
           {t('check.decided.go')}
         </button>
@@ -206,11 +208,12 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   );
 }
 
-/** The story may have no sentence for the deciding step. A note replaces the older one, but only in the steps of the scenario. */
-function sayAt(player: PlayerStore, note: string, notice: Sentence): void {
+/** The story may have no sentence for this step. A note replaces the older one, but only the steps of a scenario can have notes. */
+function stopWithNote(player: PlayerStore, step: StepIndex, text: string): void {
   const state = player.getState();
-  const { step, playhead, notes, tell } = state;
-  if (step > sharedSteps(state)) return tell({ kind: 'info', ...notice });
-  const others = notes.filter((each) => each.step !== step);
-  player.setState({ notes: [...others, { at: playhead, step, text: { en: note } }].sort((a, b) => a.step - b.step) });
+  const note = { at: instantOf(currentTrace(state), step), step, text: { en: text } };
+  state.stopAt(note.at);
+  if (step > sharedSteps(state)) return state.tell({ kind: 'info', id: 'story.plain', values: { text } });
+  const others = state.notes.filter((each) => each.step !== step);
+  player.setState({ notes: [...others, note].sort((a, b) => a.step - b.step) });
 }
