@@ -180,7 +180,7 @@ function Found({
       <p>
         {question?.goal === null &&
           t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
-        {ownText(`${entry.portrait.catalogue}.check.counts.${question?.goal}`, t)}{' '}
+        {ownText(`${entry.portrait.catalogue}.check.about.${question?.goal}`, t)}{' '}
         {danger !== '' && t('check.danger', { danger })}
         {flawText(plan, rows, t)}
         {run !== null && off.length > 0 && !isBlamed && t('check.blameless')}

@@ -189,9 +189,9 @@ describe('a run with an alarm next to one without', () => {
     expect(shown.map((instants) => nextMoment(instants, moments)?.kind)).toEqual(['rule', 'crash', 'harm', 'rule']);
   });
 
-  it('says that the same faults come later in the run with the rule, unless there is more to say', () =>
+  it('says that the run with the rule is behind, unless there is more to say', () =>
     expect(verdictsOf(true)).toEqual([
-      ['Run 2 gets the same faults, but later, because the rule makes it wait.', null],
+      ['Run 2 is a little behind, because the rule makes it wait.', null],
       ...verdictsOf(false).slice(1),
     ]));
 });
