@@ -3,8 +3,8 @@ import type { Sentence } from '../../kernel/describe';
 import { instant, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
-import { eventName, repeat, worldAt } from '../../kernel/run';
-import { last, toArray } from '../../kernel/vector';
+import { actorOf, eventName, repeat, worldAt } from '../../kernel/run';
+import { last, slice, toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
 import { rulesText } from '../../player/check-words';
 import type { AnyTrace } from '../../player/contract';
@@ -70,17 +70,27 @@ export function twinNotes(
   obeyed: Place,
   t: Translate,
 ): readonly StepNote[] {
-  const hasLost = crux?.notes.some(({ step }) =>
-    run.acts.some((done) => done.step === step && done.act.type === 'crash'),
-  );
-  const crash = hasLost ? crashAfter(obeyed, twin) : undefined;
-  const says = crash && !lostWrite(twin, crash) ? actSentence(entry, twin, crash) : null;
+  const trace = repeat(entry.protocol, run);
+  const [lost, crash] = [crux && crashAfter(crux, trace), crashAfter(obeyed, twin)];
+  const crashNote = (): readonly StepNote[] => {
+    if (!crux || !lost || !crash || !crux.notes.some(({ step }) => step === lost.step)) return [];
+    const says = actSentence(entry, twin, crash);
+    const note = (because: string) => (says ? [{ step: crash.step, text: `${t(says)} ${because}` }] : []);
+    if (lostWrite(twin, crash) === null) return note(t('check.act.keptWrite'));
+    // Both runs lose the write, so only the answer tells them apart.
+    const answered = receiversOf(twin, obeyed, crash.step);
+    const to = receiversOf(trace, crux, lost.step).find((each) => !answered.includes(each));
+    return to === undefined ? [] : note(t('check.act.unanswered', { to: nameIn(twin, to) }));
+  };
   const [name, rule] = [nameIn(twin, obeyed.process), rulesText(entry, run.setup.rulesOff, t)];
-  return [
-    { step: obeyed.step, text: t('check.obeys', { name, rule }) },
-    ...(crash && says ? [{ step: crash.step, text: `${t(says)} ${t('check.act.keptWrite')}` }] : []),
-  ];
+  return [{ step: obeyed.step, text: t('check.obeys', { name, rule }) }, ...crashNote()];
 }
+
+/** The processes to which one has sent a message, from its step on. */
+const receiversOf = ({ steps }: AnyTrace, { step, process }: Place, until: StepIndex) =>
+  [...slice(steps, step, until)]
+    .flatMap((each) => (actorOf(each) === process ? each.effects : []))
+    .flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
 
 /** What a reader must see side by side: the missing rule, the crash of that process, and what goes wrong. */
 export function momentsOf({ entry, run, crux }: FoundRun, trace: AnyTrace, twin: AnyTrace): readonly Moment[] {

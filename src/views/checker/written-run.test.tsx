@@ -264,3 +264,15 @@ it('shows the write of a stale read as hollow on the server that has not heard o
   const last = linesOf(plan, finding, t).at(-1);
   expect(last?.places.map(({ cells }) => cells.some(({ committed }) => committed))).toEqual([false, false, true]);
 });
+
+it('says why the same lost write is harmless with the rule', () => {
+  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, 'paxos');
+  const plan =
+    subject && planned(subject, { protocol: 'paxos', own: null, goal: 'two-values', rule: 'promise-on-disk' });
+  assert(plan?.question != null, 'Paxos has this question');
+  const finding = finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
+  assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
+  const [found, title] = toPlay(plan, finding.what, finding.run, t);
+  const twin = withRulesOn(found, scenarioOf(found, title), { title, notes: (...at) => twinNotes(found, ...at, t) });
+  expect(twin.parts.lines.join()).toContain('but it has not answered P2 yet');
+});
