@@ -121,7 +121,7 @@ export function lagsBehind([ours, theirs]: Two<Done>): boolean {
 }
 
 /** In microseconds. Steps that share an instant move apart by less than this. */
-const jitter = 100;
+export const jitter = 100;
 
 /** The first acts without the second ones. An act that occurs twice must be there twice. */
 function without(acts: Done, others: Done): Done {

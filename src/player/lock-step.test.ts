@@ -292,13 +292,13 @@ describe('the page', () => {
   });
 });
 
-it.each(['play', 'togglePlay', 'stepForward', 'stepBack', 'nextScene', 'previousScene'] as const)(
+it.each(['play', 'togglePlay', 'stepForward', 'stepBack'] as const)(
   'two runs that were paused apart move on together with %s',
   (move) => {
     pair()?.stopApart(instant(10_000), instant(30_000));
     expect([of(0).playhead, of(1).playhead]).toEqual([10_000, 30_000]);
     of(1)[move]();
     expectTogether();
-    expect(of(0).playhead > 10_000 && of(0).playhead).toBe((move === 'stepForward' || move === 'nextScene') && 30_000);
+    expect(of(0).playhead > 10_000 && of(0).playhead).toBe(move === 'stepForward' && 30_000);
   },
 );

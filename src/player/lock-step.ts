@@ -1,5 +1,6 @@
 import type { Instant } from '../kernel/ids';
 import { placeAt } from './advance';
+import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
 import type { Player } from './contract';
 import { storeOver } from './first-player';
 import { jointReading } from './joint-reading';
@@ -75,10 +76,10 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
 
 /** The same actions, but each first joins two runs that were paused apart. A step forward only lets the first run catch up. */
 function rejoining(runs: Pair['runs'], seek: Player['seek'], actions: Partial<Player>): Partial<Player> {
-  const names = ['play', 'togglePlay', 'stepForward', 'stepBack', 'nextScene', 'previousScene'] as const;
+  const names = ['play', 'togglePlay', 'stepForward', 'stepBack'] as const;
   const joined = (name: (typeof names)[number]) => (): void => {
     const [ours, theirs] = [runs[0].getState().playhead, runs[1].getState().playhead];
-    const catchesUp = ours < theirs && (name === 'stepForward' || name === 'nextScene');
+    const catchesUp = ours < theirs && name === 'stepForward';
     if (ours !== theirs) seek(catchesUp ? theirs : ours);
     if (!catchesUp) actions[name]?.();
   };
@@ -93,14 +94,26 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
     for (const { dismissNotice } of states()) dismissNotice();
     runs[0].getState().stopAt(when);
   };
+  /** If the runs differ only in a rule, each goes to its own instant of the same sentence. Returns whether there is one. */
+  const goAligned = (way: 1 | -1): boolean => {
+    const { pair } = lockStep.getState();
+    if (pair?.crux === undefined) return false;
+    const [ours, theirs] = [runs[0].getState(), runs[1].getState()];
+    const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], pair.crux.moments);
+    const stop = stopBeside(stops, [ours.playhead, theirs.playhead], way);
+    if (stop !== undefined) pair.stopApart(...stop);
+    return stop !== undefined;
+  };
   return {
     nextScene: () => {
-      const next = startOfComparison() ?? stopAfter(states());
+      const start = startOfComparison();
+      if (start === null && goAligned(1)) return;
+      const next = start ?? stopAfter(states());
       // A run that never comes to rest has more to say than the page knows.
       if (next === null && !states().every(hasEnded)) runs[0].getState().play();
       goTo(next);
     },
-    previousScene: () => goTo(stopBefore(states())),
+    previousScene: () => goAligned(-1) || goTo(stopBefore(states())),
   };
 }
 

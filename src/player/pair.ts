@@ -22,7 +22,7 @@ export interface Moment {
   readonly at: readonly [Instant, Instant];
 }
 
-/** Two runs next to each other. They move together, at the same instant. */
+/** Two runs next to each other. They play together, at the same instant. */
 export interface Pair {
   readonly runs: readonly [PlayerStore, PlayerStore];
   /** The current run. The inspector, the lists and the keys use it. */
@@ -32,7 +32,7 @@ export interface Pair {
   readonly isMirrored: boolean;
   /** The process of the first run that needed a rule that only the second has, and the moments that show it. */
   readonly crux?: { readonly process: ProcessId; readonly moments: readonly Moment[] };
-  /** Pauses each run at an instant of its own. The next move joins them again. */
+  /** Pauses each run at an instant of its own. Playing or a single step joins them again. */
   stopApart(first: Instant, second: Instant): void;
   /** Shows only the first run again. */
   end(): void;

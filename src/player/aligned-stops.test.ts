@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { instant } from '../kernel/ids';
+import { alignedStops, stopBeside } from './aligned-stops';
+
+const both = (here: number, there: number) => [instant(here), instant(there)] as const;
+const told = (sentences: Readonly<Record<number, string>>) =>
+  Object.entries(sentences).map(([at, says]) => ({ at: instant(Number(at)), says }));
+
+describe('two runs of which a rule makes the second one late', () => {
+  const ours = told({ 0: 'begins', 1000: 'skips', 2000: 'crashes', 2500: 'only here', 9000: 'times out' });
+  const theirs = told({ 0: 'begins', 4000: 'obeys', 5000: 'crashes', 8000: 'only there', 9000: 'times out' });
+  const stops = alignedStops([ours, theirs], [{ kind: 'rule', at: both(1000, 4000) }]);
+
+  it('share a stop for each sentence that both have, and keep their distance for the others', () =>
+    expect(stops).toEqual([
+      [0, 0],
+      [1000, 4000],
+      [2000, 5000],
+      [2500, 5500],
+      [5000, 8000],
+      [9000, 9000],
+    ]));
+
+  it('do not take a much later sentence for the same', () =>
+    expect(alignedStops([told({ 0: 'leads' }), told({ 9000: 'leads' })], [])).toEqual([
+      [0, 0],
+      [9000, 9000],
+    ]));
+
+  it('go to the nearest stop that takes neither run the other way', () =>
+    expect([1, -1].map((way) => stopBeside(stops, both(2200, 2200), way as 1))).toEqual([
+      [2500, 5500],
+      [0, 0],
+    ]));
+});
