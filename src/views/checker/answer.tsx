@@ -180,14 +180,14 @@ function Found({
       <p>
         {question?.goal === null &&
           t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
-        {ownText(`${entry.portrait.catalogue}.check.about.${question?.goal}`, t)}{' '}
         {danger !== '' && t('check.danger', { danger })}
         {flawText(plan, rows, t)}
         {run !== null && off.length > 0 && !isBlamed && t('check.blameless')}
       </p>
-      {meaningSentences(question?.goal ?? null, off).map((meaning) => (
-        <p key={meaning.id}>{t(meaning)}</p>
-      ))}
+      <p>
+        {meaningSentences(question?.goal ?? null, off).map((meaning) => `${t(meaning)} `)}
+        {ownText(`${entry.portrait.catalogue}.check.about.${question?.goal}`, t)}
+      </p>
       <h3>
         {t(verdictSentences(finding)[0])} {run !== null && <small>{cardsText(entry, rows, t)}</small>}
       </h3>
