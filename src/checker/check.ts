@@ -5,8 +5,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { repeat } from '../kernel/run';
 import type { Recipe, Trace } from '../kernel/trace';
 import { toArray } from '../kernel/vector';
-import type { World } from '../kernel/world';
-import { countsIn, mostOf } from './counters';
+import { isWithin } from './counters';
 import { cuesOf } from './cues';
 import { type Limits, type Progress, type Result, type Searching, search, unfolded } from './search';
 import { shortestRun } from './shrink';
@@ -77,7 +76,6 @@ export function* check(
   const path = unfolded(space, first, found.moves);
   if (path === null) return yield* check(model, question, limits, { ...reductions, symmetry: false });
   const cues = cuesOf(space, runs.start.head.world, path);
-  // Without one of its acts, a run can reach the same end in a later term or ballot.
   const isReached = (trace: Trace<Any>): boolean => shows(trace, runs, found.what) && isWithin(trace.head.world, runs);
   const run = shortestRun({ start: runs.start, cues, isReached });
   return { ...counts, type: 'found', what: found.what, steps: path.length, run: run && recipeOf(run) };
@@ -87,11 +85,6 @@ function shows({ violations, head: { world } }: Trace<Any>, { goal }: Runs, what
   const broken = toArray(violations).map(({ invariant }) => invariant);
   if (goal === null) return broken.includes(what);
   return goal.isReached(world, broken) && (goal.isAtRest !== true || inFlight(world).length === 0);
-}
-
-function isWithin(world: World<Any>, { model, start, bounds }: Runs): boolean {
-  const most = mostOf(model, start.head.world, bounds);
-  return Object.entries(countsIn(model, world)).every(([name, count]) => count <= (most[name] ?? 0));
 }
 
 export const recipeOf = ({ setup, interventions, steps }: Trace<Any>): Recipe<Any> => ({

@@ -1,5 +1,6 @@
 import type { Bounds, Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Trace } from '../kernel/trace';
 import { isRunning, type World } from '../kernel/world';
 
 type Counts = Readonly<Record<string, number>>;
@@ -17,4 +18,13 @@ export function mostOf(model: Model, start: World<ProtocolTypes>, { growth }: Bo
     count + (growth[name] ?? model.counters?.[name]?.usual ?? 0),
   ]);
   return Object.fromEntries(most);
+}
+
+/** Without one of its acts, a run can reach the same end in a later term or ballot. Then it has left its bounds. */
+export function isWithin(
+  world: World<ProtocolTypes>,
+  { model, start, bounds }: { readonly model: Model; readonly start: Trace<ProtocolTypes>; readonly bounds: Bounds },
+): boolean {
+  const most = mostOf(model, start.head.world, bounds);
+  return Object.entries(countsIn(model, world)).every(([name, count]) => count <= (most[name] ?? 0));
 }

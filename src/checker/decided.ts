@@ -7,6 +7,7 @@ import { slice } from '../kernel/vector';
 import { hasCutLink, type World } from '../kernel/world';
 import { recipeOf } from './check';
 import type { Cluster } from './cluster';
+import { isWithin } from './counters';
 import { cuesOf } from './cues';
 import { noFaults } from './question';
 import { type Limits, type Searching, search } from './search';
@@ -96,7 +97,7 @@ function outagesAt(trace: Trace<Any>, step: number): readonly Trace<Any>[] {
 
 interface Path {
   readonly space: ClusterSpace;
-  readonly start: Trace<Any>;
+  readonly runs: Runs;
   readonly path: readonly number[];
 }
 
@@ -104,16 +105,18 @@ function* firstFound(all: readonly Runs[], limits: Limits): Searching<Path | 'to
   for (const runs of all) {
     const space = spaceOf(runs, { symmetry: false, partialOrder: false });
     const { found, stoppedBy } = yield* search(space, limits);
-    if (found !== null) return { space, start: runs.start, path: found.moves };
+    if (found !== null) return { space, runs, path: found.moves };
     if (stoppedBy !== null) return 'tooLarge';
   }
   return null;
 }
 
-function otherRun({ space, start, path }: Path, otherIn: (world: World<Any>) => string | null): Other {
+function otherRun({ space, runs, path }: Path, otherIn: (world: World<Any>) => string | null): Other {
+  const { start } = runs;
   const cues = cuesOf(space, start.head.world, path);
   const outcome = otherIn(space.cluster.world()) ?? '';
-  const run = shortestRun({ start, cues, isReached: ({ head }) => otherIn(head.world) === outcome });
+  const isReached = ({ head: { world } }: Trace<Any>): boolean => otherIn(world) === outcome && isWithin(world, runs);
+  const run = shortestRun({ start, cues, isReached });
   return { outcome, run: run && recipeOf(run) };
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check, type Finding } from '../../src/checker/check';
+import { countsIn } from '../../src/checker/counters';
 import { whenDecided } from '../../src/checker/decided';
 import { usualRun } from '../../src/checker/question';
 import { finished, search } from '../../src/checker/search';
@@ -212,6 +213,12 @@ describe('when it was decided', () => {
       'run 30ms',
     );
     expect(decided).toMatchObject({ outcome: 'kept', step: ends[7] });
+  });
+
+  it('the run with another value of Paxos stays within the bound of its ballots', () => {
+    const { decided, trace } = decidedIn('protocol: paxos', 'run settled', 'P1 propose x', 'run settled');
+    const other = decided.type === 'decided' ? decided.other?.run : null;
+    expect(other && countsIn(subject('paxos').model, repeat(trace.protocol, other).head.world)).toEqual({ ballots: 2 });
   });
 
   it.each(subjects.filter(({ model }) => model.stake))('$id has a usual run with an outcome', ({ entry, model }) => {
