@@ -101,12 +101,7 @@ function factsOf(past: CommitPast, reached: Milestone) {
   const from = arrivalIn(choice)?.from ?? null;
   if (from === past.setup.config.coordinator && wasPresumed(past, reached))
     return { from, balance, reason: hasEnded(past, reached) ? 'answered.forgotten' : 'answered.presumed' };
-  const isWrong = rules.has('none-precommitted') && past.setup.rulesOff.includes('precommit-before-commit');
-  const rule = isHasty
-    ? 'hasty'
-    : isWrong
-      ? 'assumes'
-      : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
+  const rule = isHasty ? 'hasty' : ['some-aborted', 'some-committed'].find((each) => rules.has(each));
   return { from, balance, reason: rule === undefined ? null : `leads.${rule}` };
 }
 
