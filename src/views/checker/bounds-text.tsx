@@ -1,5 +1,4 @@
 import { Fragment, type JSX, type ReactNode, useMemo, useState } from 'react';
-import { smallSetup } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
 import type { Bounds } from '../../kernel/model';
@@ -16,7 +15,7 @@ import {
 import type { Inquiry } from '../../player/checking';
 import type { Planned } from './plan';
 import { preparedIn } from './row-words';
-import { protocolName } from './words';
+import { protocolName, variantText } from './words';
 import { actSentences } from './written-run';
 
 interface BoundsProps {
@@ -119,6 +118,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
       set={(next) => change({ sizes: { ...inquiry.sizes, [kind]: next } })}
     />
   ));
+  const variants = plan.model.variants?.map((config) => variantText(plan, { config }, t));
   const notes = [
     ...(givens.length > 0 ? [t('check.cluster.prepared', { givens })] : []),
     // An opening can have requests of its own.
@@ -132,24 +132,19 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
       {isOwnLarge && !isOwn && rule === null && `${t('check.cluster.tooLarge', values)} `}
-      {notes.join(' ')} <VariantChoice plan={plan} choose={(variant) => change({ variant, isOwn: false })} />{' '}
+      {notes.join(' ')}{' '}
+      {variants && (
+        <LinkChoice
+          label={t('check.to.variant')}
+          names={variants}
+          choose={(variant) => change({ variant, isOwn: false })}
+        />
+      )}{' '}
       {own !== null && (rule === null || own.rulesOff.includes(rule)) && (
         <Link id={`check.to.${isOwn ? 'small' : 'own'}`} act={() => change({ isOwn: !isOwn })} />
       )}
     </p>
   );
-}
-
-function VariantChoice({
-  plan: { entry, model },
-  choose,
-}: Pick<BoundsProps, 'plan'> & { choose(variant: number): void }): ReactNode {
-  const t = useWords();
-  const names = model.variants?.map((config) => {
-    const read = smallSetup(entry, model, { fields: { config } }, []);
-    return t((read.ok && entry.portrait.variant(read.value)) || protocolName(entry));
-  });
-  return names && <LinkChoice label={t('check.to.variant')} {...{ names, choose }} />;
 }
 
 interface LinkChoiceProps {

@@ -29,6 +29,7 @@ import { cardsText } from './words';
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const own = usePlayer(({ entry }) => entry.protocol.id);
+  const { variant } = useProtocolName();
   const openExample = useExample(checker);
   const { entries: all } = checker.registry;
   const entries = all.filter(({ protocol: { id } }) => id === own || subjectOf(checker, id)?.model.stake);
@@ -37,6 +38,7 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
       <div className="checker-head">
         <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
         <ProtocolChoice entries={entries} chosen={own} choose={openExample} isList />
+        <span>{variant}</span>
       </div>
       <p className="checker-reason">{t('check.about.decided')}</p>
       <ThisRun key={own} checker={checker} />

@@ -1,6 +1,5 @@
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
-import type { ProtocolEntry } from '../../kernel/entry';
 import type { RuleId } from '../../kernel/protocol';
 import { askSentence, rulesText } from '../../player/check-words';
 import { checkDialogs, goalDialog, type Inquiry, lastInquiry } from '../../player/checking';
@@ -13,9 +12,9 @@ import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import { foundId } from './found-run';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
-import { inquiryAbout, modelsWith, planned, subjectOf, whyNot } from './plan';
+import { inquiryAbout, modelsWith, planned, type Subject, subjectOf, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
-import { ruleText } from './words';
+import { ruleText, variantText } from './words';
 
 interface InquiryViewProps {
   readonly dialog: OverviewId;
@@ -81,7 +80,8 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           )}{' '}
           {plan !== null && (
             <RuleChoice
-              {...{ entry, own, asked }}
+              {...{ own, asked }}
+              subject={plan}
               choose={(next) => change({ rule: next, variant: undefined, hasAllRules: false, isOwn: false })}
             />
           )}
@@ -108,20 +108,27 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
 }
 
 interface RuleChoiceProps extends Pick<Inquiry, 'own'> {
-  readonly entry: ProtocolEntry;
+  readonly subject: Subject;
   readonly asked: readonly RuleId[];
   choose(rule: RuleId): void;
 }
 
 /** The rules that are off in the user's cluster come first. */
-function RuleChoice({ entry, own, asked, choose }: RuleChoiceProps): JSX.Element {
+function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Element {
   const t = useWords();
+  const { entry, model } = subject;
+  // Another variant may not have this rule.
+  const nameOf = (id: RuleId): string => {
+    const [name, trial = {}] = [t(ruleText(entry, id)), model.trials[id]];
+    const variant = model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : '';
+    return variant === '' ? name : t('check.variant', { name, variant });
+  };
   const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);
   const rules = [...new Set([...(own?.rulesOff ?? []), ...switches])];
   return (
     <LinkChoice
       label={t('check.to.rules', { count: asked.length })}
-      names={rules.map((id) => t(ruleText(entry, id)))}
+      names={rules.map(nameOf)}
       choose={(position) => choose(rules[position] ?? '')}
     />
   );

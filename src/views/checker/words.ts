@@ -1,10 +1,12 @@
+import { smallSetup } from '../../checker/question';
 import type { Translate } from '../../i18n/translator';
 import type { ProtocolEntry } from '../../kernel/entry';
-import type { RuleId } from '../../kernel/protocol';
+import type { Plan } from '../../kernel/model';
+import type { ProtocolTypes, RuleId } from '../../kernel/protocol';
 import { reachedSentence, rulesText } from '../../player/check-words';
 import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
-import type { Planned } from './plan';
+import type { Planned, Subject } from './plan';
 import type { Row } from './written-run';
 
 export const protocolName = ({ portrait, protocol }: ProtocolEntry): string =>
@@ -28,6 +30,13 @@ export const rulesTitle = (
 export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: Translate): string {
   const [rule, ...others] = run.setup.rulesOff;
   return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.otherwise`, t);
+}
+
+/** The name of the variant that these fields give to a small cluster. Empty if they name none. */
+export function variantText({ entry, model }: Subject, fields: Plan<ProtocolTypes>['fields'], t: Translate): string {
+  const read = fields?.config === undefined ? null : smallSetup(entry, model, { fields }, []);
+  const variant = read?.ok ? entry.portrait.variant(read.value) : null;
+  return variant === null ? '' : t(variant);
 }
 
 /** How to read the cards of a run that is written out. */

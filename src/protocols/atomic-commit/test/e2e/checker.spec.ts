@@ -92,8 +92,10 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('story')).toContainText('Three-phase commit');
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Check every run' }).click();
+  await expect(page.getByTestId('rules-off')).toContainText('before it votes Yes. (Skeen’s variant)');
   await page.getByRole('button', { name: 'This run' }).click();
   await expect(page.getByTestId('check-answer')).toContainText('no answer, because it breaks a property');
+  await expect(page.getByRole('dialog')).toContainText('book variant');
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
