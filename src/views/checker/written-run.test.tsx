@@ -117,7 +117,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['multi-paxos', 'keeps-promise', 'S3 accepts ballot 1, but has promised 2'],
     ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
     ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
-    ['zookeeper', 'log-before-ack', /still on its way.*2.1 is committed(?!.*can commit nothing new)/],
+    ['zookeeper', 'log-before-ack', /on its way and still counts.*2.1 is committed(?!.*can commit nothing new)/],
     ['raft', 'commits-own-term', /counted the copies.*Its log ended with a newer term/],
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
     ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
@@ -244,7 +244,7 @@ it.each([
 });
 
 it.each([
-  [0, 'found', /^The book variant is unsafe/],
+  [0, 'found', /is unsafe even with all its rules/],
   [1, 'never', /^$/],
 ])('the user can choose variant %i of 3PC, and learns why one breaks with all rules on', (variant, type, text) => {
   const protocol = 'three-phase-commit';
