@@ -17,7 +17,6 @@ import { useProtocolName } from '../story/talk/protocol-name';
 import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
 import { assumptionsOf, type Decision, onlySentence, said, useDeciding, useDecision } from './decision';
-import type { FoundRun } from './found-run';
 import { type Checker, longPatience } from './job';
 import { reachOf, type Subject, subjectOf } from './plan';
 import { ProtocolChoice } from './protocol-choice';
@@ -109,27 +108,30 @@ function Split({
       <h2>{t('check.decided.split')}</h2>
       <p>{t('check.decided.split.why', { name: nameIn(trace, by), outcome })}</p>
       <footer>
-        <Otherwise {...{ entry, checker }} run={other.run} />
+        <Otherwise {...{ entry, checker }} other={other} />
       </footer>
     </>
   );
 }
 
 interface OtherwiseProps extends Pick<Subject, 'entry'>, Pick<MomentProps, 'checker'> {
-  readonly run: FoundRun['run'] | null;
+  readonly other: Decision['other'];
   /** The last step that it shares with the current run. */
   readonly shared?: number;
 }
 
-function Otherwise({ entry, run, shared = -1, checker }: OtherwiseProps): ReactNode {
+function Otherwise({ entry, other, shared = -1, checker }: OtherwiseProps): ReactNode {
   const t = useWords();
   const player = usePlayerStore();
   const play = usePlay(checker);
-  if (run === null) return null;
+  if (!other?.run) return null;
+  const { run, outcome } = other;
   const id = 'check.decided.otherwise';
   const open = (): void => {
-    play({ entry, run, goal: {} }, t(id), 'alone');
-    if (shared >= 0) stopWithNote(player, stepIndex(shared), t(said('parting')));
+    // A split has an alarm that tells its end.
+    if (shared < 0) return play({ entry, run, goal: {} }, t(id), 'alone');
+    play({ entry, run, goal: {}, answer: t(said('otherEnd', { outcome })) }, t(id));
+    stopWithNote(player, stepIndex(shared), t(said('parting')));
   };
   return <Link id={id} act={open} />;
 }
@@ -201,7 +203,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         </small>
       </p>
       <footer>
-        <Otherwise {...{ entry, checker }} run={other?.run ?? null} shared={step - 1} />
+        <Otherwise {...{ entry, checker }} other={other} shared={step - 1} />
         <button type="button" className="checker-primary" onClick={goThere}>
           {t('check.decided.go')}
         </button>
