@@ -64,7 +64,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
       <ClusterText {...{ plan, inquiry, change }} />
       <p>
         <Listing id="check.atMost" name="bounds" parts={[...faults, ...counters]} />{' '}
-        {!isWhole && <Link id="check.more" act={() => setWhole(true)} />}
+        <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
       {(isWhole || !isAnyOrder) && (
         <p>
