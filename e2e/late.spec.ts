@@ -61,3 +61,16 @@ test('a first visit loads the other protocols last, but before the user asks for
   await other;
   expect(loaded.filter((url) => /\/(?:later-parts|visit)-[^/]*\.js$/.test(url))).toHaveLength(2);
 });
+
+test('the search keeps a space that was typed just before it has loaded', async ({ page }) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/later-parts-*.js', (route) => released.then(() => route.continue()));
+  await Promise.all([page.waitForRequest('**/later-parts-*.js'), page.goto('/', { waitUntil: 'commit' })]);
+  await page.keyboard.type('/compare ');
+  await expect(page.getByTestId('dialog-early')).toBeVisible();
+  release();
+  await expect(page.getByTestId('find')).toHaveValue('compare ', { timeout: 60_000 });
+});

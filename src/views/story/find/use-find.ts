@@ -67,7 +67,7 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
     // Also on a phone, where the field has no focus at first.
     document.querySelector<HTMLElement>('.find-field')?.focus();
     if (text === '') return;
-    setQuery(text.trimEnd());
+    setQuery(text.replace(/\n$/, ''));
     setEntered(text.endsWith('\n'));
   }, [typed]);
   const questions = useMemo(() => questionsIn(registry, overviews), [registry, overviews]);
