@@ -18,7 +18,7 @@ import { flawText, harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { cardsText, dangerText, foundName, invariantText, ownText } from './words';
+import { cardsText, dangerText, foundName, invariantText, ownCheckText } from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {
@@ -186,7 +186,7 @@ function Found({
       </p>
       <p>
         {meaningSentences(question?.goal ?? null, off).map((meaning) => `${t(meaning)} `)}
-        {ownText(`${entry.portrait.catalogue}.check.about.${question?.goal}`, t)}
+        {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>
       <h3>
         {t(verdictSentences(finding)[0])} {run !== null && <small>{cardsText(entry, rows, t)}</small>}

@@ -176,8 +176,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const { entry, model } = subject;
   const { step, other, bounds } = decision;
   const rows = useMemo(() => decidedRows(entry, trace, decision, t), [entry, trace, decision, t]);
-  const stake = useMemo(() => model.stake?.(trace), [model, trace]);
-  const asked = at(trace.head.world.requests, stake?.request ?? -1);
+  const asked = useMemo(() => at(trace.head.world.requests, model.stake?.(trace)?.request ?? -1), [model, trace]);
+  const assumptions = useMemo(() => assumptionsOf(decision, trace, model), [decision, trace, model]);
   const goThere = (): void => {
     player.getState().openDialog(null);
     const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
@@ -196,11 +196,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         ))}
       </ul>
       <p>
-        <small>
-          {assumptionsOf(decision, trace, model, stake)
-            .map((each) => t(each))
-            .join(' ')}
-        </small>
+        <small>{assumptions.map((each) => t(each)).join(' ')}</small>
       </p>
       <footer>
         <Otherwise {...{ entry, checker }} other={other} shared={step - 1} />

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Decided } from '../../checker/decided';
 import type { Sentence } from '../../kernel/describe';
-import type { Model, Stake } from '../../kernel/model';
-import type { Facts, ProtocolTypes } from '../../kernel/protocol';
+import type { Model } from '../../kernel/model';
+import type { Facts } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { hasCutLink, nameIn } from '../../kernel/world';
@@ -78,12 +78,8 @@ export const knownSentence = ({ outcome, step, known, by }: Decision, trace: Any
   });
 
 /** What the searches have assumed besides their numbers of faults. Each sentence comes once. */
-export function assumptionsOf(
-  { bounds, step }: Decision,
-  trace: AnyTrace,
-  model: Model,
-  stake?: Stake<ProtocolTypes> | null,
-): readonly Sentence[] {
+export function assumptionsOf({ bounds, step }: Decision, trace: AnyTrace, model: Model): readonly Sentence[] {
+  const stake = model.stake?.(trace);
   const all = [
     ...bounds.map((each) => (each.detours === 0 ? said('oneOrder') : orderSentence(each))),
     ...bounds.map((each) => timersSentence({ model, bounds: each })),

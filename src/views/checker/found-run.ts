@@ -16,12 +16,12 @@ import { cutPlain } from '../../scenario/plain-fields';
 import { type StepNote, writeActs } from '../../scenario/write-acts';
 import { tell } from '../../story/telling';
 
-export interface Place {
+export interface ProcessStep {
   readonly step: StepIndex;
   readonly process: ProcessId;
 }
 
-export interface Crux extends Place {
+export interface Crux extends ProcessStep {
   /** What the story does not tell by itself. */
   readonly notes: readonly StepNote[];
 }
@@ -53,7 +53,7 @@ interface TwinTexts {
   readonly title: string;
   readonly summary?: string;
   /** The notes from the step on in which the process of the crux obeys the rule. */
-  notes?(twin: AnyTrace, obeyed: Place): readonly StepNote[];
+  notes?(twin: AnyTrace, obeyed: ProcessStep): readonly StepNote[];
 }
 
 /** The same acts with all rules on. */
@@ -130,7 +130,7 @@ function withNotes(
 }
 
 /** The step of `twin` that matches the crux of `trace`: for example, the second RequestVote that S2 gets from S1. */
-export function obeyedIn(twin: AnyTrace, trace: AnyTrace, crux: FoundRun['crux']): Place | null {
+export function obeyedIn(twin: AnyTrace, trace: AnyTrace, crux: FoundRun['crux']): ProcessStep | null {
   // Without notes, the crux is a later sentence of the story.
   if (!crux?.notes.length) return null;
   const kindOf = (step?: Step<ProtocolTypes>) =>

@@ -12,12 +12,12 @@ import type { Moment } from '../../player/pair';
 import { instantOf } from '../../player/timeline';
 import type { StepNote } from '../../scenario/write-acts';
 import { type Scene, tell } from '../../story/telling';
-import { type Crux, type FoundRun, obeyedIn, type Place } from './found-run';
+import { type Crux, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
 import type { Planned } from './plan';
 import { ownText, ruleText } from './words';
 import { actSentence, lostWrite } from './written-run';
 
-interface Missed extends Place {
+interface Missed extends ProcessStep {
   readonly says: Sentence;
 }
 
@@ -67,7 +67,7 @@ const harmIn = (scenes: readonly Scene[], { steps }: FoundRun['run']) =>
 export function twinNotes(
   { entry, run, crux }: FoundRun,
   twin: AnyTrace,
-  obeyed: Place,
+  obeyed: ProcessStep,
   t: Translate,
 ): readonly StepNote[] {
   const trace = repeat(entry.protocol, run);
@@ -87,7 +87,7 @@ export function twinNotes(
 }
 
 /** The processes to which one has sent a message, from its step on. */
-const receiversOf = ({ steps }: AnyTrace, { step, process }: Place, until: StepIndex) =>
+const receiversOf = ({ steps }: AnyTrace, { step, process }: ProcessStep, until: StepIndex) =>
   [...slice(steps, step, until)]
     .flatMap((each) => (actorOf(each) === process ? each.effects : []))
     .flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
@@ -113,7 +113,7 @@ export function momentsOf({ entry, run, crux }: FoundRun, trace: AnyTrace, twin:
   ];
 }
 
-const crashAfter = ({ step, process }: Place, { interventions }: AnyTrace) =>
+const crashAfter = ({ step, process }: ProcessStep, { interventions }: AnyTrace) =>
   toArray(interventions).find(({ act, step: then }) => act.type === 'crash' && act.process === process && then > step);
 
 /**

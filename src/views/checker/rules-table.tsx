@@ -14,7 +14,7 @@ import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { type RuleRow, reportsOf } from './rule-rows';
 import { knownFinding, startSearch } from './use-search';
-import { dangerText, ownText, ruleText } from './words';
+import { dangerText, ownCheckText, ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -84,7 +84,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
         <tr>
           <th scope="col">{t('check.table.rule')}</th>
           <th scope="col">
-            {t('check.table.without')} <small>{ownText(`${entry.portrait.catalogue}.check.labels`, t)}</small>
+            {t('check.table.without')} <small>{ownCheckText(entry, 'labels', t)}</small>
           </th>
         </tr>
       </thead>

@@ -40,15 +40,17 @@ export function variantText({ entry, model }: Subject, fields: Plan<ProtocolType
 }
 
 /** How to read the cards of a run that is written out. */
-export const cardsText = ({ portrait }: ProtocolEntry, rows: readonly Row[], t: Translate): string => {
+export function cardsText(entry: ProtocolEntry, rows: readonly Row[], t: Translate): string {
   const places = rows.flatMap((row) => row.places);
   const hasEntries = places.some(({ cells }) => cells.length > 0);
   const hasArrow = places.some((place) => describeDisk(place, t).join().includes('→'));
-  const own = [...(hasEntries ? ['labels', 'entries'] : []), ...(hasArrow ? ['arrow'] : [])].map((id) =>
-    ownText(`${portrait.catalogue}.check.${id}`, t),
-  );
-  return [t('check.cards'), ...own].join(' ');
-};
+  const own = [...(hasEntries ? ['labels', 'entries'] : []), ...(hasArrow ? ['arrow'] : [])];
+  return [t('check.cards'), ...own.map((id) => ownCheckText(entry, id, t))].join(' ');
+}
+
+/** What a protocol adds to a text of the checker, if anything. */
+export const ownCheckText = ({ portrait }: ProtocolEntry, id: string, t: Translate): string =>
+  ownText(`${portrait.catalogue}.check.${id}`, t);
 
 /** A text that a protocol need not have. */
 export const ownText = (id: string, t: Translate): string => (t(id) === id ? '' : t(id));

@@ -8,6 +8,7 @@ import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { repeat, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
+import type { Inquiry } from '../../player/checking';
 import { foresee } from '../../player/foresee';
 import { openScenario } from '../../player/opening';
 import { installPlayer } from '../../player/player';
@@ -28,11 +29,11 @@ import type { Row } from './written-run';
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
 const t = createTranslator('en');
 
-/** The counterexample of a rule. */
-function searched(protocol: string, rule: string) {
+/** The search for the counterexample of a rule, or for the answer to another inquiry. */
+function searched(protocol: string, rule: string | null, more: Partial<Inquiry> = {}) {
   const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
-  const plan = subject && planned(subject, { protocol, own: null, goal: null, rule });
-  assert(plan?.question != null, 'the rule has a question');
+  const plan = subject && planned(subject, { protocol, own: null, goal: null, rule, ...more });
+  assert(plan?.question != null, 'the inquiry has a question');
   return [plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }))] as const;
 }
 const rowsOf = (protocol: string, rule: string): readonly Row[] => linesOf(...searched(protocol, rule), t);
@@ -247,30 +248,19 @@ it.each([
   [0, 'found', /is unsafe even with all its rules/],
   [1, 'never', /^$/],
 ])('the user can choose variant %i of 3PC, and learns why one breaks with all rules on', (variant, type, text) => {
-  const protocol = 'three-phase-commit';
-  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
-  const inquiry = { protocol, own: null, goal: null, rule: null, sizes: { participants: 2 }, bounds: { restarts: 0 } };
-  const plan = subject && planned(subject, { ...inquiry, variant });
-  assert(plan?.question != null, 'each variant has a question');
-  const finding = finished(check(plan.model, plan.question, { states: 1e5, bytes: 1e9, walks: 0 }));
+  const small = { sizes: { participants: 2 }, bounds: { restarts: 0 } };
+  const [plan, finding] = searched('three-phase-commit', null, { ...small, variant });
   expect([finding.type, flawText(plan, linesOf(plan, finding, t), t)]).toEqual([type, expect.stringMatching(text)]);
 });
 
 it('shows the write of a stale read as hollow on the server that has not heard of its commit', () => {
-  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, 'zookeeper');
-  const plan = subject && planned(subject, { protocol: 'zookeeper', own: null, goal: 'stale-read', rule: null });
-  assert(plan?.question != null, 'ZooKeeper has this question');
-  const finding = finished(check(plan.model, plan.question, { states: 1e5, bytes: 1e9, walks: 0 }));
+  const [plan, finding] = searched('zookeeper', null, { goal: 'stale-read' });
   const last = linesOf(plan, finding, t).at(-1);
   expect(last?.places.map(({ cells }) => cells.some(({ committed }) => committed))).toEqual([false, false, true]);
 });
 
 it('says why the same lost write is harmless with the rule', () => {
-  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, 'paxos');
-  const plan =
-    subject && planned(subject, { protocol: 'paxos', own: null, goal: 'two-values', rule: 'promise-on-disk' });
-  assert(plan?.question != null, 'Paxos has this question');
-  const finding = finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
+  const [plan, finding] = searched('paxos', 'promise-on-disk', { goal: 'two-values' });
   assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
   const [found, title] = toPlay(plan, finding.what, finding.run, t);
   const twin = withRulesOn(found, scenarioOf(found, title), { title, notes: (...at) => twinNotes(found, ...at, t) });
