@@ -22,6 +22,12 @@ export interface Moment {
   readonly at: readonly [Instant, Instant];
 }
 
+/** The moments that show a rule that only the second run has, and the process of the first run that needed it. */
+export interface PairCrux {
+  readonly process?: ProcessId | undefined;
+  readonly moments: readonly Moment[];
+}
+
 /** Two runs next to each other. They play together, at the same instant. */
 export interface Pair {
   readonly runs: readonly [PlayerStore, PlayerStore];
@@ -30,8 +36,7 @@ export interface Pair {
   readonly offer: Offer | null;
   /** Whether every act also happens in the other run. */
   readonly isMirrored: boolean;
-  /** The process of the first run that needed a rule that only the second has, and the moments that show it. */
-  readonly crux?: { readonly process: ProcessId; readonly moments: readonly Moment[] };
+  readonly crux?: PairCrux | undefined;
   /** Pauses each run at an instant of its own. Playing or a single step joins them again. */
   stopApart(first: Instant, second: Instant): void;
   /** Shows only the first run again. */

@@ -2,10 +2,10 @@ import { assert } from '../../kernel/assert';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { ProcessId, StepIndex } from '../../kernel/ids';
 import type { Goal } from '../../kernel/model';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import { actorOf, arrivalIn, eventName, repeat, rewind } from '../../kernel/run';
-import type { Recipe, Step } from '../../kernel/trace';
-import { at, last, slice, toArray } from '../../kernel/vector';
+import type { ProcessEvent, ProtocolTypes } from '../../kernel/protocol';
+import { eventName, repeat, rewind } from '../../kernel/run';
+import type { Recipe } from '../../kernel/trace';
+import { last, slice, toArray } from '../../kernel/vector';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
@@ -133,13 +133,31 @@ function withNotes(
 export function obeyedIn(twin: AnyTrace, trace: AnyTrace, crux: FoundRun['crux']): ProcessStep | null {
   // Without notes, the crux is a later sentence of the story.
   if (!crux?.notes.length) return null;
-  const kindOf = (step?: Step<ProtocolTypes>) =>
-    step?.occurrence.type === 'event' &&
-    [actorOf(step), eventName(step.occurrence.event), arrivalIn(step)?.from].join();
-  const kind = kindOf(at(trace.steps, crux.step));
-  const alike = ({ steps }: AnyTrace) => toArray(steps).filter((step) => kindOf(step) === kind);
-  const same = alike(twin)[alike(trace).findIndex((step) => step.index === crux.step)];
-  return same?.occurrence.type === 'event' ? { step: same.index, process: same.occurrence.process } : null;
+  const kindOf = ({ process, event }: Handled): string =>
+    [process, eventName(event), event.kind === 'message' && event.from].join();
+  const missed = eventsIn(trace).find(({ step }) => step === crux.step);
+  const alike = (run: AnyTrace) => eventsIn(run).filter((each) => missed && kindOf(each) === kindOf(missed));
+  return alike(twin)[alike(trace).findIndex(({ step }) => step === crux.step)] ?? null;
+}
+
+interface Handled extends ProcessStep {
+  readonly event: ProcessEvent<ProtocolTypes>;
+}
+
+/** The events that reach a process. The trace has a request only as an act, but the process handles it in that step. */
+export function eventsIn({ steps, head }: AnyTrace): readonly Handled[] {
+  const requests = toArray(head.world.requests);
+  return toArray(steps).flatMap(({ index: step, occurrence }): readonly Handled[] =>
+    occurrence.type === 'event'
+      ? [{ step, process: occurrence.process, event: occurrence.event }]
+      : requests
+          .filter((each) => each.step === step)
+          .map(({ id, request, at, target }) => ({
+            step,
+            process: target,
+            event: { kind: 'request', id, request, at },
+          })),
+  );
 }
 
 /** The messages that get lost before the last act. */

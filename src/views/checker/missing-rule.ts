@@ -8,11 +8,12 @@ import { last, slice, toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
 import { rulesText } from '../../player/check-words';
 import type { AnyTrace } from '../../player/contract';
+import { foresee } from '../../player/foresee';
 import type { Moment } from '../../player/pair';
 import { instantOf } from '../../player/timeline';
 import type { StepNote } from '../../scenario/write-acts';
 import { type Scene, tell } from '../../story/telling';
-import { type Crux, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
+import { type Crux, eventsIn, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
 import type { Planned } from './plan';
 import { ownText, ruleText } from './words';
 import { actSentence, lostWrite } from './written-run';
@@ -43,13 +44,17 @@ export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Cr
     ...missed.map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` })),
     ...missed.slice(-1).flatMap((each) => lossAfter(each, subject, trace, t)),
   ].filter(({ step }) => step < end);
-  const told = (): Missed | undefined => {
-    const [first] = stepsThatDiffer(trace, subject.model, () => '');
-    const scene = first && scenes.find(({ step }) => step >= first.step);
-    return scene && { ...first, step: scene.step };
-  };
-  const crux = missed.find(({ step }) => step < end) ?? told();
+  // Participants are blocked before the timer that would have freed them runs out. So that step is in the future.
+  const crux =
+    missed.find(({ step }) => step < end) ?? toldIn(subject, trace) ?? toldIn(subject, foresee(trace, subject.entry));
   return crux === undefined ? null : { step: crux.step, process: crux.process, notes };
+}
+
+/** The sentence of the story that follows a step that needed the rule. */
+function toldIn({ entry, model }: Subject, trace: AnyTrace): ProcessStep | undefined {
+  const [first] = stepsThatDiffer(trace, model, () => '');
+  const scene = first && toArray(tell(trace, entry.story).scenes).find(({ step }) => step >= first.step);
+  return scene && { ...first, step: scene.step };
 }
 
 /** The story tells what a crash means for the others. After a missing rule about the disk, it matters more what the crash loses. */
@@ -94,22 +99,24 @@ const receiversOf = ({ steps }: AnyTrace, { step, process }: ProcessStep, until:
 
 /** What a reader must see side by side: the missing rule, the crash of that process, and what goes wrong. */
 export function momentsOf({ entry, run, crux }: FoundRun, trace: AnyTrace, twin: AnyTrace): readonly Moment[] {
-  if (!crux) return [];
   const moment = (kind: Moment['kind'], step: StepIndex, later = 0): Moment => {
     const at = instantOf(trace, step);
     return { kind, at: [at, instant(Math.max(at, later))] };
   };
   const obeyed = obeyedIn(twin, trace, crux);
   const harm = harmIn(toArray(tell(trace, entry.story).scenes), run);
-  const [crash, same] = [crashAfter(crux, trace), crashAfter(obeyed ?? crux, twin)];
   const [ours, theirs] = [last(trace.interventions), last(twin.interventions)];
   const lagging = instantOf(trace, harm) + (theirs?.at ?? 0) - (ours?.at ?? 0);
   // With the rule, the answer to the last act may come after the harm.
   const answer = toArray(tell(twin, entry.story).scenes).find(({ step }) => theirs && step > theirs.step);
+  const harmed = moment('harm', harm, Math.max(lagging, answer ? instantOf(twin, answer.step) : 0));
+  // No single step skips a rule about the sizes of quorums.
+  if (!crux) return [harmed];
+  const [crash, same] = [crashAfter(crux, trace), crashAfter(obeyed ?? crux, twin)];
   return [
     moment('rule', crux.step, obeyed ? instantOf(twin, obeyed.step) : 0),
     ...(crash && same && crash.step < harm ? [moment('crash', crash.step, instantOf(twin, same.step))] : []),
-    ...(harm > crux.step ? [moment('harm', harm, Math.max(lagging, answer ? instantOf(twin, answer.step) : 0))] : []),
+    ...(harm > crux.step ? [harmed] : []),
   ];
 }
 
@@ -127,9 +134,7 @@ function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) =>
     const [state, effects] = protocol.step(...reaction);
     return JSON.stringify([withRules(state), effects.filter(({ type }) => type !== 'because')]);
   };
-  const all = toArray(trace.steps).flatMap(({ index: step, occurrence }): readonly Missed[] => {
-    if (occurrence.type !== 'event') return [];
-    const { event, process } = occurrence;
+  const all = eventsIn(trace).flatMap(({ step, process, event }): readonly Missed[] => {
     const id = idOf(eventName(event));
     const before = id === null ? undefined : processOf(worldAt(trace, step - 1), process);
     if (id === null || !isRunning(before)) return [];

@@ -60,9 +60,9 @@ export function usePlay(workshop: Workshop): Play {
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);
-      if (made.ok && found.crux) {
+      if (made.ok) {
         const moments = momentsOf(found, currentTrace(player.getState()), currentTrace(made.run.getState()));
-        changePair({ crux: { process: found.crux.process, moments } });
+        changePair({ crux: { process: found.crux?.process, moments } });
       }
     }
     if (!isStartByHand()) player.getState().play();

@@ -120,6 +120,8 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
     ['zookeeper', 'log-before-ack', /on its way and still counts.*2.1 is committed(?!.*can commit nothing new)/],
     ['raft', 'commits-own-term', /counted the copies.*Its log ended with a newer term/],
+    ['raft', 'one-change-at-a-time', /two voters.*one voter.*S1 begins a change before the last one/],
+    ['two-phase-commit', 'collecting-before-query', 'C asks for votes before its record is on disk'],
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
     ['raft', 'cuts-only-conflicts', 'S2 drops an entry without any conflict'],
     ['raft', 'match-what-was-sent', 'too few disks have it. S1 has confirmed it without comparing'],
@@ -200,27 +202,37 @@ it('does not blame a missing rule for a stale read that breaks no property', () 
   expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses a write that was already confirmed.');
 });
 
-it('says that a promise has survived the crash in the run with the rule', () => {
-  const [plan, finding] = searched('paxos', 'promise-on-disk');
-  assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
-  const [found, title] = toPlay(plan, finding.what, finding.run, t);
-  const opened = openScenario(withRulesOn(found, scenarioOf(found, title), { title }), { entries });
-  assert(opened.ok, 'the page can play it');
-  const { scenes } = tell(foresee(opened.trace, plan.entry), plan.entry.story);
-  expect(toArray(scenes).map(({ claim }) => claim.because && t(claim.because))).toContain(
-    'It has promised ballot 2. That promise was on disk and survived the crash.',
-  );
-});
-
-it('shows the missing rule, the crash and the harm next to the same moments with the rule', () => {
-  const [plan, finding] = searched('raft', 'vote-on-disk');
+/** A counterexample and the same acts with the rule, as the page plays them. */
+function compared(...inquiry: Parameters<typeof searched>) {
+  const [plan, finding] = searched(...inquiry);
   assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
   const [found, title] = toPlay(plan, finding.what, finding.run, t);
   const source = scenarioOf(found, title);
   const twin = withRulesOn(found, source, { title, notes: (...at) => twinNotes(found, ...at, t) });
   const [off, on] = [openScenario(source, { entries }), openScenario(twin, { entries })];
   assert(off.ok && on.ok, 'the page can play both');
-  const moments = momentsOf(found, off.trace, foresee(on.trace, plan.entry));
+  const { entry } = plan;
+  return { entry, off, on, moments: momentsOf(found, foresee(off.trace, entry), foresee(on.trace, entry)) };
+}
+
+it.each([
+  ['two-phase-commit', 'collecting-before-query', ['rule', 'crash', 'harm']],
+  ['three-phase-commit', 'timeout-commits', ['rule']],
+  ['paxos', 'quorums-meet', ['harm']],
+])('the comparison of %s without %s leads to its moments', (protocol, rule, kinds) =>
+  expect(compared(protocol, rule).moments.map(({ kind }) => kind)).toEqual(kinds),
+);
+
+it('says that a promise has survived the crash in the run with the rule', () => {
+  const { entry, on } = compared('paxos', 'promise-on-disk');
+  const { scenes } = tell(foresee(on.trace, entry), entry.story);
+  expect(toArray(scenes).map(({ claim }) => claim.because && t(claim.because))).toContain(
+    'It has promised ballot 2. That promise was on disk and survived the crash.',
+  );
+});
+
+it('shows the missing rule, the crash and the harm next to the same moments with the rule', () => {
+  const { off, on, moments } = compared('raft', 'vote-on-disk');
   const noted = moments.map(({ at }) =>
     [off, on].map(({ notes }, i) => notes.find((note) => note.at === at[i])?.text.en),
   );
@@ -260,9 +272,6 @@ it('shows the write of a stale read as hollow on the server that has not heard o
 });
 
 it('says why the same lost write is harmless with the rule', () => {
-  const [plan, finding] = searched('paxos', 'promise-on-disk', { goal: 'two-values' });
-  assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
-  const [found, title] = toPlay(plan, finding.what, finding.run, t);
-  const twin = withRulesOn(found, scenarioOf(found, title), { title, notes: (...at) => twinNotes(found, ...at, t) });
-  expect(twin.parts.lines.join()).toContain('but it has not answered P2 yet');
+  const { on } = compared('paxos', 'promise-on-disk', { goal: 'two-values' });
+  expect(on.notes.map(({ text }) => text.en).join()).toContain('but it has not answered P2 yet');
 });

@@ -61,7 +61,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
           data-testid="parting"
           onClick={() => (next ? pair.stopApart(...next.at) : player.getState().stopAt(parting))}
         >
-          {t(next ? `lock-step.go.${next.kind}` : 'lock-step.parting')}
+          {t(next ? `lock-step.go.${next.kind}` : 'lock-step.parting', { isFirst: next === pair.crux?.moments[0] })}
         </button>
       )}
       {hasControls ? (
