@@ -302,3 +302,11 @@ it.each(['play', 'togglePlay', 'stepForward', 'stepBack'] as const)(
     expect(of(0).playhead > 10_000 && of(0).playhead).toBe(move === 'stepForward' && 30_000);
   },
 );
+
+it('forgets the moments that come after an act', () => {
+  const moments = [1000, 300_000].map((time) => ({ kind: 'rule', at: [instant(time), instant(time)] }) as const);
+  beginLockStep(runs[1], clock, { moments });
+  of(0).seek(instant(2000));
+  of(0).command('crash S1');
+  expect(pair()?.crux?.moments).toEqual(moments.slice(0, 1));
+});

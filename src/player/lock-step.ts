@@ -4,7 +4,7 @@ import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
 import type { Player } from './contract';
 import { storeOver } from './first-player';
 import { jointReading } from './joint-reading';
-import { changePair, lockStep, lookAt, type Offer, otherSide, type Pair, type Side } from './pair';
+import { changePair, lockStep, lookAt, type Offer, otherSide, type Pair, type PairCrux, type Side } from './pair';
 import type { Clock } from './playback';
 import { firstRun, type PlayerStore, switchTo } from './player';
 import { currentTrace } from './selectors';
@@ -15,7 +15,7 @@ import { createTransports, hasEnded, moved } from './transport';
 let release = (): void => undefined;
 
 /** Shows a second run next to the current one. It replaces an earlier second run. */
-export function beginLockStep(second: PlayerStore, clock: Clock): void {
+export function beginLockStep(second: PlayerStore, clock: Clock, crux?: PairCrux): void {
   const first = firstRun();
   endLockStep();
   // The Workbench shows only one run.
@@ -55,7 +55,9 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
     if (state.playhead !== before.playhead || state.step !== before.step)
       moving(() => other.getState().seek(state.playhead));
     const done = deedIn(state, before);
-    if (done !== null) offer({ to: otherSide(side), ...done });
+    if (done === null) return;
+    forgetMomentsAfter(side, done.at);
+    offer({ to: otherSide(side), ...done });
   };
   const stops = [first.subscribe(follow(0)), second.subscribe(follow(1))];
   release = () => {
@@ -71,7 +73,13 @@ export function beginLockStep(second: PlayerStore, clock: Clock): void {
   };
   shareLooks(first.getState(), null, second);
   second.getState().seek(first.getState().playhead);
-  lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, stopApart, end: endLockStep } });
+  lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, crux, stopApart, end: endLockStep } });
+}
+
+/** An act changes the future of its run, so the later moments might no longer happen. */
+function forgetMomentsAfter(side: Side, act: Instant): void {
+  const crux = lockStep.getState().pair?.crux;
+  if (crux) changePair({ crux: { ...crux, moments: crux.moments.filter(({ at }) => at[side] <= act) } });
 }
 
 /** The same actions, but each first joins two runs that were paused apart. A step forward only lets the first run catch up. */

@@ -4,6 +4,7 @@ import { instant, type StepIndex, stepIndex } from '../kernel/ids';
 import { begin, stepAt } from '../kernel/run';
 import { at } from '../kernel/vector';
 import type { AnyTrace, Branch, MadeRun, Note, Registry, ScenarioSource, View } from '../player/contract';
+import type { Pair } from '../player/pair';
 import { notesIn, perform } from '../scenario/play';
 import { readParts } from '../scenario/script';
 import { engineVersion } from '../trace-formats/version';
@@ -17,17 +18,19 @@ export interface Opened {
   readonly view: View;
 }
 
+export interface OpenedRuns extends Opened, Pick<Pair, 'crux'> {
+  readonly beside: Opened | null;
+}
+
 /** The run to show, or the reason why it does not open. */
-export type Reopened =
-  | (Opened & { readonly ok: true; readonly beside: Opened | null })
-  | { readonly ok: false; readonly problem: Sentence };
+export type Reopened = (OpenedRuns & { readonly ok: true }) | { readonly ok: false; readonly problem: Sentence };
 
 /** Replays a saved run. Each branch must match its fingerprint, so a link never opens a different run. */
 export function reopen(saved: SavedRun, registry: Registry): Reopened {
   const opened = reopenSingle(saved, registry);
   if (!opened.ok || saved.beside === undefined) return opened;
   const beside = reopenSingle(saved.beside, registry);
-  return beside.ok ? { ...opened, beside } : beside;
+  return beside.ok ? { ...opened, beside, crux: saved.crux } : beside;
 }
 
 function reopenSingle(saved: SingleRun, registry: Registry): Reopened {

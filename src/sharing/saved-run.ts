@@ -1,5 +1,7 @@
 import * as v from 'valibot';
 import type { Sentence } from '../kernel/describe';
+import { instant, processId } from '../kernel/ids';
+import type { PairCrux } from '../player/pair';
 import type { Parts } from '../scenario/parts';
 import { limits } from './limits';
 import { type SavedAct, savedAct } from './saved-acts';
@@ -8,6 +10,7 @@ import type { SavedView } from './saved-view';
 /** Everything that is needed to restore the page, as plain data. */
 export interface SavedRun extends SingleRun {
   readonly beside?: SingleRun;
+  readonly crux?: PairCrux;
 }
 
 export interface SingleRun {
@@ -104,9 +107,17 @@ const single = {
   later: time,
   view: v.record(v.string(), v.unknown()),
 };
+const kinds = ['rule', 'crash', 'harm'] as const;
+const when = v.pipe(time, v.transform(instant));
+const moment = v.strictObject({ kind: v.picklist(kinds), at: v.tuple([when, when]) });
+const crux = v.strictObject({
+  process: v.optional(v.pipe(whole, v.transform(processId))),
+  moments: v.pipe(v.array(moment), v.maxLength(kinds.length)),
+});
 const savedRun: v.GenericSchema<unknown, SavedRun> = v.strictObject({
   ...single,
   beside: v.exactOptional(v.strictObject(single)),
+  crux: v.exactOptional(crux),
 });
 
 export type ReadSaved =

@@ -1,11 +1,12 @@
 import type { Notice, Registry } from '../../player/contract';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
+import { lockStep } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { runOfMade } from '../../player/second-run';
 import { openStudy } from '../../player/study-wish';
 import { type Linked, readLink } from '../../sharing/link';
 import { openLinked } from '../../sharing/open-link';
-import { type Opened, type Reopened, reopen } from '../../sharing/reopen';
+import { type OpenedRuns, type Reopened, reopen } from '../../sharing/reopen';
 import type { SavedRun } from '../../sharing/saved-run';
 import { browserClock } from '../browser-clock';
 import { loadedRegistry, loadProtocols } from '../registry';
@@ -65,15 +66,13 @@ export function shown(player: PlayerStore, opened: Reopened): boolean {
 }
 
 /** Replaces the current run. If a second run was saved or sent with it, both appear next to each other. */
-export function showOpened(
-  player: PlayerStore,
-  { run, view, beside }: Opened & { readonly beside: Opened | null },
-): void {
+export function showOpened(player: PlayerStore, { run, view, beside, crux }: OpenedRuns): void {
   endLockStep();
   player.getState().show(run, view);
   if (beside === null) return;
   const workshop = { registry: loadedRegistry(), clock: browserClock(window) };
-  beginLockStep(runOfMade(beside.run, beside.view, workshop, player.getState()), workshop.clock);
+  beginLockStep(runOfMade(beside.run, beside.view, workshop, player.getState()), workshop.clock, crux);
+  if (run.playhead !== beside.run.playhead) lockStep.getState().pair?.stopApart(run.playhead, beside.run.playhead);
 }
 
 function told(player: PlayerStore, id: string, values: Notice['values']): 'nothing' {

@@ -119,7 +119,7 @@ describe('the Back button after a comparison', () => {
     followHistory(current, tab.window);
     open('compared');
     second = playerOf('---\nservers: 3\n---\nrun 1ms\n');
-    beginLockStep(second, stillClock());
+    beginLockStep(second, stillClock(), { moments: [] });
   });
   afterEach(endLockStep);
 
@@ -130,6 +130,7 @@ describe('the Back button after a comparison', () => {
     tab.go(-1);
     expect(state().scenario.id).toBe('compared');
     expect(partner()).toBe(second);
+    expect(lockStep.getState().pair?.crux).toEqual({ moments: [] });
     tab.go(-1);
     expect(state().scenario.id).not.toBe('compared');
     expect(partner()).toBeUndefined();

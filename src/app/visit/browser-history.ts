@@ -1,6 +1,6 @@
 import type { Dialog, PlayerState } from '../../player/contract';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
-import { lockStep } from '../../player/pair';
+import { lockStep, type Pair } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { studyWish } from '../../player/study-wish';
 import { browserClock } from '../browser-clock';
@@ -27,7 +27,7 @@ export function followHistory(player: PlayerStore, window: Window): void {
   };
   // A pair is one place in the history, no matter which of its runs is current.
   const shownRun = (): number => numberOf((lockStep.getState().pair?.runs[0] ?? player).getState());
-  const partners = partnersOf(shownRun);
+  const pairs = pairsOf(shownRun);
   // A reload keeps the state of the history.
   const kept = isSpot(history.state) ? history.state : null;
   if (kept?.dialog === 'study') player.getState().openDialog('study');
@@ -66,25 +66,26 @@ export function followHistory(player: PlayerStore, window: Window): void {
     const { undoable, redoable } = player.getState();
     const turn = undoable.some(isWanted) ? 'undo' : redoable.some(isWanted) ? 'redo' : null;
     while (turn !== null && shownRun() !== wanted.run) player.getState()[turn]('anywhere');
-    const partner = partners.get(shownRun());
-    if (partner !== undefined && lockStep.getState().pair === null) beginLockStep(partner, browserClock(window));
+    const pair = pairs.get(shownRun());
+    if (pair !== undefined && lockStep.getState().pair === null)
+      beginLockStep(pair.runs[1], browserClock(window), pair.crux);
     if (player.getState().dialog !== wanted.dialog) player.getState().openDialog(wanted.dialog);
     isTurning = false;
   });
 }
 
-/** The second run that was next to each run when the user left it. */
-function partnersOf(shownRun: () => number): ReadonlyMap<number, PlayerStore> {
-  const partners = new Map<number, PlayerStore>();
+/** The pair to which each run belonged when the user left it. */
+function pairsOf(shownRun: () => number): ReadonlyMap<number, Pair> {
+  const pairs = new Map<number, Pair>();
   lockStep.subscribe(({ pair }) => {
     const run = shownRun();
-    if (pair !== null) return void partners.set(run, pair.runs[1]);
+    if (pair !== null) return void pairs.set(run, pair);
     // Opening another run also ends the pair. If no other run follows at once, the user has ended it.
     queueMicrotask(() => {
-      if (shownRun() === run && lockStep.getState().pair === null) partners.delete(run);
+      if (shownRun() === run && lockStep.getState().pair === null) pairs.delete(run);
     });
   });
-  return partners;
+  return pairs;
 }
 
 const isSame = (a: Spot, b: Spot): boolean => a.run === b.run && a.dialog === b.dialog && a.isInside === b.isInside;

@@ -61,7 +61,7 @@ export function keepRun(memory: Memory, window: Window): void {
 function followSecond(follow: Parameters<PlayerStore['subscribe']>[0], changed: () => void): void {
   let stop = lockStep.getState().pair?.runs[1].subscribe(follow);
   lockStep.subscribe(({ pair }, before) => {
-    if (pair?.runs[1] === before.pair?.runs[1]) return;
+    if (pair?.runs[1] === before.pair?.runs[1] && pair?.crux === before.pair?.crux) return;
     stop?.();
     stop = pair?.runs[1].subscribe(follow);
     changed();

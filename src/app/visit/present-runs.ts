@@ -5,5 +5,7 @@ import type { SavedRun } from '../../sharing/saved-run';
 import { loadedRegistry } from '../registry';
 
 /** The current run, or both runs of a pair, to save or to send. */
-export const savedPresent = (): SavedRun =>
-  savedRunOf(firstRun().getState(), loadedRegistry(), lockStep.getState().pair?.runs[1].getState() ?? null);
+export function savedPresent(): SavedRun {
+  const { runs, crux } = lockStep.getState().pair ?? {};
+  return { ...savedRunOf(firstRun().getState(), loadedRegistry(), runs?.[1].getState()), ...(crux && { crux }) };
+}

@@ -105,3 +105,13 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
 });
+
+test('a comparison keeps its moments after a reload', async ({ page }) => {
+  await page.goto('/#scenario=rule-prepared-before-yes');
+  await page.getByTestId('what-breaks').click();
+  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  for (const name of ['Go to the missing rule', 'Next: the crash']) await page.getByRole('button', { name }).click();
+  await page.reload();
+  await expect(page.getByTestId('verdict')).toContainText('the same crash in both runs', { timeout: 60_000 });
+  await expect(page.getByTestId('parting')).toHaveText('Next: what goes wrong');
+});
