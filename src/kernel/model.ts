@@ -2,7 +2,7 @@ import type { Act } from './act';
 import type { ProcessId } from './ids';
 import type { MessageEvent, Protocol, ProtocolTypes, RuleId } from './protocol';
 import type { Trace } from './trace';
-import type { Setup, World } from './world';
+import type { ClientRequest, Setup, World } from './world';
 
 /** What the checker must know about a protocol besides its machines and its referee. */
 export interface Model<P extends ProtocolTypes = ProtocolTypes> {
@@ -120,6 +120,8 @@ export interface Goal<P extends ProtocolTypes> extends Omit<Plan<P>, 'fields' | 
   readonly isAtRest?: boolean;
   /** `isReached` understands only the requests of this goal. */
   readonly hasOwnRequests?: boolean;
+  /** The write that a client relies on in this world. A run that is written out tells when it was confirmed. */
+  confirmedIn?(world: World<P>): ClientRequest<P> | undefined;
   /** What a scenario can expect in such a world, without the word `expect`. */
   expectations?(world: World<P>): readonly string[];
 }

@@ -61,6 +61,7 @@ export function goalsOf<P extends ProtocolTypes>(protocol: Replicated<P>) {
     },
     lostWrite: {
       id: 'lost-write',
+      confirmedIn,
       hasArgument: true,
       isReached: (world, broken) => hasAny(broken, protocol.completeLog) && confirmedIn(world) !== undefined,
     },

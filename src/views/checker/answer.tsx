@@ -188,9 +188,15 @@ function Found({
         {meaningSentences(question?.goal ?? null, off).map((meaning) => `${t(meaning)} `)}
         {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>
-      <h3>
-        {t(verdictSentences(finding)[0])} {run !== null && <small>{cardsText(entry, rows, t)}</small>}
-      </h3>
+      <div className="checker-legend">
+        <h3>{t(verdictSentences(finding)[0])}</h3>
+        {run !== null && (
+          <details className="checker-checked">
+            <summary>{t('check.cards.how')}</summary>
+            {cardsText(entry, rows, t)}
+          </details>
+        )}
+      </div>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>
       ) : (

@@ -1,6 +1,8 @@
 import type { Finding } from '../../checker/check';
 import type { Translate } from '../../i18n/translator';
+import { nameIn } from '../../kernel/world';
 import { type Fault, faultPhrase, reachedSentence } from '../../player/check-words';
+import type { AnyTrace } from '../../player/contract';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
 import { foundName, ownText } from './words';
@@ -13,7 +15,18 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   if (finding?.type !== 'found' || finding.run === null) return [];
   const { entry, question } = plan;
   const answer = question?.goal ? reachedSentence(question.goal) : null;
-  return writtenRun({ entry, run: finding.run }, answer, (trace) => missedIn(plan, trace, t));
+  return writtenRun({ entry, run: finding.run }, answer, {
+    missedIn: (trace) => missedIn(plan, trace, t),
+    newsIn: (trace) => confirmationIn(plan, trace),
+    settled: plan.isSettled ? (question?.start.steps ?? 0) : 0,
+  });
+}
+
+/** A stale read or a lost write is only a harm because a client had its answer. */
+function confirmationIn({ model }: Planned, trace: AnyTrace) {
+  const [write] = model.goals.flatMap((goal) => goal.confirmedIn?.(trace.head.world) ?? []);
+  if (!write?.outcome) return [];
+  return [{ step: write.outcome.step, says: { id: 'check.confirms', values: { name: nameIn(trace, write.target) } } }];
 }
 
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */

@@ -57,16 +57,20 @@ interface CardProps {
 /** As on the stage, the memory is above and the disk below. */
 function SmallCard({ name, label, place }: CardProps): JSX.Element {
   const { word, rest } = statusOf(place);
-  const log = (...where: readonly Cell['where'][]) => place.cells.filter((cell) => where.includes(cell.where));
+  const t = useWords();
+  // Two entries of one term would look alike.
+  const labelOf = ({ label, called, writes }: Cell): string => (called && writes ? `${label}: ${t(called)}` : label);
+  const log = (...where: readonly Cell['where'][]) =>
+    place.cells.filter((cell) => where.includes(cell.where)).map((cell) => entryOf({ ...cell, label: labelOf(cell) }));
   const status = word === null || place.life === 'off' ? rest : [word, ...rest];
   return (
     <div role="img" aria-label={label} className={`${cardClass(place)} ${eraClass(place.era)}`}>
       <div>
         <b>{name}</b>
-        <Parts parts={[...status, ...log('memory').map(entryOf)]} />
+        <Parts parts={[...status, ...log('memory')]} />
       </div>
       <div>
-        <Parts parts={[...(place.kept ?? []), ...log('disk', 'missing').map(entryOf)]} />
+        <Parts parts={[...(place.kept ?? []), ...log('disk', 'missing')]} />
       </div>
     </div>
   );

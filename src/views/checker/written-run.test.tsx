@@ -79,6 +79,23 @@ describe('a run that is written out', () => {
       committed: true,
     }));
 
+  const stale = rowsOf('raft', 'reads-confirm-leader');
+
+  it('leaves out the election that came before the search', () =>
+    expect(textsOf(stale)[0]).toBe('news: S1 commits the first entry of term 1.'));
+
+  it('says when the client had its answer', () =>
+    expect(textsOf(stale).join()).toMatch(/is committed.*S2 tells the client that its write is done.*asks S1: get x/));
+
+  it('marks the server that is cut off, and tells entries of one term apart', () => {
+    installPlayer(playerOf('---\nservers: 1\n---\n'));
+    const cards = renderToStaticMarkup(<RunList rows={stale.slice(-1)} names={['S1', 'S2', 'S3']} known="" />)
+      .split('<b>')
+      .slice(1);
+    expect(cards.map((card) => card.includes('>cut off<'))).toEqual([true, false, false]);
+    expect(cards[1]).toContain('>2: x = 1<');
+  });
+
   it('begins when the processes have started', () =>
     expect(paxos[0]?.places.map(({ life }) => life)).toEqual(Array(5).fill('up')));
 

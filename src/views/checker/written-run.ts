@@ -27,11 +27,21 @@ export type Row = Line & { readonly places: readonly Place[] };
 /** Of the news between two acts, these last ones lead to the second act. Of the others, only key moments remain. */
 const mostNews = 3;
 
+type Remarks = (trace: AnyTrace) => readonly Pick<Line, 'step' | 'says'>[];
+
+/** What the story does not know. */
+interface Extras {
+  readonly missedIn: Remarks;
+  readonly newsIn: Remarks;
+  /** The steps that the cluster took to settle before the search began. Only their result matters. */
+  readonly settled: number;
+}
+
 /** A run with every act, and the news of the story that lead from one to the next. It ends with its alarm, or else with `answer`. */
 export function writtenRun(
   { entry, run }: Run,
   answer: Sentence | null,
-  missedIn: (trace: AnyTrace) => readonly Pick<Line, 'step' | 'says'>[],
+  { missedIn, newsIn, settled }: Extras,
 ): readonly Row[] {
   const trace = repeat(entry.protocol, run);
   const told = toArray(tell(trace, entry.story).scenes);
@@ -52,6 +62,7 @@ export function writtenRun(
     ...news.filter(isTimeout).map(lineOf),
     ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
     ...news.filter((scene) => !isTimeout(scene)).map(lineOf),
+    ...newsIn(trace).map((each) => ({ ...each, kind: 'news', because: null }) as const),
     ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
     ...(alarm === undefined && answer !== null
       ? [{ step: end, kind: 'answer', says: answer, because: null } as const]
@@ -61,7 +72,8 @@ export function writtenRun(
     .filter(({ step }) => step <= end)
     .sort((a, b) => a.step - b.step)
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
-  return withCommitsKept(withPlaces(kept, entry, trace, end));
+  const start = kept.findIndex(({ kind, step }) => kind !== 'news' || step >= settled);
+  return withCommitsKept(withPlaces(kept.slice(Math.max(0, start - 1)), entry, trace, end));
 }
 
 /** Adds how the processes look after each line. The first line shows them once they have started, and the last one at `end`. */
@@ -69,7 +81,15 @@ export function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: 
   const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
   return lines.map((line, i) => {
     const world = worldAt(trace, i === lines.length - 1 ? end : Math.max(begin, line.step));
-    return { ...line, places: world.processes.map((process) => entry.story.place(process, world)) };
+    const places = world.processes.map((process, position) => {
+      const place = entry.story.place(process, world);
+      // The stage draws a cut between the cards. A line has only the cards that have changed.
+      const links = world.links[position]?.toSpliced(position, 1) ?? [];
+      return links.length > 0 && links.every(({ cut }) => cut)
+        ? { ...place, stance: [...place.stance, cutOff] }
+        : place;
+    });
+    return { ...line, places };
   });
 }
 
@@ -91,6 +111,7 @@ function withCommitsKept(rows: readonly Row[]): readonly Row[] {
 export const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
 
 const missing: Sentence = { id: 'check.missing', values: {} };
+const cutOff: Sentence = { id: 'check.cutOff', values: {} };
 
 const lineOf = ({ step, claim: { tone, says, because } }: Scene): Line => ({
   ...{ step, says, because },
