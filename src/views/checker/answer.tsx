@@ -18,7 +18,7 @@ import { flawText, harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { cardsText, dangerText, foundName, invariantText, ownCheckText } from './words';
+import { argumentText, cardsText, dangerText, foundName, invariantText, ownCheckText } from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {
@@ -104,13 +104,10 @@ function Unchecked({
   const t = useWords();
   const [, ...why] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
-  // The usual argument needs all rules.
-  const hasArgument =
-    plan.setup?.rulesOff.length === 0 && plan.model.goals.some((each) => each.id === goal && each.hasArgument);
   const checked = checkedSentences(plan, goal, t);
   return (
     <>
-      {finding.type === 'never' && hasArgument && <p>{t(`check.holds.${goal}`)}</p>}
+      {finding.type === 'never' && <p>{argumentText(plan, t)}</p>}
       {doubtSentences(plan.setup?.rulesOff ?? [], plan.isRule).map((each) => (
         <p key={each.id}>
           {t(each)} {children}

@@ -39,6 +39,13 @@ export function variantText({ entry, model }: Subject, fields: Plan<ProtocolType
   return variant === null ? '' : t(variant);
 }
 
+/** Why the goal of a plan cannot be reached. Empty if a rule is off, because the argument needs all of them. */
+export function argumentText({ entry, model, setup, question }: Planned, t: Translate): string {
+  const goal = model.goals.find(({ id }) => id === question?.goal);
+  if (goal === undefined || setup?.rulesOff.length !== 0) return '';
+  return goal.hasArgument ? t(`check.holds.${goal.id}`) : ownCheckText(entry, `holds.${goal.id}`, t);
+}
+
 /** How to read the cards of a run that is written out. */
 export function cardsText(entry: ProtocolEntry, rows: readonly Row[], t: Translate): string {
   const places = rows.flatMap((row) => row.places);

@@ -23,7 +23,7 @@ import { planned, subjectOf } from './plan';
 import { flawText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { toPlay } from './use-play';
-import { cardsText } from './words';
+import { argumentText, cardsText } from './words';
 import type { Row } from './written-run';
 
 const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
@@ -291,4 +291,12 @@ it('shows the write of a stale read as hollow on the server that has not heard o
 it('says why the same lost write is harmless with the rule', () => {
   const { on } = compared('paxos', 'promise-on-disk', { goal: 'two-values' });
   expect(on.notes.map(({ text }) => text.en).join()).toContain('but it has not answered P2 yet');
+});
+
+it.each([
+  [null, /ReadIndex/],
+  ['reads-confirm-leader', /^$/],
+])('says why Raft has no stale read only if all rules are on (off: %s)', (rule, text) => {
+  const [plan] = searched('raft', rule, { goal: 'stale-read', sizes: { servers: 1 } });
+  expect(argumentText(plan, t)).toMatch(text);
 });
