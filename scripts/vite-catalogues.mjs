@@ -4,7 +4,8 @@ import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
  * The first picture needs these texts of a protocol. `en.json?first` contains only them, and `en.json?later` the others. The first run obeys
  * all rules, so it needs no text about a broken one, a lost disk, a cut, or a server that fails to join.
  */
-const firstTexts = /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|ruleOff|wiped|heal|lastAcks|join)\b))\./;
+const firstTexts =
+  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join)\b))\./;
 const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later|all))?$/;
 
 /**

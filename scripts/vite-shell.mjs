@@ -31,9 +31,10 @@ export function shell() {
         const { shells, firstModules } = await rendered();
         return html
           .replace(place, () => `${place}${lifeless(shells)}`)
-          .replace('</head>', () => `${preloads(Object.values(bundle ?? {}), firstModules)}</head>`)
+          .replace('</head>', () => `${preloads(Object.values(bundle ?? {}), firstModules, html)}</head>`)
           .replaceAll(/<(?=script type="module"|link rel="modulepreload")\w+/g, '$& fetchpriority="low"')
-          .replace('<script ', `<script src="./${script.fileName}"></script>\n    $&`);
+          .replace('<script ', `<script src="./${script.fileName}"></script>$&`)
+          .replaceAll(/>\n\s*/g, '>');
       },
     },
   };
@@ -63,19 +64,18 @@ const living =
 
 /**
  * Preloads the first protocol, so that the browser finds it before it runs the script.
- * @type {(files: readonly import('vite').Rollup.OutputBundle[string][], modules: readonly string[]) => string}
+ * @type {(files: readonly import('vite').Rollup.OutputBundle[string][], modules: readonly string[], html: string) => string}
  */
-function preloads(files, modules) {
+function preloads(files, modules, html) {
   const chunks = files.filter((file) => file.type === 'chunk');
   const wanted = new Set(
     chunks.filter(({ moduleIds }) => moduleIds.some((id) => modules.some((end) => id.endsWith(end)))),
   );
   // The loop also visits elements that it adds to the set.
   for (const { imports } of wanted)
-    for (const chunk of chunks) if (imports.includes(chunk.fileName) && !chunk.isEntry) wanted.add(chunk);
-  return Array.from(wanted, ({ fileName }) => `<link rel="modulepreload" crossorigin href="./${fileName}">\n  `).join(
-    '',
-  );
+    for (const chunk of chunks)
+      if (imports.includes(chunk.fileName) && !html.includes(chunk.fileName)) wanted.add(chunk);
+  return Array.from(wanted, ({ fileName }) => `<link rel="modulepreload" crossorigin href="./${fileName}">`).join('');
 }
 
 /**
