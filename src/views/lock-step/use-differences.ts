@@ -77,8 +77,11 @@ export function useDifferences(pair: Pair): {
   const hasVerdict = isComparable && (crux !== undefined || now.length === 0);
   // Before the missing rule, and until an act reaches run 2, the runs differ only in their timing.
   const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lags;
-  const verdict = hasVerdict ? verdictAt([here, there], alarm, moments, isLagging) : null;
-  const next = nextMoment([here, there], moments);
+  // The second run need not have a step at the instant of a moment.
+  const paused = useRun(second, ({ playhead }) => moments.find(({ at }) => at[1] === playhead)?.at[1]);
+  const shown = [here, paused ?? there] as const;
+  const verdict = hasVerdict ? verdictAt(shown, alarm, moments, isLagging) : null;
+  const next = nextMoment(shown, moments);
   return { now: isComparable ? now : null, networks, isOnlyFlights, parting, next, verdict, acts };
 }
 

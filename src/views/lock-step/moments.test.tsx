@@ -1,0 +1,33 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { afterEach, expect, it } from 'vitest';
+import { assert } from '../../kernel/assert';
+import { instant, stepIndex } from '../../kernel/ids';
+import { beginLockStep, endLockStep } from '../../player/lock-step';
+import { lockStep } from '../../player/pair';
+import { installPlayer } from '../../player/player';
+import { playerOf, stillClock } from '../../player/player-fixture';
+import { currentTrace } from '../../player/selectors';
+import { instantOf } from '../../player/timeline';
+import { useDifferences } from './use-differences';
+
+afterEach(endLockStep);
+
+it('leads on from a moment at which the second run has no step', () => {
+  const runOf = (seed: number) => playerOf(`---\nservers: 3\nseed: ${seed}\n---\nrun 400ms\n`);
+  const first = runOf(1);
+  const [missed, harmed] = [instantOf(currentTrace(first.getState()), stepIndex(10)), instant(300_000)];
+  installPlayer(first);
+  beginLockStep(runOf(2), stillClock(), {
+    moments: [
+      { kind: 'rule', at: [missed, missed] },
+      { kind: 'harm', at: [harmed, harmed] },
+    ],
+  });
+  const { pair } = lockStep.getState();
+  assert(pair !== null, 'two runs are shown');
+  pair.stopApart(missed, missed);
+  // Without a browser, React reads the initial state of a store.
+  for (const run of pair.runs) run.getInitialState = run.getState;
+  const Next = () => useDifferences(pair).next?.kind;
+  expect(renderToStaticMarkup(<Next />)).toBe('harm');
+});
