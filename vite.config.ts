@@ -96,5 +96,14 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es', rolldownOptions: { output: { minify: true } } },
+  worker: {
+    format: 'es',
+    rolldownOptions: {
+      output: {
+        minify: true,
+        // Every search needs these, and one file compresses better than five.
+        codeSplitting: { groups: [{ name: 'check-shared', test: /[/\\]protocols[/\\]shared[/\\]/ }] },
+      },
+    },
+  },
 });
