@@ -16,7 +16,7 @@ const Dialog = late(async () => (await import('../../views/checker/checker-dialo
 /** The dialogs of the checker. Those with a group are only in the search, and not in the list of all runs. */
 export function checkerOverviews(models: readonly Model[], entries: readonly ProtocolEntry[]): readonly Overview[] {
   const overview = (id: OverviewId, labelId: string, aboutId: string, isListed = false): Overview => ({
-    ...{ id, labelId, aboutId, group: isListed ? null : 'check.title' },
+    ...{ id, labelId, aboutId, group: isListed ? null : 'story.checker' },
     component: ({ registry }) => <CheckerPart {...{ id, registry, models }} />,
   });
   const goals = new Set(models.flatMap((model) => model.goals.map(({ id }) => id)));
@@ -40,16 +40,14 @@ export function checkerOverviews(models: readonly Model[], entries: readonly Pro
       isRule: true,
     };
   });
-  return models.length === 0
-    ? []
-    : [
-        ...(['questions', 'cluster', 'rules', 'rule', 'decided'] as const).map(named),
-        ...[...goals].map((goal) => ({
-          ...overview(goalDialog(goal), `check.ask.${goal}`, 'check.about.goal'),
-          isSecond: true,
-        })),
-        ...rules,
-      ];
+  return [
+    ...(['questions', 'cluster', 'rules', 'rule', 'decided'] as const).map(named),
+    ...[...goals].map((goal) => ({
+      ...overview(goalDialog(goal), `check.ask.${goal}`, 'check.about.goal'),
+      isSecond: true,
+    })),
+    ...rules,
+  ];
 }
 
 interface PartProps {

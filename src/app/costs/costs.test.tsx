@@ -42,7 +42,7 @@ describe('the costs of a write', () => {
 
   it('leave out a protocol that does not say how to count them', async () => {
     expect((await loadOverviews({ entries, scenarios: [] })).map(({ id }) => id)).toContain(costsId);
-    expect(await loadOverviews({ entries: [], scenarios: [] })).toEqual([]);
+    expect((await loadOverviews({ entries: [], scenarios: [] })).map(({ id }) => id)).not.toContain(costsId);
   });
 
   it.each(measured)('open their run at the write: $entry.protocol.id', (each) => {

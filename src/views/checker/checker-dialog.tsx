@@ -37,11 +37,11 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
   return (
     <Cover
       id={id}
-      label={t('check.title')}
-      title={t('check.title')}
+      label={t('story.checker')}
+      title={t('story.checker')}
       first="h1"
       choices={
-        <nav aria-label={t('check.title')}>
+        <nav aria-label={t('story.checker')}>
           {tabs.map((tab) => (
             <button
               key={tab}

@@ -37,7 +37,7 @@ export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | 
   if (!isShown || (rule === undefined && !isPast && !isOffered)) return null;
   const isPhone = kind === 'phone';
   return (
-    <aside className="story run-line" data-kind={kind} aria-label={t('check.title')}>
+    <aside className="story run-line" data-kind={kind} aria-label={t('story.checker')}>
       {isPast && decided?.type === 'decided' && (
         <button
           type="button"

@@ -42,9 +42,14 @@ export function StoryHead({ tools = null }: { readonly tools?: ReactNode }): JSX
       </button>
       {isNoticed && tools === null ? <NoticeLine /> : <span className="story-title">{title}</span>}
       {tools ?? (
-        <button type="button" data-testid="open-protocols" onClick={browse}>
-          {t('story.protocols')}
-        </button>
+        <>
+          <button type="button" data-testid="open-protocols" onClick={browse}>
+            {t('story.protocols')}
+          </button>
+          <button type="button" onClick={() => player.getState().openDialog('overview-check-questions')}>
+            {t('story.checker')}
+          </button>
+        </>
       )}
       <button type="button" data-testid="open-study" onClick={() => player.getState().openDialog('study')}>
         {t('story.study')}

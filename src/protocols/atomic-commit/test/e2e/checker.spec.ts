@@ -101,7 +101,8 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Back to the checker' }).click();
-  await page.getByRole('button', { name: 'Questions' }).click();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Checker', exact: true }).click();
   await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
 });
