@@ -8,6 +8,7 @@ import { offline } from './scripts/offline.mjs';
 import { compiledCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
 import { scenarioParts } from './scripts/vite-scenarios.mjs';
 import { shell } from './scripts/vite-shell.mjs';
+import { uncited } from './scripts/vite-uncited.mjs';
 
 /** Adds the policy only to the built page, because the development server needs inline scripts and a web socket. */
 function strictPolicy(): Plugin {
@@ -98,6 +99,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
+    plugins: () => [uncited()],
     rolldownOptions: {
       output: {
         minify: true,

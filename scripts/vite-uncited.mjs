@@ -1,0 +1,15 @@
+/** The source of a state, a rule or an invariant, if it is plain text. */
+const citation = /\bsource:\s*'[^'\\\n]*'(?=\s*[,}])/g;
+
+/**
+ * Empties the citations in the models. The checker's worker has its own copy of them, and never shows one.
+ * @type {() => import('vite').Plugin}
+ */
+export const uncited = () => ({
+  name: 'uncited',
+  enforce: 'pre',
+  transform: (code, id) =>
+    /[/\\]protocols[/\\][^/\\]+[/\\]model[/\\]/.test(id)
+      ? { code: code.replaceAll(citation, "source: ''"), map: null }
+      : null,
+});
