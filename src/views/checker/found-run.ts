@@ -14,7 +14,6 @@ import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
 import { type StepNote, writeActs } from '../../scenario/write-acts';
-import { tell } from '../../story/telling';
 
 export interface ProcessStep {
   readonly step: StepIndex;
@@ -22,6 +21,8 @@ export interface ProcessStep {
 }
 
 export interface Crux extends ProcessStep {
+  /** The step that needed the rule. The story can tell it later, at `step`. */
+  readonly cause: StepIndex;
   /** What the story does not tell by itself. */
   readonly notes: readonly StepNote[];
 }
@@ -52,8 +53,7 @@ export function scenarioOf({ entry, run, goal, answer, crux }: FoundRun, title: 
 interface TwinTexts {
   readonly title: string;
   readonly summary?: string;
-  /** The notes from the step on in which the process of the crux obeys the rule. */
-  notes?(twin: AnyTrace, obeyed: ProcessStep): readonly StepNote[];
+  notes?(twin: AnyTrace): readonly StepNote[];
 }
 
 /** The same acts with all rules on. */
@@ -76,8 +76,7 @@ export function withRulesOn(
   const { lines, opened } = withoutNewLosses(possibleActs(trace, entry, open), trace, open);
   if (!opened.ok) return sourceOf(lines);
   const whole = foresee(opened.trace, entry);
-  const obeyed = obeyedIn(whole, trace, found.crux);
-  const noted = notes && obeyed && withNotes(opened.trace, whole, entry, notes(whole, obeyed));
+  const noted = notes && withNotes(opened.trace, whole, entry, notes(whole));
   // The summary says that no property is broken.
   return sourceOf(noted ?? lines, whole.violations.length === 0 && summary ? { summary } : {});
 }
@@ -115,29 +114,27 @@ function withoutNewLosses(attempt: Attempt, trace: AnyTrace, open: Open): Attemp
   return isBetter ? later : attempt;
 }
 
-/** The commands of a run with notes, which can be in its future `whole`. Null if the story tells the first step, because it says more. */
+/** The commands of a run with notes, which can be in its future `whole`. Null without notes. */
 function withNotes(
   trace: AnyTrace,
   whole: AnyTrace,
   entry: ProtocolEntry,
   notes: readonly StepNote[],
 ): readonly string[] | null {
-  const [note] = notes;
-  if (note === undefined || toArray(tell(whole, entry.story).scenes).some(({ step }) => step === note.step))
-    return null;
+  const note = notes.at(-1);
+  if (note === undefined) return null;
   const longer = note.step < trace.steps.length ? trace : rewind(whole, note.step);
   return writeActs(longer, entry, [], { milestones: false, notes });
 }
 
 /** The step of `twin` that matches the crux of `trace`: for example, the second RequestVote that S2 gets from S1. */
 export function obeyedIn(twin: AnyTrace, trace: AnyTrace, crux: FoundRun['crux']): ProcessStep | null {
-  // Without notes, the crux is a later sentence of the story.
-  if (!crux?.notes.length) return null;
+  if (!crux) return null;
   const kindOf = ({ process, event }: Handled): string =>
     [process, eventName(event), event.kind === 'message' && event.from].join();
-  const missed = eventsIn(trace).find(({ step }) => step === crux.step);
+  const missed = eventsIn(trace).find(({ step }) => step === crux.cause);
   const alike = (run: AnyTrace) => eventsIn(run).filter((each) => missed && kindOf(each) === kindOf(missed));
-  return alike(twin)[alike(trace).findIndex(({ step }) => step === crux.step)] ?? null;
+  return alike(twin)[alike(trace).findIndex(({ step }) => step === crux.cause)] ?? null;
 }
 
 interface Handled extends ProcessStep {

@@ -4,10 +4,12 @@ import { instant, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, eventName, repeat, worldAt } from '../../kernel/run';
-import { last, slice, toArray } from '../../kernel/vector';
+import { at, last, slice, toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
+import { placeAt } from '../../player/advance';
 import { rulesText } from '../../player/check-words';
 import type { AnyTrace } from '../../player/contract';
+import type { Two } from '../../player/differences';
 import { foresee } from '../../player/foresee';
 import type { Moment } from '../../player/pair';
 import { instantOf } from '../../player/timeline';
@@ -15,7 +17,7 @@ import type { StepNote } from '../../scenario/write-acts';
 import { type Scene, tell } from '../../story/telling';
 import { type Crux, eventsIn, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
 import type { Planned } from './plan';
-import { ownText, ruleText } from './words';
+import { ownText, ruleOffText, ruleText } from './words';
 import { actSentence, lostWrite } from './written-run';
 
 interface Missed extends ProcessStep {
@@ -27,10 +29,11 @@ type Subject = Pick<Planned, 'entry' | 'model'>;
 /** The steps at which a run needed the one rule that is off, unless the story tells them. */
 export function missedIn({ entry, model }: Subject, trace: AnyTrace, t: Translate): readonly Missed[] {
   const [rule, ...others] = trace.setup.rulesOff;
-  return stepsThatDiffer(trace, model, (event) => {
+  const all = stepsThatDiffer(trace, model, (event) => {
     const id = `${ruleText(entry, rule ?? '')}.missing.${event}`;
     return others.length > 0 || ownText(id, t) === '' ? null : id;
   });
+  return decisiveOf(all, trace);
 }
 
 /** Where a played run shows that a rule is missing: in a note, or else in the next sentence of the story. */
@@ -44,17 +47,22 @@ export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Cr
     ...missed.map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` })),
     ...missed.slice(-1).flatMap((each) => lossAfter(each, subject, trace, t)),
   ].filter(({ step }) => step < end);
+  const noted = missed.find(({ step }) => step < end);
+  if (noted !== undefined) return { step: noted.step, cause: noted.step, process: noted.process, notes };
   // Participants are blocked before the timer that would have freed them runs out. So that step is in the future.
-  const crux =
-    missed.find(({ step }) => step < end) ?? toldIn(subject, trace) ?? toldIn(subject, foresee(trace, subject.entry));
-  return crux === undefined ? null : { step: crux.step, process: crux.process, notes };
+  return toldIn(subject, trace) ?? toldIn(subject, foresee(trace, subject.entry));
 }
 
 /** The sentence of the story that follows a step that needed the rule. */
-function toldIn({ entry, model }: Subject, trace: AnyTrace): ProcessStep | undefined {
-  const [first] = stepsThatDiffer(trace, model, () => '');
+function toldIn({ entry, model }: Subject, trace: AnyTrace): Crux | null {
+  const all = stepsThatDiffer(trace, model, () => '');
+  const [first] = decisiveOf(all, trace);
   const scene = first && toArray(tell(trace, entry.story).scenes).find(({ step }) => step >= first.step);
-  return scene && { ...first, step: scene.step };
+  if (!scene) return null;
+  // Several processes can skip the rule, but the sentence is about one.
+  const done = at(trace.steps, scene.step);
+  const cause = all.findLast(({ step, process }) => step <= scene.step && done && process === actorOf(done)) ?? first;
+  return { step: scene.step, cause: cause.step, process: cause.process, notes: [] };
 }
 
 /** The story tells what a crash means for the others. After a missing rule about the disk, it matters more what the crash loses. */
@@ -68,14 +76,22 @@ function lossAfter(missed: Missed, { entry }: Subject, trace: AnyTrace, t: Trans
 const harmIn = (scenes: readonly Scene[], { steps }: FoundRun['run']) =>
   scenes.find(({ claim }) => claim.tone === 'broken')?.step ?? stepIndex(steps - 1);
 
-/** The notes of the run with the rule: where it obeys, and the crash that loses a write without the rule. */
-export function twinNotes(
-  { entry, run, crux }: FoundRun,
-  twin: AnyTrace,
-  obeyed: ProcessStep,
-  t: Translate,
-): readonly StepNote[] {
-  const trace = repeat(entry.protocol, run);
+/** The notes of the run with the rule. The last says why it is safe, if the story does not and the rule has a text for that. */
+export function twinNotes(found: FoundRun, twin: AnyTrace, t: Translate): readonly StepNote[] {
+  const trace = repeat(found.entry.protocol, found.run);
+  const notes = obedienceIn(found, [trace, twin], t);
+  const text = ruleOffText(found, 'saves', t);
+  const end = text !== '' && twin.violations.length === 0 && momentsOf(found, trace, twin).at(-1);
+  if (!end) return notes;
+  const { step } = placeAt(twin, end.at[1]);
+  return [...notes.filter((note) => note.step < step), { step, text: t('check.saves', { text }) }];
+}
+
+/** Where the twin obeys the rule, and the crash that loses a write without the rule. */
+function obedienceIn({ entry, run, crux }: FoundRun, [trace, twin]: Two<AnyTrace>, t: Translate): readonly StepNote[] {
+  const obeyed = obeyedIn(twin, trace, crux);
+  // If the story tells that step, it says more.
+  if (obeyed === null || toArray(tell(twin, entry.story).scenes).some(({ step }) => step === obeyed.step)) return [];
   const [lost, crash] = [crux && crashAfter(crux, trace), crashAfter(obeyed, twin)];
   const crashNote = (): readonly StepNote[] => {
     if (!crux || !lost || !crash || !crux.notes.some(({ step }) => step === lost.step)) return [];
@@ -125,7 +141,7 @@ const crashAfter = ({ step, process }: ProcessStep, { interventions }: AnyTrace)
 
 /**
  * With the rules, the process would have done something else in these steps. `idOf` returns the text about that for the name of
- * an event, or null to skip the event. Each text has at most one step.
+ * an event, or null to skip the event.
  */
 function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) => string | null): readonly Missed[] {
   const { protocol, withRules } = model;
@@ -134,7 +150,7 @@ function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) =>
     const [state, effects] = protocol.step(...reaction);
     return JSON.stringify([withRules(state), effects.filter(({ type }) => type !== 'because')]);
   };
-  const all = eventsIn(trace).flatMap(({ step, process, event }): readonly Missed[] => {
+  return eventsIn(trace).flatMap(({ step, process, event }): readonly Missed[] => {
     const id = idOf(eventName(event));
     const before = id === null ? undefined : processOf(worldAt(trace, step - 1), process);
     if (id === null || !isRunning(before)) return [];
@@ -142,6 +158,10 @@ function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) =>
     const about = event.kind === 'message' ? { ...plainIn(event.message), from: nameIn(trace, event.from) } : {};
     return [{ step, process, says: { id, values: { ...about, name: nameIn(trace, process) } } }];
   });
+}
+
+/** One step for each text. */
+function decisiveOf(all: readonly Missed[], trace: AnyTrace): readonly Missed[] {
   const isBeforeCrash = (missed: Missed): boolean => crashAfter(missed, trace) !== undefined;
   return [...new Set(all.map(({ says }) => says.id))].flatMap((id) => {
     const alike = all.filter(({ says }) => says.id === id);

@@ -56,7 +56,7 @@ export function usePlay(workshop: Workshop): Play {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
         summary: rulesTitle(found, 'saves', t),
-        notes: (whole, obeyed) => twinNotes(found, whole, obeyed, t),
+        notes: (whole) => twinNotes(found, whole, t),
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) putBeside(player, made.run, workshop);

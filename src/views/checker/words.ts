@@ -9,6 +9,8 @@ import type { FoundRun } from './found-run';
 import type { Planned, Subject } from './plan';
 import type { Row } from './written-run';
 
+type Run = Pick<FoundRun, 'entry' | 'run'>;
+
 export const protocolName = ({ portrait, protocol }: ProtocolEntry): string =>
   `${portrait.catalogue}.name.${protocol.id}`;
 export const ruleText = ({ portrait }: ProtocolEntry, rule: RuleId): string => `${portrait.catalogue}.rule.${rule}`;
@@ -26,10 +28,13 @@ export const rulesTitle = (
   t: Translate,
 ): string => t(`check.run.${side}`, { count: setup.rulesOff.length, rules: rulesText(entry, setup.rulesOff, t) });
 
-/** How a run can go wrong without its rule. The story of a run need not say that. Empty unless exactly one rule is off. */
-export function dangerText({ entry, run }: Pick<FoundRun, 'entry' | 'run'>, t: Translate): string {
+/** How a run can go wrong without its rule. The story of a run need not say that. */
+export const dangerText = (found: Run, t: Translate): string => ruleOffText(found, 'otherwise', t);
+
+/** A text about the rule that is off. Empty unless that is exactly one. */
+export function ruleOffText({ entry, run }: Run, id: 'otherwise' | 'saves', t: Translate): string {
   const [rule, ...others] = run.setup.rulesOff;
-  return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.otherwise`, t);
+  return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.${id}`, t);
 }
 
 /** The name of the variant that these fields give to a small cluster. Empty if they name none. */

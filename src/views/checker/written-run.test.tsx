@@ -300,3 +300,10 @@ it.each([
   const [plan] = searched('raft', rule, { goal: 'stale-read', sizes: { servers: 1 } });
   expect(argumentText(plan, t)).toMatch(text);
 });
+
+it.each([
+  ['one-vote-a-term', /^Here S3 obeys the rule/],
+  ['reads-confirm-leader', /^With the rule, this is safe. An old leader gets no majority/],
+])('tells what the rule %s does, although the story is silent there', (rule, text) =>
+  expect(compared('raft', rule).on.notes.at(-1)?.text.en).toMatch(text),
+);

@@ -38,7 +38,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       {pair.offer !== null ? (
         <OfferText offer={pair.offer} />
       ) : verdict !== null ? (
-        <VerdictText {...verdict} more={savingText(pair, verdict, t)} />
+        <VerdictText {...verdict} />
       ) : (
         <p data-testid="differences" data-count={now?.length}>
           {isActed ? null : text}{' '}
@@ -143,21 +143,12 @@ function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null 
   );
 }
 
-/** Why the run with the rule is safe at the alarm of the other. Only rules whose story does not say that have such a text. */
-function savingText({ runs: [first], crux }: Pair, { says, back }: Verdict, t: Translate): string | null {
-  const state = first.getState();
-  const [rule, ...others] = currentTrace(state).setup.rulesOff;
-  const id = `${state.entry.portrait.catalogue}.rule.${rule}.saves`;
-  const isAtAlarm = crux !== undefined && says.id === 'lock-step.wrong' && says.values.number === 1 && back === null;
-  return isAtAlarm && others.length === 0 && t(id) !== id ? t('lock-step.saves', { text: t(id) }) : null;
-}
-
-function VerdictText({ says, back, more }: Verdict & { readonly more: string | null }): JSX.Element {
+function VerdictText({ says, back }: Verdict): JSX.Element {
   const t = useWords();
   const stopAt = usePlayer((state) => state.stopAt);
   return (
     <p data-testid="verdict">
-      {t(says)} {more}
+      {t(says)}{' '}
       {back === null ? null : (
         <button type="button" onClick={() => stopAt(back)}>
           {t('lock-step.back')}

@@ -34,7 +34,8 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('claim')).toContainText(['P3 crashes just after', 'P3 crashes just after']);
   for (const key of ['ArrowLeft', 'ArrowRight']) await page.keyboard.press(key);
   await page.getByRole('button', { name: 'Next: what goes wrong' }).click();
-  await expect(page.getByTestId('verdict')).toHaveText(/^Only run 1 has gone wrong. With the rule: After a Yes/);
+  await expect(page.getByTestId('verdict')).toHaveText('Only run 1 has gone wrong.');
+  await expect(page.getByTestId('claim').last()).toHaveText('With the rule, this is safe.');
   await page.goBack();
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
   await page.getByRole('button', { name: 'Properties' }).click();
