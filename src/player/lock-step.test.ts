@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Instant, instant, processId, type StepIndex } from '../kernel/ids';
 import { at, last, slice, toArray } from '../kernel/vector';
 import { placeAt } from './advance';
-import { beginLockStep, declineOffer, endLockStep, setMirrored, takeOffer } from './lock-step';
+import { beginLockStep, declineOffer, endLockStep, momentsIn, setMirrored, takeOffer } from './lock-step';
 import { lockStep, lookAt, type Pair, type Side, turnToOther } from './pair';
 import { installPlayer, type PlayerStore, player } from './player';
 import { playerOf, type StillClock, stillClock } from './player-fixture';
@@ -303,10 +303,12 @@ it.each(['play', 'togglePlay', 'stepForward', 'stepBack'] as const)(
   },
 );
 
-it('forgets the moments that come after an act', () => {
+it('has no key moments after an act, until that is undone', () => {
   const moments = [1000, 300_000].map((time) => ({ kind: 'rule', at: [instant(time), instant(time)] }) as const);
   beginLockStep(runs[1], clock, { moments });
   of(0).seek(instant(2000));
   of(0).command('crash S1');
-  expect(pair()?.crux?.moments).toEqual(moments.slice(0, 1));
+  expect(momentsIn(pair() as Pair)).toEqual([]);
+  of(0).undo();
+  expect(momentsIn(pair() as Pair)).toEqual(moments);
 });

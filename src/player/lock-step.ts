@@ -1,10 +1,22 @@
 import type { Instant } from '../kernel/ids';
+import { last } from '../kernel/vector';
 import { placeAt } from './advance';
 import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
+import { sharedSteps } from './branches';
 import type { Player } from './contract';
 import { storeOver } from './first-player';
 import { jointReading } from './joint-reading';
-import { changePair, lockStep, lookAt, type Offer, otherSide, type Pair, type PairCrux, type Side } from './pair';
+import {
+  changePair,
+  lockStep,
+  lookAt,
+  type Moment,
+  type Offer,
+  otherSide,
+  type Pair,
+  type PairCrux,
+  type Side,
+} from './pair';
 import type { Clock } from './playback';
 import { firstRun, type PlayerStore, switchTo } from './player';
 import { currentTrace } from './selectors';
@@ -55,9 +67,7 @@ export function beginLockStep(second: PlayerStore, clock: Clock, crux?: PairCrux
     if (state.playhead !== before.playhead || state.step !== before.step)
       moving(() => other.getState().seek(state.playhead));
     const done = deedIn(state, before);
-    if (done === null) return;
-    forgetMomentsAfter(side, done.at);
-    offer({ to: otherSide(side), ...done });
+    if (done !== null) offer({ to: otherSide(side), ...done });
   };
   const stops = [first.subscribe(follow(0)), second.subscribe(follow(1))];
   release = () => {
@@ -76,11 +86,12 @@ export function beginLockStep(second: PlayerStore, clock: Clock, crux?: PairCrux
   lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, crux, stopApart, end: endLockStep } });
 }
 
-/** An act changes the future of its run, so the later moments might no longer happen. */
-function forgetMomentsAfter(side: Side, act: Instant): void {
-  const crux = lockStep.getState().pair?.crux;
-  if (crux) changePair({ crux: { ...crux, moments: crux.moments.filter(({ at }) => at[side] <= act) } });
-}
+/** The key moments of a pair. After an act of the user, they might no longer happen. */
+export const momentsIn = ({ runs, crux }: Pair): readonly Moment[] =>
+  crux && runs.every((run) => isAsScripted(run.getState())) ? crux.moments : [];
+
+const isAsScripted = (state: Player): boolean =>
+  (last(currentTrace(state).interventions)?.step ?? -1) <= sharedSteps(state);
 
 /** The same actions, but each first joins two runs that were paused apart. A step forward only lets the first run catch up. */
 function rejoining(runs: Pair['runs'], seek: Player['seek'], actions: Partial<Player>): Partial<Player> {
@@ -107,7 +118,7 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
     const { pair } = lockStep.getState();
     if (pair?.crux === undefined) return false;
     const [ours, theirs] = [runs[0].getState(), runs[1].getState()];
-    const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], pair.crux.moments);
+    const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair));
     const stop = stopBeside(stops, [ours.playhead, theirs.playhead], way);
     if (stop !== undefined) pair.stopApart(...stop);
     return stop !== undefined;

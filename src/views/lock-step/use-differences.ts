@@ -18,6 +18,7 @@ import {
   type Two,
   twinsIn,
 } from '../../player/differences';
+import { momentsIn } from '../../player/lock-step';
 import { areAkin, isAboutBoth } from '../../player/opening';
 import type { Moment, Pair } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
@@ -37,6 +38,7 @@ export function useDifferences(pair: Pair): {
   readonly networks: Two<Cut['pairs']>;
   /** Whether only the messages in flight differ. */
   readonly isOnlyFlights: boolean;
+  /** Also null at the only key moment, because the button would lead nowhere. */
   readonly parting: Instant | null;
   /** Where the button leads, if the runs differ only in a rule. */
   readonly next: Moment | undefined;
@@ -45,8 +47,8 @@ export function useDifferences(pair: Pair): {
   /** The acts that only one of the runs has had. */
   readonly acts: ReturnType<typeof ownActs>;
 } {
-  const [[first, second], moments = []] = [pair.runs, pair.crux?.moments];
-  const crux = moments[0]?.at[0];
+  const [[first, second], moments] = [pair.runs, momentsIn(pair)];
+  const crux = moments.find(({ kind }) => kind === 'rule')?.at[0];
   const [ours, theirs] = [useRun(first, toldRun), useRun(second, toldRun)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lanes belong to the told runs
   const twins = useMemo(() => twinsIn([first.getState(), second.getState()]), [first, second, ours, theirs]);
@@ -74,7 +76,7 @@ export function useDifferences(pair: Pair): {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the acts belong to the told runs
   const lags = useMemo(() => lagsBehind(done), [ours, theirs]);
   // A comparison that an author has made ends where its runs differ most, and that difference is its point.
-  const hasVerdict = isComparable && (crux !== undefined || now.length === 0);
+  const hasVerdict = isComparable && (moments.length > 0 || now.length === 0);
   // Before the missing rule, and until an act reaches run 2, the runs differ only in their timing.
   const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lags;
   // The second run need not have a step at the instant of a moment.
@@ -82,7 +84,16 @@ export function useDifferences(pair: Pair): {
   const shown = [here, paused ?? there] as const;
   const verdict = hasVerdict ? verdictAt(shown, alarm, moments, isLagging) : null;
   const next = nextMoment(shown, moments);
-  return { now: isComparable ? now : null, networks, isOnlyFlights, parting, next, verdict, acts };
+  const isThere = next !== undefined && isAt(shown, next);
+  return {
+    now: isComparable ? now : null,
+    networks,
+    isOnlyFlights,
+    parting: isThere ? null : parting,
+    next,
+    verdict,
+    acts,
+  };
 }
 
 export interface Verdict {
