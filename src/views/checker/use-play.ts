@@ -1,15 +1,18 @@
 import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
-import { stepIndex } from '../../kernel/ids';
+import { type Instant, instant, stepIndex } from '../../kernel/ids';
 import { repeat } from '../../kernel/run';
+import { toArray } from '../../kernel/vector';
 import { startOfStory } from '../../player/beginning';
 import { lastInquiry } from '../../player/checking';
+import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
 import { changePair } from '../../player/pair';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
 import { instantOf } from '../../player/timeline';
+import { toldRun } from '../../player/told-run';
 import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
@@ -51,7 +54,7 @@ export function usePlay(workshop: Workshop): Play {
     // Playing would rush past the answer.
     if (found.answer !== undefined)
       return player.getState().stopAt(instantOf(currentTrace(player.getState()), stepIndex(found.run.steps - 1)));
-    seek(startOfStory(player.getState()));
+    seek(startBefore(found.crux, player.getState()));
     if (count > 0 && company !== 'alone') {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
@@ -67,4 +70,12 @@ export function usePlay(workshop: Workshop): Play {
     }
     if (!isStartByHand()) player.getState().play();
   };
+}
+
+/** The sentences that lead to the missing rule. With all of them, both runs would be the same for half a minute. */
+const leadIn = 3;
+
+function startBefore(crux: FoundRun['crux'], state: PlayerState): Instant {
+  const before = toArray(toldRun(state).telling.scenes).filter(({ step }) => crux && step < crux.step);
+  return instant(Math.max(startOfStory(state), before.at(-leadIn)?.at ?? 0));
 }
