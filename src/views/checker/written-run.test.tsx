@@ -235,7 +235,8 @@ function compared(...inquiry: Parameters<typeof searched>) {
 it.each([
   ['two-phase-commit', 'collecting-before-query', ['rule', 'crash', 'harm']],
   ['three-phase-commit', 'timeout-commits', ['rule']],
-  ['paxos', 'quorums-meet', ['harm']],
+  ['paxos', 'quorums-meet', ['rule', 'harm']],
+  ['multi-paxos', 'quorums-meet', ['harm']],
 ])('the comparison of %s without %s leads to its moments', (protocol, rule, kinds) =>
   expect(compared(protocol, rule).moments.map(({ kind }) => kind)).toEqual(kinds),
 );

@@ -13,7 +13,7 @@ function essence(state: PaxosSnapshot): PaxosSnapshot {
 export const basicModel: Model<Paxos> = {
   ...oneValue<Paxos>(),
   protocol: paxos,
-  withRules,
+  withRules: (state) => withRules(withQuorumsThatMeet(state)),
   counters: {
     ballots: {
       ...ballots(2).ballots,
@@ -34,8 +34,16 @@ export const basicModel: Model<Paxos> = {
     },
     'reports-accepted': {},
     'takes-newest-value': {},
-    'quorums-meet': { fields: { quorums: 'small' } },
+    'quorums-meet': { fields: { quorums: { promise: 2, accept: 1 } } },
     'promise-on-disk': { bounds: { crashes: 1, restarts: 1, detours: 3 } },
     'one-value-a-ballot': {},
   },
 };
+
+/** No machine asks for the rule about quorums, because it is about their sizes. */
+function withQuorumsThatMeet(state: Paxos['state']): Paxos['state'] {
+  const { config } = state.context;
+  if (config.quorums.type !== 'sizes') return state;
+  const accept = Math.max(config.quorums.accept, config.acceptors.length - config.quorums.promise + 1);
+  return { ...state, context: { ...state.context, config: { ...config, quorums: { ...config.quorums, accept } } } };
+}
