@@ -50,7 +50,7 @@ export const trialsOf = ({ trials }: Model, rulesOff: readonly RuleId[]): readon
 
 /** A rule that is off can need more faults, terms or ballots to do harm. Otherwise it would look useless. */
 export function widened(model: Model, own: Partial<Bounds>, rulesOff: readonly RuleId[]): Partial<Bounds> {
-  const all = [own, ...trialsOf(model, rulesOff).map(({ bounds }) => bounds ?? {})];
+  const all = [own, ...trialsOf(model, rulesOff).map(withOpening)];
   const most = (read: (bounds: Partial<Bounds>) => number | null | undefined): number | null =>
     all.map(read).reduce<number | null>((a, b) => (b == null ? a : Math.max(a ?? 0, b)), null);
   const faults = (['crashes', 'restarts', 'losses', 'copies', 'cuts'] as const).map((fault) => [
@@ -66,6 +66,19 @@ export function widened(model: Model, own: Partial<Bounds>, rulesOff: readonly R
     ...Object.fromEntries(faults),
     detours: most(({ detours }) => detours),
     growth: Object.fromEntries(growth),
+  };
+}
+
+/** The bounds of a plan, with the faults of its opening. Another search does not get those for free. */
+function withOpening({ bounds = {}, opening = [] }: Plan<Any>): Partial<Bounds> {
+  const count = (type: Act<Any>['type'], own = 0): number =>
+    own + opening.filter((each) => typeof each === 'object' && each.type === type).length;
+  const { crashes, restarts, cuts } = bounds;
+  return {
+    ...bounds,
+    crashes: count('crash', crashes),
+    restarts: count('start', restarts),
+    cuts: count('partition', cuts),
   };
 }
 

@@ -87,16 +87,20 @@ function planOf(
       ? () => asked
       : (usual?.requests ?? requestsFor(model, script, isSettled));
   const wide = widened(model, usual?.bounds ?? {}, script.setup.rulesOff);
+  const settles = isSettled || (usual?.isSettled === true && (!hasFaults || requests(script.setup).length > 0));
+  // A trial that begins with a leader does not count its election.
+  const electsFirst = !settles && trialsOf(model, script.setup.rulesOff).some((trial) => trial.isSettled);
   // The user's requests can need more ballots than usual.
-  const counters = Object.entries(model.counters ?? {}).map(([name, { least }], i) => [
+  const counters = Object.entries(model.counters ?? {}).map(([name, { least, isOnCards }], i) => [
     name,
-    (i === 0 ? rounds : null) ?? Math.max(wide.growth?.[name] ?? 0, least?.(script.setup, asked) ?? 0),
+    (i === 0 ? rounds : null) ??
+      Math.max((wide.growth?.[name] ?? 0) + (electsFirst && isOnCards ? 1 : 0), least?.(script.setup, asked) ?? 0),
   ]);
   return {
     goal,
     requests,
     bounds: { ...(hasFaults || goal === null ? faults : wide), ...more, growth: Object.fromEntries(counters) },
-    isSettled: isSettled || (usual?.isSettled === true && (!hasFaults || requests(script.setup).length > 0)),
+    isSettled: settles,
   };
 }
 
@@ -165,7 +169,13 @@ function asText(told: Told): Omit<Answer, 'status'> {
   const verdict = verdictSentences(finding).map(say);
   const { rulesOff } = script.setup;
   const rules = `${words('check.ruleOff', { count: rulesOff.length })} ${rulesText(script.entry, rulesOff, say)}`;
-  const bounds = [rules.trim(), ...scopeSentences(scope, say).map(say)];
+  const variant = script.entry.portrait.variant(script.setup);
+  const [rounds = ''] = Object.keys(model.counters ?? {});
+  const bounds = [
+    ...(variant ? [words('cli.variant', { variant: say(variant) })] : []),
+    rules.trim(),
+    ...scopeSentences(scope, say).map(say),
+  ];
   if (finding.type === 'found') {
     const name = words(`${script.entry.portrait.catalogue}.invariant.${finding.what}.name`);
     const what =
@@ -188,6 +198,9 @@ function asText(told: Told): Omit<Answer, 'status'> {
       ...verdict,
       ...doubtSentences(rulesOff, false).map(say),
       ...otherRequests(told),
+      ...(finding.exceeded.includes(rounds)
+        ? [words('cli.moreRounds', { counter: words(`check.counter.${rounds}`) })]
+        : []),
       ...checkedSentences(scope, question.goal, say).map(say),
     ],
     ...['', ...bounds, ''],

@@ -60,6 +60,22 @@ describe('ensemble check', () => {
     expect((await ensemble('check', paxos, '--goal', 'two-values', '--detours', '3')).status).toBe(1);
   });
 
+  it('counts the crashes in the opening of a trial too', async () => {
+    const text = '---\nservers: 3\nrules: {log-before-ack: off}\n---\n';
+    const { output, errors } = await ensemble('check', text, '--goal', 'lost-write', '--seconds', '0');
+    expect(output + errors).toContain('at most 2 crashes, 2 restarts');
+  });
+
+  it('allows a second leader if a rule needs one, and names the option for more', async () => {
+    const raft = '---\nprotocol: raft\nservers: 2\nrules: {entries-on-disk: off}\n---\n';
+    expect((await ensemble('check', raft)).output).toMatch(/Allow them with --rounds.*at most 2 new terms/s);
+  });
+
+  it('names the variant that is unsafe', async () => {
+    const { errors } = await ensemble('check', '---\nprotocol: three-phase-commit\n---\n', '--crashes', '1');
+    expect(errors).toContain('Variant: book');
+  });
+
   it('doubts its No if a rule is off, or if the requests are not those of the goal', async () => {
     const paxos = '---\nprotocol: paxos\nrules: {takes-newest-value: off}\n---\nP1 propose a\n';
     expect((await ensemble('check', paxos, '--goal', 'two-values', '--detours', '0')).output).toMatch(
