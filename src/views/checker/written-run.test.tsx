@@ -96,6 +96,18 @@ describe('a run that is written out', () => {
     expect(cards[1]).toContain('>2: x = 1<');
   });
 
+  it.each([
+    ['zookeeper', 'vote-last-logged', 'Equal epochs and logs'],
+    ['raft', 'sessions-in-snapshot', 'safely try again'],
+    ['paxos', 'reports-accepted', 'Every higher ballot must'],
+  ])('gives no reason in %s that needs the rule %s', (protocol, rule, text) =>
+    expect(
+      rowsOf(protocol, rule)
+        .map(({ because }) => because && t(because))
+        .join(),
+    ).not.toContain(text),
+  );
+
   it('begins when the processes have started', () =>
     expect(paxos[0]?.places.map(({ life }) => life)).toEqual(Array(5).fill('up')));
 
@@ -147,7 +159,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
       'sessions-in-snapshot',
       /S2 saves a snapshot.*S2 refuses it, because its snapshot has no sessions. S1 has executed it/,
     ],
-    ['zookeeper', 'new-leader-ack-first', 'S3 awaits the ACK of NEWLEADER, but gets that of 1.2'],
+    ['zookeeper', 'new-leader-ack-first', 'S3 awaited the ACK of NEWLEADER, but got that of 1.2'],
   ])('in %s without %s', (protocol, rule, text) =>
     expect(
       rowsOf(protocol, rule)

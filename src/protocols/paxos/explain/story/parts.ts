@@ -183,7 +183,7 @@ export function latestClaim<P extends ProtocolTypes>(
     const reached = at(past.milestones, i);
     if (reached === undefined || reached.step < (done?.step ?? -1)) break;
     const told = tell(reached);
-    if (told !== null) return { ...told, step: reached.step };
+    if (told !== null) return { ...told, because: unlessOff(past, told.because), step: reached.step };
   }
   if (done === undefined) return null;
   const [said] = actClaims(past, write);
@@ -196,6 +196,14 @@ export function latestClaim<P extends ProtocolTypes>(
   return isAboutLinks
     ? { ...act, because: say(`because.${type === 'heal' ? 'heal' : 'cut'}`, act.says.values) }
     : { ...tellAct(act), ...refusalOf(past, done.step) };
+}
+
+const guarantees = ['learned', 'slotChosen'].map((id) => say(`because.${id}`).id);
+
+/** That later ballots keep a value is certain only with all rules. */
+function unlessOff<P extends ProtocolTypes>({ setup }: Past<P>, reason: Sentence | null): Sentence | null {
+  const [rule] = setup.rulesOff;
+  return rule !== undefined && reason && guarantees.includes(reason.id) ? say('because.ruleOff', { rule }) : reason;
 }
 
 const refusals = ['NOTAPROPOSER', 'NOTALEARNER', 'NOTAPARTICIPANT'];

@@ -42,7 +42,7 @@ const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
   unansweredRead: ['reads-confirm-leader'],
   'reads.read-index': ['reads-confirm-leader'],
   'reads.lease': ['reads-confirm-leader'],
-  session: ['remembers-answers'],
+  session: ['remembers-answers', 'sessions-in-snapshot'],
   numbered: ['remembers-answers'],
   'reads.log': [],
   'reads.atOnce': [],

@@ -218,9 +218,10 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
   });
   const winner = votes.find(({ leader }) => leader === candidate);
   if (winner === undefined) return null;
-  const isTie = losers(world, votes, winner).every(
-    ({ peerEpoch, zxid }) => peerEpoch === winner.peerEpoch && zxid === winner.zxid,
-  );
+  // Without that rule, equal votes do not mean equal logs.
+  const isTie =
+    !world.setup.rulesOff.includes('vote-last-logged') &&
+    losers(world, votes, winner).every(({ peerEpoch, zxid }) => peerEpoch === winner.peerEpoch && zxid === winner.zxid);
   const isSlow = voters.every((id) => {
     const election = contextOf(processOf(world, id))?.election;
     return election?.proposal.leader !== candidate || election.wait > longWait;

@@ -144,7 +144,7 @@ export function isKnownTo(server: Server, slot: number, zxid: Zxid, world: World
   const phase = placeOf(then)?.phase;
   if (phase === 'synchronization') return isSure;
   if (context !== null && (phase === 'broadcast' || context.committed > 0))
-    return slot < context.committed && (isSure || wasAnswered(world, zxid));
+    return slot < context.committed && (isSure || world.setup.rulesOff.length > 0 || wasAnswered(world, zxid));
   return then.earlier === null && isSure && slot < (context?.loaded ?? length);
 }
 
