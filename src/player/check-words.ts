@@ -23,6 +23,7 @@ export interface Scope {
 
 /** The part of a finding that its sentences need. */
 export type Verdict = {
+  readonly states: number;
   readonly standsFor: number;
   readonly depth: number;
   readonly walks: number;
@@ -119,10 +120,11 @@ export const scopeSentences = (scope: Scope, say: Say): readonly Sentence[] => [
 
 /** The result, and how far a search got that has found nothing. `isRule`: it answers “What does this break?”. */
 export function verdictSentences(verdict: Verdict, isRule = false): readonly [Sentence, ...Sentence[]] {
-  const { standsFor: count, isReduced, depth, walks, stoppedBy } = verdict;
+  const { states, standsFor: count, isReduced, depth, walks, stoppedBy } = verdict;
   if (verdict.type === 'found') return [said('found', { isShortest: walks === 0 })];
-  if (verdict.type === 'never') return [said('never', { isRule }), said('never.why', { count, isReduced })];
-  return [said('stopped', { count }), said('stopped.why', { by: stoppedBy, depth, walks })];
+  const folded = states < count ? [said('folded', { states })] : [];
+  if (verdict.type === 'never') return [said('never', { isRule }), said('never.why', { count, isReduced }), ...folded];
+  return [said('stopped', { count }), said('stopped.why', { by: stoppedBy, depth, walks }), ...folded];
 }
 
 /** What the search has checked, although the bounds do not say so. A search for a goal ignores the properties. */

@@ -24,7 +24,9 @@ describe('ensemble check', () => {
   it('ends with 0 if it finds nothing, and says what it has not checked', async () => {
     const { status, output } = await ensemble('check', careless);
     expect(status).toBe(0);
-    expect(output).toMatch(/\nNo, not within these bounds.*\d+ situations.*This rule is off: .*What was not checked/s);
+    expect(output).toMatch(
+      /\nNo, not within these bounds.*\d+ situations.*only in the names.*This rule is off: .*What was not checked/s,
+    );
   });
 
   it('ends with 1 and prints only a scenario that run can read', async () => {

@@ -90,7 +90,7 @@ function Questions({ checker }: { readonly checker: Checker }): JSX.Element {
             <span>
               {t('check.show.decided')} <Chevron />
             </span>
-            <small>{t('check.tab.decided')}</small>
+            <small>{t('check.decided.any')}</small>
           </button>
         </li>
       </ul>
