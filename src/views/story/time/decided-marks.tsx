@@ -36,10 +36,14 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
   const [width, knowsWidth] = [textWidth(label, size, true), textWidth(knows, size)];
   const latest = right - 12 - knowsWidth;
   const labelEnd = Math.min(x - gap - width < left ? x + gap + width : x - gap, latest - 12);
-  const knowsX = Math.max(Math.min(knownX + gap, latest), labelEnd + 12);
+  // Before its mark, the playhead cannot cover it.
+  const before = knownX - gap - knowsWidth;
+  const knowsX =
+    before > Math.max(x, labelEnd) + gap ? before : Math.max(Math.min(knownX + gap, latest), labelEnd + 12);
   const isUnderText = (at: number): boolean =>
     (at > labelEnd - width && at < labelEnd) || (at > knowsX && at < knowsX + knowsWidth);
-  const y = top + size;
+  // The larger texts of a projector would touch the names of the periods.
+  const y = Math.min(top + size, layout.firstLane - 1.65 * size);
   // A line leaves out the lanes and the names of the periods, so that it crosses no text.
   const gaps = telling.lanes.map((_, i) => `${short(laneTop(layout, i) + bar + 3)}v${short((pitch - bar) / 2 + 3)}`);
   const line = (at: number): string =>
