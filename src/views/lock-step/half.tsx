@@ -87,6 +87,18 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
         <span> · {title}</span>
       </p>
     );
+  // Half a rule would mislead. The notes of the runs quote it too.
+  const [lead, ...quote] = title.split(/(?=[ ：]“)/);
+  if (pair.crux !== undefined && branch === undefined)
+    return (
+      <p className="pair-title is-named">
+        <strong>
+          {side + 1} {hasProtocol && `${name} · `}
+          {lead}
+        </strong>
+        <span>{quote}</span>
+      </p>
+    );
   return (
     <p className="pair-title">
       <strong>
