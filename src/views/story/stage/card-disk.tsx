@@ -88,10 +88,12 @@ export function Disk(props: CardProps): JSX.Element {
   // Half a window has no room for both.
   const indexes = isStacked || texts.length === 0 || indexRoom + 5 >= sizes.kept / 2 ? numbered : [];
   // An entry that is still being written stands above the line. Between the name and the words, it has more room.
-  const written = cells.places.find(({ cell }) => cell.where === 'memory')?.x ?? 0;
+  const { x: written = 0, width = 0 } = cells.places.find(({ cell }) => cell.where === 'memory') ?? {};
   // A narrow card has no words meanwhile, and a very wide one has room before them. So the entry can move away from the name.
   const canMove = row.form === 'narrow' || (hasTwoLines && !isStacked && isVeryWide(box, sizes));
-  const aside = canMove ? Math.max(0, Math.min(2.3 * sizes.name, room - height * 0.7) - written) : 0;
+  const aside = canMove
+    ? Math.max(0, Math.min(Math.max(2.3 * sizes.name, 1.3 * sizes.name + width / 2), room - height * 0.7) - written)
+    : 0;
   const isBetween = aside > 0 || (written > 2 * sizes.name && written < 0.4 * box.width);
   const free = line - row.top + stepOf(place, sizes) - (isBetween ? 0 : sizes.name * 1.2);
   const way = hasTwoLines && !isStacked && texts.length > 0 ? textY + sizes.kept * 0.6 : line;
