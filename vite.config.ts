@@ -5,7 +5,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { contentSecurityPolicy } from './scripts/content-security-policy.mjs';
 import { offline } from './scripts/offline.mjs';
-import { compiledCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
+import { compiledCatalogues, joinedCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
 import { scenarioParts } from './scripts/vite-scenarios.mjs';
 import { shell } from './scripts/vite-shell.mjs';
 import { uncited } from './scripts/vite-uncited.mjs';
@@ -35,7 +35,15 @@ const buildsOnAnother = (name: string): boolean => folders.some((other) => name.
 const wordsOfProtocol = /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\](?:entries|explain[/\\]index)\.ts$/;
 
 export default defineConfig({
-  plugins: [react(), scenarioParts(), compiledCatalogues(), shell(), strictPolicy(), VitePWA(offline)],
+  plugins: [
+    react(),
+    scenarioParts(),
+    compiledCatalogues(),
+    joinedCatalogues(),
+    shell(),
+    strictPolicy(),
+    VitePWA(offline),
+  ],
   // Relative addresses, so that dist/ can be served from any folder.
   base: './',
   // For a path that does not exist, the server answers 404. By default it would send the page.
@@ -46,7 +54,7 @@ export default defineConfig({
     target: 'es2022',
     // Terser runs after the bundler's own minifier, and saves another 5 kB.
     minify: 'terser',
-    terserOptions: { ecma: 2020, compress: { passes: 2 } },
+    terserOptions: { ecma: 2020, compress: { passes: 3 } },
     // All browsers of the target preload modules without help. A part that loads on demand finds its few modules by itself, which
     // saves the list of them.
     modulePreload: {

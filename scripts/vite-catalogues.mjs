@@ -1,11 +1,12 @@
 import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
+import { runnerImport } from 'vite';
 
 /**
  * The first picture needs these texts of a protocol. `en.json?first` contains only them, and `en.json?later` the others. The first run obeys
- * all rules, so it needs no text about a broken one, a lost disk, a cut, or a server that fails to join.
+ * all rules, so it needs no text about a broken one, a lost disk, a cut, groups, or a server that fails to join.
  */
 const firstTexts =
-  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join)\b))\./;
+  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join|cut|cutOff|noSide|groups|committedByGroups|noWeight)\b))\./;
 const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later|all))?$/;
 
 /**
@@ -37,6 +38,34 @@ export function compiledCatalogues() {
  */
 const apart = (texts) => `const texts = ${JSON.stringify(Object.values(texts))};
 export default Object.fromEntries(${JSON.stringify(Object.keys(texts).join('|'))}.split('|').map((key, i) => [key, texts[i]]));`;
+
+/**
+ * Joins the page's later texts, which are in many files, so that their keys are apart too.
+ * @type {() => import('vite').Plugin}
+ */
+export const joinedCatalogues = () => ({
+  name: 'joined-catalogues',
+  apply: 'build',
+  async load(id) {
+    if (!/^page-.*-later$/.test(textChunkName(id) ?? '')) return null;
+    const { module } = await runnerImport(id, { configFile: false, logLevel: 'error' });
+    return Object.entries(module)
+      .map(([name, catalogue]) => joined(name, catalogue))
+      .join('\n');
+  },
+});
+
+/**
+ * The code that exports a catalogue with several sections under this name.
+ * @type {(name: string, catalogue: Readonly<Record<string, object>>) => string}
+ */
+export function joined(name, catalogue) {
+  const keys = Object.entries(catalogue).map(([section, texts]) => [section, Object.keys(texts).join('|')]);
+  const texts = Object.values(catalogue).map((each) => Object.values(JSON.parse(compiled(JSON.stringify(each)))));
+  return `const texts = ${JSON.stringify(texts)};
+export const ${name} = Object.fromEntries(${JSON.stringify(keys)}.map(([section, keys], i) =>
+  [section, Object.fromEntries(keys.split('|').map((key, j) => [key, texts[i][j]]))]));`;
+}
 
 /**
  * The name of a chunk that contains texts, such as `zookeeper-en-later`; null for other chunks.

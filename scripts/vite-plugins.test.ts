@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { cutScenario } from '../src/scenario/front-matter';
-import { compiled } from './vite-catalogues.mjs';
+import { compiled, joined } from './vite-catalogues.mjs';
 import { moduleOf, studyModule } from './vite-scenarios.mjs';
+import { withoutCitations } from './vite-uncited.mjs';
 
 describe('a scenario as a module', () => {
   it('contains its front matter as text, and its lines without comments', () => {
@@ -46,7 +47,18 @@ describe('a compiled catalogue', () => {
     });
   });
 
+  it('keeps each text with its key and its section when they are joined', async () => {
+    const catalogue = { menu: { cut: 'Cut', 1: 'First' }, share: { cut: 'Cut {name}' } };
+    const { later } = await import(`data:text/javascript,${encodeURIComponent(joined('later', catalogue))}`);
+    expect(later).toEqual(catalogue);
+  });
+
   it('fails if a text is not valid ICU MessageFormat', () => {
     expect(() => compiled('{"a": "{open"}')).toThrow();
   });
+});
+
+it('the worker loses plain citations, and no other code', () => {
+  const others = "{ resource: 'row', source: 'section ' + number }, { source: sender }";
+  expect(withoutCitations(`{ source: 'BHG 7.4' }, ${others}`)).toBe(`{ source: '' }, ${others}`);
 });

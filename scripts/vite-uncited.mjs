@@ -1,6 +1,9 @@
 /** The source of a state, a rule or an invariant, if it is plain text. */
 const citation = /\bsource:\s*'[^'\\\n]*'(?=\s*[,}])/g;
 
+/** @type {(code: string) => string} */
+export const withoutCitations = (code) => code.replaceAll(citation, "source: ''");
+
 /**
  * Empties the citations in the models. The checker's worker has its own copy of them, and never shows one.
  * @type {() => import('vite').Plugin}
@@ -9,7 +12,5 @@ export const uncited = () => ({
   name: 'uncited',
   enforce: 'pre',
   transform: (code, id) =>
-    /[/\\]protocols[/\\][^/\\]+[/\\]model[/\\]/.test(id)
-      ? { code: code.replaceAll(citation, "source: ''"), map: null }
-      : null,
+    /[/\\]protocols[/\\][^/\\]+[/\\]model[/\\]/.test(id) ? { code: withoutCitations(code), map: null } : null,
 });
