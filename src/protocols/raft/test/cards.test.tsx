@@ -54,7 +54,7 @@ it('shows older entries of the log on a phone, because a sentence can be about t
 
 it('joins what a Chinese card says with a Chinese comma', () => {
   const markup = cardsOf('---\nprotocol: raft\n---\nrun settled', { width: 1280, height: 900 }, 'zh-CN');
-  expect(markup.match(/class="card-kept"[^>]*>term 1，投给 S\d</g)).toHaveLength(5);
+  expect(markup.match(/class="card-kept"[^>]*>任期 1，投给 S\d</g)).toHaveLength(5);
 });
 
 it('shows four entries on a phone, because two logs can part at the second one', () => {

@@ -148,9 +148,9 @@ it.each([
   ['en', 'Why did S5 win?', 'S5 leads term 1.'],
   ['en', 'Why does S1 ask for votes too?', 'S1 asks for votes too.'],
   ['en', 'why did S5 become the candidate first', 'S5 asks for votes in term 1.'],
-  ['zh-CN', '为什么 S5 先成为候选人', 'S5 在 term 1 拉票。'],
+  ['zh-CN', '为什么 S5 先成为候选人', 'S5 在任期 1 拉票。'],
   ['en', 'Who is the leader now?', 'S5 leads term 1.'],
-  ['zh-CN', 'S5 为什么当选', 'S5 当选 term 1 Leader。'],
+  ['zh-CN', 'S5 为什么当选', 'S5 在任期 1 当选 Leader。'],
 ] as const)('finds what the page has said about the current run (%s): "%s"', (language, query, said) => {
   const script = scriptOf('---\nprotocol: raft\n---\nrun settled', entries);
   const { trace } = perform(script);

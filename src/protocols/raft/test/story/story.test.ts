@@ -64,7 +64,7 @@ describe('the story of a Raft run', () => {
     const trace = runOf(`---\nprotocol: raft\nseed: 2\n---\n${lines.join('\n')}\nrun until leaderElected\nrun 1ms`);
     const [tally, ...others] = story.tallies(trace.head.world);
     expect([tally?.of.values, others]).toMatchObject([{ kind: 'other', term: 2 }, []]);
-    expect(tally && createTranslator('zh-CN')(tally.of.id, tally.of.values)).toBe('term 2 日志的 ACK');
+    expect(tally && createTranslator('zh-CN')(tally.of.id, tally.of.values)).toBe('任期 2 日志的 ACK');
   });
 
   it('adds no write after a request of the user, also if only an old leader got it', () => {
