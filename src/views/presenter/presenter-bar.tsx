@@ -21,12 +21,13 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   const isOver = useIsOver();
   const hasChanged = usePlayer(canUndo);
   const isPointing = usePresenting((now) => now.isPointing);
+  const { openDialog } = player.getState();
   const back = useWayBack();
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
-  const open = (dialog: 'beside' | 'share'): void => {
+  const open = (show: () => void): void => {
     // Otherwise the dialog would return the focus to the bar, and the bar would stay open.
     blur();
-    player.getState().openDialog(dialog);
+    show();
   };
   const button = (id: string, onClick: () => void, isDone = false): JSX.Element => (
     <Button
@@ -44,7 +45,7 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
     // A click leaves the focus on the button, and the bar would stay open.
     <footer className="presenter-bar" onPointerUp={() => requestAnimationFrame(blur)}>
       {back && (
-        <Button className="quiet" onClick={back.go}>
+        <Button className="quiet" onClick={() => open(back.go)}>
           {t(back.labelId)}
         </Button>
       )}
@@ -54,8 +55,8 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
       {button('laser', () => presenting.setPointing(!isPointing))}
       {button('blank', () => perform('blank', walk, player))}
       {button('notes', openNotes)}
-      {button('beside', () => open('beside'))}
-      {button('share', () => open('share'))}
+      {button('beside', () => open(() => openDialog('beside')))}
+      {button('share', () => open(() => openDialog('share')))}
       {document.fullscreenEnabled ? button('fullscreen', toggleFullscreen) : null}
       {button('leave', presenting.leave)}
     </footer>

@@ -109,7 +109,9 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
 });
 
-test('a comparison keeps its moments after a reload', async ({ page }) => {
+test('a comparison keeps its moments after a reload, and its presentation leads back to the checker', async ({
+  page,
+}) => {
   await page.goto('/#scenario=rule-prepared-before-yes');
   await page.getByTestId('what-breaks').click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
@@ -117,4 +119,13 @@ test('a comparison keeps its moments after a reload', async ({ page }) => {
   await page.reload();
   await expect(page.getByTestId('verdict')).toContainText('the same crash in both runs', { timeout: 60_000 });
   await expect(page.getByTestId('parting')).toHaveText('Next: what goes wrong');
+  await page.getByRole('button', { name: 'Checker', exact: true }).click();
+  await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
+  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  const back = page.locator('.presenter-bar').getByRole('button', { name: 'Back to the checker' });
+  await back.press('Enter');
+  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(back).not.toBeFocused();
 });
