@@ -228,7 +228,7 @@ it('does not blame a missing rule for a stale read that breaks no property', () 
     subject && planned(subject, { protocol: 'zookeeper', own: null, goal: 'stale-read', rule: 'log-before-ack' });
   const finding = plan?.question && finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
   assert(plan !== null && finding?.type === 'found' && finding.run !== null, 'a read can be stale');
-  expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses a write that was already confirmed.');
+  expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses the confirmed write of another client.');
 });
 
 /** A counterexample and the same acts with the rule, as the page plays them. */
@@ -319,4 +319,14 @@ it.each([
   ['reads-confirm-leader', /^With the rule, this is safe. An old leader gets no majority/],
 ])('tells what the rule %s does, although the story is silent there', (rule, text) =>
   expect(compared('raft', rule).on.notes.at(-1)?.text.en).toMatch(text),
+);
+
+const reasonsOf = (rows: readonly Row[]): string => rows.map(({ because }) => because && t(because)).join('\n');
+
+it.each([
+  ['two-phase-commit', 'decision-before-ack', /the transfer is complete/],
+  ['three-phase-commit', 'commit-needs-all-yes', /takes silence for a crash/],
+  ['three-phase-commit', 'recovered-asks', /will ask|has to ask/],
+])('%s without %s gives no reason that needs this rule', (protocol, rule, reason) =>
+  expect(reasonsOf(rowsOf(protocol, rule))).not.toMatch(reason),
 );

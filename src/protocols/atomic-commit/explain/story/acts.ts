@@ -14,7 +14,7 @@ import { type CommitMessage, type MessageType, transactionId } from '../../model
 import { decisionIn, hasRecord, openTransaction } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
-import { claimOf } from './claim';
+import { claimOf, waitsForOthers } from './claim';
 import { type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
 import { namesFor, say } from './parts';
 
@@ -166,7 +166,8 @@ function returns(past: CommitPast, course: Course | null, id: ProcessId, step: n
   }
   if (rulesIn(at(past.steps, step)).has('recovers-in-doubt')) {
     const found = hasRecord(log, openTransaction(log), 'precommit') ? 'returns.precommitted' : 'returns.inDoubt';
-    if (variant !== 'book') return claimOf(found, values, more);
+    const why = waitsForOthers(past) ? `${found}.because` : 'returns.unasked';
+    if (variant !== 'book') return claimOf(found, values, { ...more, why });
     return claimOf('returns.executed', values, { ...more, why: `returns.${recovery}` });
   }
   const isKnown = log.some(({ tx, type }) => tx === course.tx && (type === 'commit' || type === 'abort'));

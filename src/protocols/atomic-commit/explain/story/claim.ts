@@ -36,3 +36,7 @@ export const chapter = (id: string, values: Facts = {}): Sentence => say(`chapte
 /** The names of the other variants explain themselves. */
 export const termsOf = ({ setup }: CommitPast): readonly Sentence[] =>
   ['coordinator', 'participant', ...(setup.config.variant === 'book' ? ['book'] : [])].map((id) => say(`term.${id}`));
+
+/** Whether a participant that restarts in doubt learns the outcome from the others. */
+export const waitsForOthers = ({ setup: { config, rulesOff } }: CommitPast): boolean =>
+  config.variant !== 'skeen' || !rulesOff.includes('recovered-asks');

@@ -192,6 +192,9 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
     const why = config.variant === 'book' || rulesOff.includes(rule) ? 'unsafe' : safe;
     return claimOf(kind, values, { ...more, why: `foundNothing.${why}` });
   }
+  // A participant that has said No is silent too, but it has not crashed.
+  if (kind === 'withoutSome' && rulesOff.includes('commit-needs-all-yes'))
+    return claimOf(kind, values, { ...more, why: null });
   if (isBack || kind === 'withoutSome') return claimOf(kind, values, more);
   if (reached.facts.decision === 'abort') {
     // Everybody had said Yes before PreCommit, so this No is the answer to PreCommit.

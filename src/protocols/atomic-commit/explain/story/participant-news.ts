@@ -8,7 +8,7 @@ import { transactionId } from '../../model/messages';
 import { type CommitProcess, isInDoubt } from '../../model/processes';
 import { hasRecord } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
-import { chapter, claimOf, whatIf } from './claim';
+import { chapter, claimOf, waitsForOthers, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
 import { namesFor, say } from './parts';
 
@@ -147,6 +147,11 @@ function finish(past: CommitPast, course: Course): Claim | null {
         : decidesByTimer
           ? 'absentTimer'
           : 'absent';
+  // Without the rule about its disk, a crash can still undo the commit of a participant.
+  const isSure =
+    why === 'absent'
+      ? waitsForOthers(past)
+      : why !== 'commit.because' || !past.setup.rulesOff.includes('decision-before-ack');
   const last = nameIn(past, participants.at(-1) ?? coordinator);
   const isReady = world.processes.every(isRunning);
   // Here the third phase helped. One phase earlier, the same crash does harm. In Skeen's variant, only the network does.
@@ -166,7 +171,7 @@ function finish(past: CommitPast, course: Course): Claim | null {
   const isDone = open.length === 0 && (decisions.has(coordinator) || !isRunning(processOf(world, coordinator)));
   return claimOf(`all.${decision}`, values, {
     ...{ chapter: isDone ? chapter('done') : null, about: about(...decided) },
-    why: `all.${why}`,
+    why: isSure ? `all.${why}` : null,
     next: isReady ? next : isSaved ? worse : null,
   });
 }
