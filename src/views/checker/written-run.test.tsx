@@ -8,6 +8,7 @@ import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { repeat, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
+import { nameIn } from '../../kernel/world';
 import type { Inquiry } from '../../player/checking';
 import { foresee } from '../../player/foresee';
 import { openScenario } from '../../player/opening';
@@ -330,3 +331,14 @@ it.each([
 ])('%s without %s gives no reason that needs this rule', (protocol, rule, reason) =>
   expect(reasonsOf(rowsOf(protocol, rule))).not.toMatch(reason),
 );
+
+it('names the two quorums that do not meet, and points at the Accept that got the value chosen', () => {
+  const { entry, off } = compared('paxos', 'quorums-meet');
+  const { scenes, flights } = tell(off.trace, entry.story);
+  const claims = toArray(scenes).map(({ claim }) => claim);
+  const { because } = claims.find(({ tone }) => tone === 'broken') ?? {};
+  expect(because && t(because)).toMatch(/^A1 accepted x, but P2 heard from A2.* A3\./);
+  const { about = [] } = claims.find(({ says }) => t(says).includes('nobody knows')) ?? {};
+  const meant = toArray(flights).filter(({ id }) => about.some((each) => each.type === 'message' && each.id === id));
+  expect(meant.map(({ to, tokens }) => [nameIn(off.trace, to), tokens[0]?.label])).toEqual([['A1', '1: x']]);
+});

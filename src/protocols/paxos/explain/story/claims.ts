@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../kernel/describe';
+import type { Sentence, Subject } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
 import { actorOf, worldAt } from '../../../../kernel/run';
@@ -11,7 +11,7 @@ import type { FastPaxos } from '../../model/fast/state';
 import { needed } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
-import { chosenIn, contextOf, phaseOf } from '../group';
+import { type Choice, chosenIn, contextOf, phaseOf } from '../group';
 import { acceptorsReached, hopelessPhase, inVain, isInVain } from '../in-vain';
 import {
   brokenClaims,
@@ -40,7 +40,10 @@ export function claims(past: PaxosPast): readonly Claim[] {
         );
   const now = latest === null ? opening(past) : endOfDuel(past, latest);
   return [
-    ...brokenClaims(past).map((each) => ({ ...each, because: whyOther(past, each) ?? each.because })),
+    ...brokenClaims(past).map((each) => ({
+      ...each,
+      because: quorumsApart(past) ?? whyOther(past, each) ?? each.because,
+    })),
     now,
     ...refusals(past),
     ...backOffs(past),
@@ -185,7 +188,7 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
         'chosen',
         process,
         { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
-        { about: about(...chosen.by) },
+        { about: [...about(...chosen.by), ...acceptsOf(past, chosen)] },
       );
       return wrongOrChosen(broken, told);
     }
@@ -249,6 +252,25 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because });
 }
 
+/** More do not fit into a reason. */
+const mostNames = 5;
+
+/** The acceptors that have chosen the first value, and the others on which a newer ballot has relied. */
+function quorumsApart(past: PaxosPast): Sentence | null {
+  const chosen = chosenIn(past);
+  if (chosen === null || !past.setup.rulesOff.includes('quorums-meet')) return null;
+  const namesOf = (ids: readonly ProcessId[]) => ids.map((id) => nameIn(past, id)).toSorted();
+  for (const member of past.head.world.processes) {
+    const { proposal, promises = [] } = contextOf(member)?.proposer ?? {};
+    if (!proposal || promises.length === 0 || proposal.ballot <= chosen.ballot || proposal.value === chosen.value)
+      continue;
+    const [accepted, promised] = [namesOf(chosen.by), namesOf(promises.map(({ from }) => from))];
+    if (accepted.length + promised.length <= mostNames && !accepted.some((name) => promised.includes(name)))
+      return say('because.apart', { name: nameIn(past, member.id), chosen: chosen.value, accepted, promised });
+  }
+  return null;
+}
+
 /** How a proposer has come to propose another value than the chosen one, if one rule about the reports of phase 1 is off. */
 function whyOther({ head, setup }: PaxosPast, { says: { id, values } }: Claim): Sentence | null {
   const promises = contextOf(processOf(head.world, values.process as ProcessId))?.proposer.promises ?? [];
@@ -258,6 +280,15 @@ function whyOther({ head, setup }: PaxosPast, { says: { id, values } }: Claim): 
   const from = reporter ? nameIn(head.world, reporter.from) : 'none';
   return setup.rulesOff.join() === rule ? say('because.ignoresReport', { ...values, from }) : null;
 }
+
+/** The messages that have got a value chosen. */
+const acceptsOf = ({ steps }: PaxosPast, { by, ballot, step }: Choice): readonly Subject[] =>
+  [...slice(steps, 0, step + 1)].flatMap(({ occurrence }): readonly Subject[] => {
+    if (occurrence.type !== 'event' || occurrence.event.kind !== 'message' || occurrence.message === null) return [];
+    const { message } = occurrence.event;
+    const counts = message.type === 'Accept' && message.ballot === ballot && by.includes(occurrence.process);
+    return counts ? [{ type: 'message', id: occurrence.message }] : [];
+  });
 
 /** Only the first event of a kind needs its reason. */
 const onlyFirst = (past: PaxosPast, { milestone, step }: Milestone): Partial<Claim> =>
