@@ -11,7 +11,7 @@ import type { Telling } from '../../../story/telling';
 import type { Measures } from '../measures';
 import { markWidth } from './mark';
 import { type Row, rowOf, type Seat } from './row';
-import { type Area, areTouching, type Candidate, type TextOf, textsFor } from './texts';
+import { type Area, areTouching, type Candidate, meant, type TextOf, textsFor } from './texts';
 import { type Point, type Way, waysOver } from './ways';
 
 /** A message on its way through the sky. */
@@ -156,17 +156,20 @@ export function textsOf({ telling }: ToldRun, seats: readonly Seat[], measures: 
   );
   if (row.form === 'column') return () => 'none';
   const wayOf = waysOver(row, measures);
-  const subjects = [...slice(telling.scenes)].flatMap(({ claim }) => claim.about);
-  const mentioned = new Set(subjects.map((subject) => subject.type === 'message' && subject.id));
+  const subjects = [...slice(telling.scenes)].map(({ claim }) =>
+    claim.about.flatMap((subject) => (subject.type === 'message' ? subject.id : [])),
+  );
+  const mentioned = new Set(subjects.flat());
+  const singled = new Set(subjects.filter(({ length }) => length === 1).flat());
   const positions = new Map<ProcessId, number>(seats.map(({ id }, i) => [id, i]));
   const candidates = [...slice(telling.flights)]
     // A cut stops a message halfway, but one to a dead process flies all the way.
     .filter(({ tokens, lost }) => tokens.length > 0 && !(lost && telling.cuts.length > 0))
     .map(({ id, from, to, sentAt, at: end, tokens, changed }): Candidate => {
       const isMeant = mentioned.has(id) || isBetween(telling, from, to, sentAt);
-      const weight = (isMeant ? 4 : 0) + (changed ? 2 : 0) + (tokens[0]?.final ? 1 : 0);
+      const weight = (isMeant ? meant : 0) + (changed ? 2 : 0) + (tokens[0]?.final ? 1 : 0);
       const ends = { from: positions.get(from) ?? 0, to: positions.get(to) ?? 0 };
-      return { id, ...ends, sentAt, at: end, tokens: shownOn(measures, tokens), weight };
+      return { id, ...ends, sentAt, at: end, tokens: shownOn(measures, tokens), weight, isSingledOut: singled.has(id) };
     });
   return textsFor(candidates, ({ from, to, sentAt, at: end, tokens }, instant, hasCaption) => {
     const way = wayOf(from, to);

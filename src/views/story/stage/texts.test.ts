@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MessageId } from '../../../kernel/ids';
 import type { Token } from '../../../kernel/story';
-import { areTouching, type Candidate, textsFor } from './texts';
+import { areTouching, type Candidate, meant, textsFor } from './texts';
 
 const token: Token = { form: 'ballot', label: 'S4', era: 'vacant', final: true, wave: '' };
 const areaAt = ({ from, to, sentAt, at }: Candidate, instant: number) => ({
@@ -28,6 +28,17 @@ it('a stream of writes has one arrow for each receiver, not for each message', (
   });
   const textOf = textsFor(stream, areaAt);
   expect(stream.filter(({ id }) => textOf(id) !== 'none').map(({ to }) => to)).toEqual([1, 2, 3]);
+});
+
+it.each([
+  ['entry', false],
+  ['ballot', true],
+] as const)('the %s that a sentence is about has an arrow, even if it crosses another', (form, isSingledOut) => {
+  const crossing = [0, 1].map((from): Candidate => {
+    const tokens = [{ ...token, form }];
+    return { id: from as MessageId, from, to: 1 - from, sentAt: 0, at: 100, tokens, weight: meant, isSingledOut };
+  });
+  expect(crossing.map(({ id }) => textsFor(crossing, areaAt)(id))).toEqual(['marks', 'way']);
 });
 
 describe('messages with text', () => {

@@ -11,6 +11,8 @@ export interface Candidate {
   readonly tokens: readonly Token[];
   /** The greater, the earlier it gets its text. Zero: it never does. */
   readonly weight: number;
+  /** Whether a sentence is about no other message. Then it has an arrow even in an election. */
+  readonly isSingledOut?: boolean;
 }
 
 /** Where the centre of a message is, and half its size. */
@@ -24,6 +26,9 @@ type AreaAt = (candidate: Candidate, instant: number, hasCaption: boolean) => Ar
 /** Whether the marks of a message have text, and whether a caption explains them. `way` means no text, but an arrow. */
 type Text = 'none' | 'way' | 'marks' | 'caption';
 export type TextOf = (id: MessageId) => Text;
+
+/** The weight of a message that a sentence is about. If it has no room for text, it still gets an arrow. */
+export const meant = 4;
 
 /** Readers can follow only a few texts that move. */
 const mostTexts = 5;
@@ -74,8 +79,9 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
   }
   // With arrows to only some receivers of a broadcast, the others would seem to get nothing. An election has too many votes for that.
   const drawn = [...chosen];
-  for (const one of burst.filter(({ id, tokens }) => !texts.has(id) && tokens[0]?.form !== 'ballot')) {
-    if (!rivalsOf(one, chosen).some((other) => areAlike(one, other))) continue;
+  for (const one of burst.filter(({ id }) => !texts.has(id))) {
+    if (one.tokens[0]?.form === 'ballot' && !one.isSingledOut) continue;
+    if (one.weight < meant && !rivalsOf(one, chosen).some((other) => areAlike(one, other))) continue;
     // Under heavy traffic, dozens of messages share one way.
     if (rivalsOf(one, drawn).some((other) => areAlike(one, other) && other.to === one.to)) continue;
     texts.set(one.id, 'way');
