@@ -176,7 +176,7 @@ describe('a counterexample', () => {
     const twin = withRulesOn(played, source, { title: 'on', notes: (...at) => twinNotes(played, ...at, t) });
     const opened = openScenario(twin, { entries });
     assert(opened.ok && opened.problem === null, 'the page can play it');
-    expect(opened.notes[0]?.text.en).toMatch(/^Here P2 obeys the rule/);
+    expect(opened.notes[0]?.text.en).toMatch(/^P2 first writes its Yes to its disk/);
     expect(opened.trace.interventions).toEqual(on.interventions);
   });
 

@@ -104,7 +104,8 @@ function obedienceIn({ entry, run, crux }: FoundRun, [trace, twin]: Two<AnyTrace
     return to === undefined ? [] : note(t('check.act.unanswered', { to: nameIn(twin, to) }));
   };
   const [name, rule] = [nameIn(twin, obeyed.process), rulesText(entry, run.setup.rulesOff, t)];
-  return [{ step: obeyed.step, text: t('check.obeys', { name, rule }) }, ...crashNote()];
+  const does = ruleOffText({ entry, run }, 'obeyed', t, { name }) || t('check.obeys', { name });
+  return [{ step: obeyed.step, text: `${does} ${rule}` }, ...crashNote()];
 }
 
 /** The processes to which one has sent a message, from its step on. */

@@ -2,7 +2,7 @@ import { smallSetup } from '../../checker/question';
 import type { Translate } from '../../i18n/translator';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Plan } from '../../kernel/model';
-import type { ProtocolTypes, RuleId } from '../../kernel/protocol';
+import type { Facts, ProtocolTypes, RuleId } from '../../kernel/protocol';
 import { reachedSentence, rulesText } from '../../player/check-words';
 import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
@@ -32,9 +32,14 @@ export const rulesTitle = (
 export const dangerText = (found: Run, t: Translate): string => ruleOffText(found, 'otherwise', t);
 
 /** A text about the rule that is off. Empty unless that is exactly one. */
-export function ruleOffText({ entry, run }: Run, id: 'otherwise' | 'saves', t: Translate): string {
+export function ruleOffText(
+  { entry, run }: Run,
+  id: 'otherwise' | 'obeyed' | 'saves',
+  t: Translate,
+  values: Facts = {},
+): string {
   const [rule, ...others] = run.setup.rulesOff;
-  return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.${id}`, t);
+  return others.length > 0 ? '' : ownText(`${ruleText(entry, rule ?? '')}.${id}`, t, values);
 }
 
 /** The name of the variant that these fields give to a small cluster. Empty if they name none. */
@@ -65,4 +70,5 @@ export const ownCheckText = ({ portrait }: ProtocolEntry, id: string, t: Transla
   ownText(`${portrait.catalogue}.check.${id}`, t);
 
 /** A text that a protocol need not have. */
-export const ownText = (id: string, t: Translate): string => (t(id) === id ? '' : t(id));
+export const ownText = (id: string, t: Translate, values: Facts = {}): string =>
+  t(id, values) === id ? '' : t(id, values);

@@ -269,7 +269,7 @@ it('shows the missing rule, the crash and the harm next to the same moments with
   );
   expect(moments.map(({ kind }) => kind)).toEqual(['rule', 'crash', 'harm']);
   expect(noted.slice(0, 2)).toEqual([
-    [expect.stringMatching(/^S2 answers S1 before/), expect.stringMatching(/^Here S2 obeys/)],
+    [expect.stringMatching(/^S2 answers S1 before/), expect.stringMatching(/^S2 first writes its vote/)],
     [
       expect.stringMatching(/^S2 crashes.* that is lost.$/),
       'S2 crashes just after it sends Vote. This time its last change is on its disk.',
@@ -316,7 +316,7 @@ it.each([
 });
 
 it.each([
-  ['one-vote-a-term', /^Here S3 obeys the rule/],
+  ['one-vote-a-term', /^S3 refuses a second vote/],
   ['reads-confirm-leader', /^With the rule, this is safe. An old leader gets no majority/],
 ])('tells what the rule %s does, although the story is silent there', (rule, text) =>
   expect(compared('raft', rule).on.notes.at(-1)?.text.en).toMatch(text),
