@@ -74,8 +74,11 @@ export function usePlay(workshop: Workshop): Play {
 
 /** The sentences that lead to the missing rule. With all of them, both runs would be the same for half a minute. */
 const leadIn = 3;
+/** A shorter beginning is played whole, because it introduces the processes. */
+const longBeginning = 8;
 
 function startBefore(crux: FoundRun['crux'], state: PlayerState): Instant {
   const before = toArray(toldRun(state).telling.scenes).filter(({ step }) => crux && step < crux.step);
-  return instant(Math.max(startOfStory(state), before.at(-leadIn)?.at ?? 0));
+  const skipped = before.length > longBeginning ? before.at(-leadIn)?.at : 0;
+  return instant(Math.max(startOfStory(state), skipped ?? 0));
 }

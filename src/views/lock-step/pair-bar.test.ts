@@ -184,10 +184,12 @@ describe('a run with an alarm next to one without', () => {
       undefined,
     ]));
 
-  it('leads from each moment to the next, and from everywhere else to the missing rule', () => {
+  it('leads from each moment to the next, and from the last to the missing rule', () => {
     const shown = [both(5, 5), ...moments.map(({ at }) => at)];
     expect(shown.map((instants) => nextMoment(instants, moments)?.kind)).toEqual(['rule', 'crash', 'harm', 'rule']);
   });
+
+  it('leads on from between two moments', () => expect(nextMoment(both(8, 8), moments)?.kind).toBe('harm'));
 
   it('says that the run with the rule is behind, unless there is more to say', () =>
     expect(verdictsOf(true)).toEqual([

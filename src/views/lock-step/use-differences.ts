@@ -104,9 +104,9 @@ export interface Verdict {
 
 const isAt = ([here, there]: Two<Instant>, { at }: Moment): boolean => here === at[0] && there === at[1];
 
-/** The moment after the one that the runs show. From everywhere else, the first. */
+/** The moment after those that the runs have shown. After the last, the first. */
 export const nextMoment = (instants: Two<Instant>, moments: readonly Moment[]): Moment | undefined =>
-  moments[moments.findIndex((moment) => isAt(instants, moment)) + 1] ?? moments[0];
+  moments[moments.findLastIndex((moment) => isAt(instants, moment) || moment.at[0] < instants[0]) + 1] ?? moments[0];
 
 /** `isLagging`: the differences of this instant only come from the delay that a rule causes. */
 export function verdictAt(
