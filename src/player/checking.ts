@@ -79,3 +79,6 @@ export function decisionIn(
   const fits = decided.type === 'decided' ? now.steps.length > decided.known : now.steps.length === trace.steps.length;
   return fits && trace.setup === now.setup && trace.interventions === now.interventions ? decided : null;
 }
+
+/** Small times need their decimals. */
+export const inMs = (microseconds: number): number => Number((microseconds / 1000).toFixed(microseconds < 100 ? 3 : 1));

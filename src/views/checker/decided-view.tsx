@@ -28,6 +28,7 @@ import { cardsText } from './words';
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const own = usePlayer(({ entry }) => entry.protocol.id);
+  const title = usePlayer((state) => state.title);
   const { variant } = useProtocolName();
   const openExample = useExample(checker);
   const { entries: all } = checker.registry;
@@ -39,7 +40,11 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
         <ProtocolChoice entries={entries} chosen={own} choose={openExample} isList />
         <span>{variant}</span>
       </div>
-      <p className="checker-reason">{t('check.about.decided')}</p>
+      <p className="checker-reason">
+        {t('check.about.decided')}
+        <br />
+        {t('check.decided.run', { title })}
+      </p>
       <ThisRun key={own} checker={checker} />
     </>
   );
@@ -145,7 +150,7 @@ function useExample(checker: Checker): (protocol: string) => void {
     const subject = subjectOf(checker, protocol);
     const run = subject && usualRun(subject.entry, subject.model);
     if (subject === null || run === null) return;
-    play({ entry: subject.entry, run, goal: {} }, t('check.show.decided'));
+    play({ entry: subject.entry, run, goal: {} }, t('check.decided.usual'));
     player.getState().pause();
     player.getState().openDialog(checkDialogs.decided);
   };

@@ -8,7 +8,7 @@ import { worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { hasCutLink, nameIn } from '../../kernel/world';
 import { orderSentence, timersSentence } from '../../player/check-words';
-import { decisionIn, lastDecision } from '../../player/checking';
+import { decisionIn, inMs, lastDecision } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
@@ -62,9 +62,6 @@ export function useDeciding(
 }
 
 export const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.decided.${id}`, values });
-
-/** Small times need their decimals. */
-const inMs = (microseconds: number): number => Number((microseconds / 1000).toFixed(microseconds < 100 ? 3 : 1));
 
 /** “From 5.7 ms on, only commit was possible.” */
 export const onlySentence = ({ outcome, step }: Decision, trace: AnyTrace): Sentence =>

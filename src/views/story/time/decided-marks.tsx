@@ -2,17 +2,17 @@ import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../i18n/use-words';
 import { nameIn } from '../../../kernel/world';
-import { decisionIn, lastDecision } from '../../../player/checking';
+import { decisionIn, inMs, lastDecision } from '../../../player/checking';
 import { currentTrace } from '../../../player/selectors';
 import { instantOf } from '../../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { textWidth } from '../text-width';
 import { short } from './lanes';
 import type { LanesProps } from './past-time';
-import { laneTop } from './time-layout';
+import { laneTop, type TimeLayout } from './time-layout';
 import { positionOf } from './time-scale';
 
-/** The knob of the playhead fits between the two texts. */
+/** The knob of the playhead fits between two texts. */
 const gap = 12;
 
 /** Where the outcome was decided, and where the first process knew it. Each mark appears when the playhead reaches it. */
@@ -28,20 +28,21 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
   const isAsker = usePlayerStore() === last?.player;
   if (decided?.type !== 'decided' || reached === 0 || !isAsker) return null;
   const { step, known, by, outcome } = decided;
-  const { top, left, right, bar, pitch } = layout;
+  const { top, bar, pitch } = layout;
   const [x = 0, knownX = 0] = [step, known].map((each) => short(positionOf(scale, instantOf(trace, each))));
   const size = layout.type.duration;
-  const [label, knows] = [t('check.mark.decided', { outcome }), t('check.mark.known', { name: nameIn(trace, by) })];
-  // The first text ends at its mark and the second begins at its own, as far as they have room.
-  const [width, knowsWidth] = [textWidth(label, size, true), textWidth(knows, size)];
-  const latest = right - 12 - knowsWidth;
-  const labelEnd = Math.min(x - gap - width < left ? x + gap + width : x - gap, latest - 12);
-  // Before its mark, the playhead cannot cover it.
-  const before = knownX - gap - knowsWidth;
-  const knowsX =
-    before > Math.max(x, labelEnd) + gap ? before : Math.max(Math.min(knownX + gap, latest), labelEnd + 12);
-  const isUnderText = (at: number): boolean =>
-    (at > labelEnd - width && at < labelEnd) || (at > knowsX && at < knowsX + knowsWidth);
+  const ms = inMs(instantOf(trace, known) - instantOf(trace, step));
+  const texts = [
+    t('check.mark.decided', { outcome }),
+    ms === 0 ? '' : t('check.mark.later', { ms }),
+    t('check.mark.known', { name: nameIn(trace, by) }),
+  ].map((text, i) => (i === 0 || reached === 2 ? text : ''));
+  const spans = spansOf(
+    texts.map((text, i) => textWidth(text, size, i === 0)),
+    [x, knownX],
+    layout,
+  );
+  const isUnderText = (at: number): boolean => spans.some(([start, end]) => at > start && at < end);
   // The larger texts of a projector would touch the names of the periods.
   const y = Math.min(top + size, layout.firstLane - 1.65 * size);
   // A line leaves out the lanes and the names of the periods, so that it crosses no text.
@@ -53,17 +54,42 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
   return (
     <g fontSize={size} data-testid="decided-marks">
       <path stroke="var(--ink)" strokeWidth={2.4} d={line(x)} />
-      <text x={labelEnd} y={y} textAnchor="end" fontWeight={700}>
-        {label}
-      </text>
-      {reached === 2 && (
-        <>
-          <path stroke="var(--ink)" strokeWidth={1.2} d={line(knownX)} />
-          <text x={knowsX} y={y}>
-            {knows}
-          </text>
-        </>
+      {reached === 2 && <path stroke="var(--ink)" strokeWidth={1.2} d={line(knownX)} />}
+      {spans.map(
+        ([start, end], i) =>
+          texts[i] && (
+            <text
+              key={texts[i]}
+              x={end <= knownX ? end : start}
+              textAnchor={end <= knownX ? 'end' : 'start'}
+              y={y}
+              fontWeight={i === 0 ? 700 : undefined}
+            >
+              {texts[i]}
+            </text>
+          ),
       )}
     </g>
   );
+}
+
+type Span = readonly [start: number, end: number];
+
+/**
+ * Where the outcome, the delay and the name of the process stand. The playhead stops at the second mark, so no text crosses it. The
+ * name is after it and the others are before it, as far as they have room.
+ */
+export function spansOf(
+  [outcome = 0, delay = 0, name = 0]: readonly number[],
+  [decided, known]: Span,
+  { right }: Pick<TimeLayout, 'right'>,
+): readonly Span[] {
+  const before = (end: number, width: number): Span => [end - width, end];
+  const after = (start: number, width: number): Span => [start, start + width];
+  const third = known + gap + name <= right ? after(known + gap, name) : before(known - gap, name);
+  const second = before(Math.min(known - gap, third[0] - gap / 2), delay);
+  const first = before(Math.min(decided, delay > 0 ? second[0] : third[0]) - gap, outcome);
+  if (first[0] >= 0) return [first, second, third];
+  const start = Math.min((name > 0 ? known : decided) + gap, right - outcome - delay - name - 2 * gap);
+  return [after(start, outcome), after(start + outcome + gap, delay), after(start + outcome + delay + 1.5 * gap, name)];
 }

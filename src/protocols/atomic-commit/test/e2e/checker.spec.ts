@@ -77,7 +77,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
   await expect(page.getByTestId('story')).toContainText('Two-phase commit');
   await page.keyboard.press('End');
-  await expect(page.getByTestId('decided-marks')).toContainText('certain: commit', { timeout: 60_000 });
+  await expect(page.getByTestId('decided-marks')).toContainText('commit is certain', { timeout: 60_000 });
   await page.getByTestId('decided-line').click();
   await expect(page.getByTestId('check-answer')).toContainText(/abort was still possible.*C decides to commit/);
   await page.getByRole('button', { name: 'Go to that step' }).click();
@@ -86,7 +86,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.getByRole('button', { name: 'How it could have gone otherwise' }).click();
   await expect(page.getByTestId('claim')).toHaveText('Up to here, this is the same run.');
   await expect(page).toHaveTitle(/otherwise/);
-  await expect(page.getByText('certain: commit')).toHaveCount(0);
+  await expect(page.getByText('commit is certain')).toHaveCount(0);
 });
 
 test('the end of a run leads to the checker, and a missing rule is on again in the next question', async ({ page }) => {
