@@ -11,6 +11,7 @@ import {
   checkedSentences,
   doubtSentences,
   faultsOf,
+  idleSentences,
   meaningSentences,
   reachedSentence,
   requestsSentence,
@@ -202,6 +203,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
         ? [words('cli.moreRounds', { counter: words(`check.counter.${rounds}`) })]
         : []),
       ...checkedSentences(scope, question.goal, say).map(say),
+      ...idleSentences(scope, question.goal).map(say),
     ],
     ...['', ...bounds, ''],
     words('check.unchecked'),

@@ -128,23 +128,23 @@ export function verdictSentences(verdict: Verdict, isRule = false): readonly [Se
 }
 
 /** What the search has checked, although the bounds do not say so. A search for a goal ignores the properties. */
-export function checkedSentences(
-  { entry, model, bounds, requests, start }: Scope,
-  goal: string | null,
-  say: Say,
-): readonly Sentence[] {
+export function checkedSentences({ entry, model, bounds }: Scope, goal: string | null, say: Say): readonly Sentence[] {
   const names = model.protocol.auditor.invariants.map(({ id }) =>
     say({ id: `${entry.portrait.catalogue}.invariant.${id}.name`, values: {} }),
   );
-  const isIdle = requests.length === 0 && !start?.acts.some(({ act }) => act.type === 'request');
   return [
     goal === null
       ? said('checked.properties', { names: names.map((name) => `“${name}”`) })
       : said('checked.goal', { goal: say(reachedSentence(goal)) }),
-    ...(goal === null && isIdle ? [said('checked.idle')] : []),
     ...(model.choices === undefined ? [] : [said('checked.votes')]),
     ...(bounds.crashes > 0 ? [said('checked.crashes')] : []),
   ];
+}
+
+/** A warning if no request has put the properties to a test. */
+export function idleSentences({ requests, start }: Scope, goal: string | null): readonly Sentence[] {
+  const isIdle = requests.length === 0 && !start?.acts.some(({ act }) => act.type === 'request');
+  return goal === null && isIdle ? [said('checked.idle')] : [];
 }
 
 /** The list under `check.unchecked`. `exceeded` has the counters that would have grown beyond their bounds. */

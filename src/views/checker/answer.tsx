@@ -6,6 +6,7 @@ import {
   askSentence,
   checkedSentences,
   doubtSentences,
+  idleSentences,
   meaningSentences,
   rulesText,
   uncheckedSentences,
@@ -102,24 +103,29 @@ function Unchecked({
   children,
 }: PropsWithChildren<Asking & { readonly plan: Planned; readonly finding: Finding }>): JSX.Element {
   const t = useWords();
-  const [, ...why] = verdictSentences(finding);
+  const [, ...counts] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
-  const checked = checkedSentences(plan, goal, t);
+  const why = [...counts.slice(0, 1), ...idleSentences(plan, goal)];
+  const checked = [...counts.slice(1), ...checkedSentences(plan, goal, t)];
   return (
     <>
+      <p>{why.map((sentence) => t(sentence)).join(' ')}</p>
       {finding.type === 'never' && <p>{argumentText(plan, t)}</p>}
       {doubtSentences(plan.setup?.rulesOff ?? [], plan.isRule).map((each) => (
         <p key={each.id}>
           {t(each)} {children}
         </p>
       ))}
-      <p className="checker-checked">{[...why, ...checked].map((sentence) => t(sentence)).join(' ')}</p>
-      {goal === null && <Properties plan={plan} />}
-      {goal === null && plan.model.goals.some(({ id }) => id === 'blocked') && (
+      {goal !== 'blocked' && plan.model.goals.some(({ id }) => id === 'blocked') && (
         <p>
           {t('check.never.blocking')} <Link id={askSentence('blocked').id} act={() => ask('blocked')} />
         </p>
       )}
+      <details className="checker-checked">
+        <summary>{t('check.checked.meaning')}</summary>
+        {checked.map((sentence) => t(sentence)).join(' ')}
+        {goal === null && <Properties plan={plan} />}
+      </details>
       <Gaps plan={plan} exceeded={finding.exceeded} />
     </>
   );
@@ -128,16 +134,13 @@ function Unchecked({
 function Properties({ plan: { entry } }: { readonly plan: Planned }): JSX.Element {
   const t = useWords();
   return (
-    <details className="checker-checked">
-      <summary>{t('check.checked.meaning')}</summary>
-      <ul className="checker-small">
-        {entry.protocol.auditor.invariants.map(({ id }) => (
-          <li key={id}>
-            <strong>{t(`${invariantText(entry, id)}.name`)}</strong> {t(invariantText(entry, id))}
-          </li>
-        ))}
-      </ul>
-    </details>
+    <ul className="checker-small">
+      {entry.protocol.auditor.invariants.map(({ id }) => (
+        <li key={id}>
+          <strong>{t(`${invariantText(entry, id)}.name`)}</strong> {t(invariantText(entry, id))}
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -10,7 +10,13 @@ import { assert } from '../../kernel/assert';
 import { stepIndex } from '../../kernel/ids';
 import { extend, intervene, repeat } from '../../kernel/run';
 import { last as lastOf, toArray } from '../../kernel/vector';
-import { checkedSentences, meaningSentences, requestsSentence, uncheckedSentences } from '../../player/check-words';
+import {
+  checkedSentences,
+  idleSentences,
+  meaningSentences,
+  requestsSentence,
+  uncheckedSentences,
+} from '../../player/check-words';
 import { decisionIn, type Inquiry } from '../../player/checking';
 import { commandsAfter } from '../../player/command-text';
 import type { AnyTrace } from '../../player/contract';
@@ -133,7 +139,7 @@ describe('the words of an answer', () => {
   });
 
   it('admit that without requests, nothing has tested the properties about them', () => {
-    const isIdle = (plan: Planned) => checkedSentences(plan, null, t).some(({ id }) => id === 'check.checked.idle');
+    const isIdle = (plan: Planned) => idleSentences(plan, null).length > 0;
     expect([planOf('raft', { rule: 'vote-on-disk' }), planOf('two-phase-commit')].map(isIdle)).toEqual([true, false]);
     // Here the opening sends the request.
     expect(isIdle(planOf('three-phase-commit', { rule: 'last-to-fail-decides', isOwn: false }))).toBe(false);

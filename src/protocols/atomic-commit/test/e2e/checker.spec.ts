@@ -63,7 +63,7 @@ test('the checker says what it has not checked, and a long search can be cancell
   });
   for (const name of ['Three-phase commit', 'Two-phase commit']) await page.getByRole('button', { name }).click();
   await expect(answer).toContainText('these bounds: 0 crashes', { timeout: 60_000 });
-  await page.getByText('What these properties mean').click();
+  await page.getByText('What was checked').click();
   await expect(page.getByText('A participant that has decided holds no lock.')).toBeVisible();
   for (const name of [/More than: \d lost/, /More than: \d crash/])
     await page.getByRole('button', { name }).click({ clickCount: 6 });
