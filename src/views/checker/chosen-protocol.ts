@@ -9,12 +9,16 @@ let last: { readonly scenario: ScenarioSource; readonly protocol: string } | nul
 export const chosenProtocol = ({ scenario, entry }: PlayerState): string =>
   last?.scenario === scenario ? last.protocol : entry.protocol.id;
 
+export function keepProtocol({ scenario }: PlayerState, protocol: string): void {
+  last = { scenario, protocol };
+}
+
 /** Keeps the protocol of this view for the next one, and for the way back from a run that it opens. */
 export function useKeptProtocol(protocol: string | null = null): void {
   const player = usePlayerStore();
   useEffect(() => {
     const { scenario } = player.getState();
-    if (protocol !== null) last = { scenario, protocol };
+    if (protocol !== null) keepProtocol(player.getState(), protocol);
     return () => {
       const now = player.getState();
       // The user has closed the checker. The next visit is about the current run again.

@@ -8,7 +8,7 @@ import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
 import { BoundsText, commonBounds, Link, LinkChoice } from './bounds-text';
-import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol';
 import { foundId } from './found-run';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
@@ -46,6 +46,10 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const having = modelsWith(goal, checker.models);
   const choose = (id: string): void =>
     setInquiry({ ...inquiryAbout(goal, usersCluster(player.getState()), having, id), bounds: commonBounds(inquiry) });
+  const showRules = (id: string): void => {
+    keepProtocol(player.getState(), id);
+    player.getState().openDialog(checkDialogs.rules);
+  };
   const sought = plan?.question?.goal ?? goal;
   const isAboutRule = rule !== null && goal === null;
   const reason = subject && whyNot(subject.model, rule);
@@ -67,7 +71,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
           chosen={protocol}
           isList={isAboutRule}
-          choose={choose}
+          choose={isAboutRule ? showRules : choose}
         />
       </div>
       {entry && (plan !== null || asked.length > 0) && (

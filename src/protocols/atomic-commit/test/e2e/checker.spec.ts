@@ -39,6 +39,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('claim').last()).toHaveText('With the rule, this is safe.');
   await page.goBack();
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
+  await expect(page.getByTestId('rule-keeps-promise')).toBeVisible();
   await page.getByRole('button', { name: 'Properties' }).click();
   await expect(page.getByTestId('bounds')).toContainText('A small cluster: Paxos');
   await page.keyboard.press('Escape');
