@@ -1,5 +1,5 @@
 import { countsIn } from '../../checker/counters';
-import { noFaults, questionFor, smallSetup, widened } from '../../checker/question';
+import { noFaults, questionFor, smallSetup, trialsOf, widened } from '../../checker/question';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model, Plan } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
@@ -50,7 +50,7 @@ export type Planned = ReturnType<typeof planned>;
 /** Everything that follows from an inquiry. `question` is null if no cluster has these sizes. */
 export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const { own, goal, rule } = inquiry;
-  const usual = usualPlan(model, inquiry);
+  const usual = usualPlan({ entry, model }, inquiry);
   const reach = reachOf({ entry, model }, usual, rule);
   const isOwnLarge = own !== null && own.processes.length > reach;
   const isOwn = own !== null && (inquiry.isOwn ?? (rule === null && !isOwnLarge));
@@ -109,11 +109,15 @@ function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
 
 const isSize = (field: readonly [string, unknown]): field is [string, number] => typeof field[1] === 'number';
 
-function usualPlan(model: Model, { goal, rule, own }: Inquiry): Plan<Any> {
+function usualPlan({ entry, model }: Subject, { goal, rule, own }: Inquiry): Plan<Any> {
   const { goals, trials, counters, usual } = model;
   const asked = goals.find(({ id }) => id === goal);
   const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
-  if (asked !== undefined) return { ...asked, bounds: widened(model, asked.bounds ?? {}, rulesOff) };
+  if (asked !== undefined) {
+    // Some rules only forbid a setting, such as small quorums. Without that setting, turning them off would change nothing.
+    const { fields } = trialsOf(model, rulesOff).find((trial) => !smallSetup(entry, model, trial, []).ok) ?? {};
+    return { ...asked, ...(fields && { fields }), bounds: widened(model, asked.bounds ?? {}, rulesOff) };
+  }
   const plan = trials[rulesOff[0] ?? ''];
   // A cluster without a rule is checked where that can show, unless this takes another cluster.
   if (plan !== undefined && !('whyNot' in plan) && (rule !== null || isPlain(plan))) return plan;

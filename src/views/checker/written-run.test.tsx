@@ -342,3 +342,7 @@ it('names the two quorums that do not meet, and points at the Accept that got th
   const meant = toArray(flights).filter(({ id }) => about.some((each) => each.type === 'message' && each.id === id));
   expect(meant.map(({ to, tokens }) => [nameIn(off.trace, to), tokens[0]?.label])).toEqual([['A1', '1: x']]);
 });
+
+it.each(['paxos', 'multi-paxos'])('%s chooses two values if the user lets its quorums miss each other', (protocol) =>
+  expect(searched(protocol, 'quorums-meet', { goal: 'two-values' })[1].type).toBe('found'),
+);
