@@ -18,7 +18,7 @@ export interface StepNote {
 /**
  * The acts of a run as commands. Where it can, the scenario waits for an event and not for a time: “run until P1 sends VOTE” says why
  * the crash comes just then. `endings` are conditions that might name the last step. Without `milestones`, it waits only for
- * messages, timers and time.
+ * messages, disks, timers and time.
  */
 export function writeActs<P extends ProtocolTypes>(
   trace: Trace<P>,
@@ -89,5 +89,7 @@ function conditionsFor<P extends ProtocolTypes>({ trace, milestones }: Stretch<P
   const { event } = occurrence;
   const words = { message: `receives ${eventName(event)}`, timer: `timer ${eventName(event)}` };
   const own = event.kind === 'message' || event.kind === 'timer' ? words[event.kind] : eventName(event);
-  return [...sends, ...reached, `${name} ${own}`];
+  // With other rules, the same write can be done long before these messages leave.
+  const first = !milestones && event.kind === 'synced' ? [`${name} ${own}`] : [];
+  return [...first, ...sends, ...reached, `${name} ${own}`];
 }

@@ -346,3 +346,9 @@ it('names the two quorums that do not meet, and points at the Accept that got th
 it.each(['paxos', 'multi-paxos'])('%s chooses two values if the user lets its quorums miss each other', (protocol) =>
   expect(searched(protocol, 'quorums-meet', { goal: 'two-values' })[1].type).toBe('found'),
 );
+
+it('cuts the leader off at the same instant with the rule about a majority, and not after its later commit', () => {
+  const { off, on } = compared('zookeeper', 'majority-commits');
+  const [ours, theirs] = [off, on].map(({ trace }) => toArray(trace.interventions).map(({ at }) => at));
+  expect(theirs).toEqual(ours);
+});
