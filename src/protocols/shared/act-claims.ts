@@ -1,6 +1,6 @@
 import type { Act } from '../../kernel/act';
 import type { Sentence } from '../../kernel/describe';
-import type { ProcessId } from '../../kernel/ids';
+import type { MessageId, ProcessId } from '../../kernel/ids';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import type { Claim, Past } from '../../kernel/story';
@@ -45,7 +45,7 @@ export function actClaims<P extends ProtocolTypes>(
   if (done === undefined) return [];
   const { act } = done;
   if (act.type === 'heal' && cutsIn(worldAt(past, done.step - 1)) === cutsIn(past.head.world)) return [];
-  if ('message' in act) return aboutMessages(past);
+  if ('message' in act) return aboutMessages(past, act.message);
   const id = `story.act.${act.type}`;
   const values = { ...valuesOf(past, act, request), ...(act.type === 'partition' && parts(past, voters)) };
   const chapter = chapters[act.type];
@@ -64,13 +64,14 @@ function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, ac
   return status === 'up' ? null : { id: `story.act.request.${status === 'paused' ? 'paused' : 'down'}`, values: {} };
 }
 
-function aboutMessages<P extends ProtocolTypes>(past: Past<P>): readonly Claim[] {
+function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): readonly Claim[] {
   const meant = linksAtOnce(past);
   if (meant === null) return [];
   const { type, what, from, to } = meant;
   const values = { ...namesOf(past, meant), ...(what !== null && { what }) };
   const because = what === null ? null : { id: 'story.act.message', values };
-  return [claim({ id: `story.act.${type}`, values }, news, { because, about: about(...from, ...to) })];
+  const only = from.length + to.length === 2 ? [{ type: 'message', id } as const] : [];
+  return [claim({ id: `story.act.${type}`, values }, news, { because, about: [...about(...from, ...to), ...only] })];
 }
 
 const timeOf = ([shortest, longest]: Range): string =>

@@ -6,7 +6,7 @@ import { finished } from '../../checker/search';
 import { entries } from '../../cli/entries';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
-import { repeat, worldAt } from '../../kernel/run';
+import { repeat, rewind, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import type { Inquiry } from '../../player/checking';
@@ -15,6 +15,7 @@ import { openScenario } from '../../player/opening';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { packages } from '../../protocols/packages';
+import { actClaims } from '../../protocols/shared/act-claims';
 import { tell } from '../../story/telling';
 import { describeDisk } from '../story/stage/describe-card';
 import { decidedRows } from './decided-rows';
@@ -351,4 +352,11 @@ it('cuts the leader off at the same instant with the rule about a majority, and 
   const { off, on } = compared('zookeeper', 'majority-commits');
   const [ours, theirs] = [off, on].map(({ trace }) => toArray(trace.interventions).map(({ at }) => at));
   expect(theirs).toEqual(ours);
+});
+
+it('points at the message that is late', () => {
+  const { entry, off } = compared('paxos', 'quorums-meet');
+  const { act, step } = toArray(off.trace.interventions).findLast(({ act }) => act.type === 'delay') ?? {};
+  const [told] = actClaims(rewind(off.trace, step ?? 0), entry.dialect.writeRequest);
+  expect(told?.about).toContainEqual({ type: 'message', id: act?.type === 'delay' && act.message });
 });
