@@ -36,7 +36,7 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   const isSaved = !isWriting && vote === votedFor;
   // A crash can lose a vote that another server has counted. The vote of a candidate for itself would only flicker.
   const isShown = vote !== null && (isSaved || vote !== server.id);
-  const voted = isShown ? [say('kept.voted', { voted: `${isSaved ? '' : '→ '}${nameIn(world, vote)}` })] : [];
+  const voted = isShown ? [isSaved ? say('kept.voted', { voted: nameIn(world, vote) }) : say('kept.voting')] : [];
   return {
     ...standing(server, world, overview),
     life: lifeOf(server),
