@@ -19,7 +19,7 @@ import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
-import { dangerText, foundName, rulesTitle } from './words';
+import { dangerText, foundName, ownText, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
 
@@ -33,7 +33,9 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   const found = { entry: plan.entry, run, goal };
   const name = foundName(plan, what, t);
   if (blamesRule(plan, run)) return [{ ...found, crux: cruxOf(plan, run, t) }, rulesTitle(found, 'without', t)];
-  return goal === null ? [found, t('check.run.broken', { name })] : [{ ...found, answer: name }, name];
+  return goal === null
+    ? [found, t('check.run.broken', { name })]
+    : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, name];
 }
 
 /** Plays a run of the checker. If rules are off, the same acts with the rules on are next to it. The Back button restores the user's run. */

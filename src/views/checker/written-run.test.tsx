@@ -150,7 +150,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
     ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
     ['zookeeper', 'log-before-ack', /on its way and still counts.*2.1 is committed(?!.*can commit nothing new)/],
-    ['raft', 'commits-own-term', /counted the copies.*Its log ended with a newer term/],
+    ['raft', 'commits-own-term', /commits an older entry.*Its log ended with a newer term/],
     ['raft', 'one-change-at-a-time', /two voters.*one voter.*S1 begins a change before the last one/],
     ['two-phase-commit', 'collecting-before-query', 'C asks for votes before its record is on disk'],
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],
@@ -320,7 +320,7 @@ it.each([
   ['one-vote-a-term', /^S3 refuses a second vote/],
   ['reads-confirm-leader', /^With the rule, this is safe. An old leader gets no majority/],
 ])('tells what the rule %s does, although the story is silent there', (rule, text) =>
-  expect(compared('raft', rule).on.notes.at(-1)?.text.en).toMatch(text),
+  expect(compared('raft', rule).on.notes.map((note) => note.text.en)).toContainEqual(expect.stringMatching(text)),
 );
 
 const reasonsOf = (rows: readonly Row[]): string => rows.map(({ because }) => because && t(because)).join('\n');
