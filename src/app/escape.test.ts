@@ -40,3 +40,18 @@ it('Escape closes one thing after another, and the presentation last', () => {
     closeInnermost(player.getState());
   }
 });
+
+it('Escape ends a presentation before the two runs of the checker', () => {
+  const player = playerOf(text);
+  installPlayer(player);
+  beginLockStep(playerOf(text), stillClock(), { moments: [] });
+  presenting.begin(0);
+  const open = [1, 2].map(() => {
+    closeInnermost(player.getState());
+    return [presenting.get().isOn, lockStep.getState().pair !== null];
+  });
+  expect(open).toEqual([
+    [false, true],
+    [false, false],
+  ]);
+});

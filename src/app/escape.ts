@@ -14,6 +14,7 @@ export function closeInnermost(state: Player): void {
   else if (state.selection?.type === 'process') state.select(null);
   else if (askedNow() !== null) stopAsking();
   else if (isNoticed(state)) closeNotice(state);
-  else if (pair !== null) pair.end();
+  // A speaker presents the two runs of the checker as a whole.
+  else if (pair !== null && !(isOn && pair.crux)) pair.end();
   else if (isOn) presenting.leave();
 }
