@@ -8,8 +8,8 @@ export interface KeyMark {
 }
 
 /** A log entry that is not committed, and one that is. */
-export function keyMarks(era: Era): readonly KeyMark[] {
-  const mid = eraColour(era, '-mid');
+export function keyMarks(era: Era, committed = era): readonly KeyMark[] {
+  const mid = eraColour(committed, '-mid');
   return [
     { id: 'story.key.open', mark: <rect {...box} stroke={eraInk(era)} /> },
     { id: 'story.key.committed', mark: <rect {...box} stroke={mid} fill={mid} /> },

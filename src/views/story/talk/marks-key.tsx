@@ -31,8 +31,9 @@ export function MarksKey({ room }: { readonly room: number }): JSX.Element | nul
   const isNew = useIsInChapterOf(differ) || kind === 'projector';
   const isWriteNew = useIsInChapterOf(write);
   const open = cells.findLast(({ committed }) => !committed);
+  const done = cells.findLast(({ committed }) => committed);
   const named = ({ id, mark }: KeyMark) => ({ name: ownName(t, portrait, id.replace('story.', ''), t(id)), mark });
-  const main = isNew && open !== undefined && isMixed(cells) ? keyMarks(open.era).map(named) : [];
+  const main = isNew && open && done ? keyMarks(open.era, done.era).map(named) : [];
   const writes = isWriteNew && write !== null && write <= world.now ? [named(writeMark)] : [];
   const size = smallSizes[kind];
   const widthOf = (shown: typeof main): number =>
