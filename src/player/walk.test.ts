@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stepIndex } from '../kernel/ids';
+import { instant, stepIndex } from '../kernel/ids';
 import { toArray } from '../kernel/vector';
 import { beginLockStep, endLockStep } from './lock-step';
 import { installPlayer, type PlayerStore, player } from './player';
@@ -183,4 +183,19 @@ describe('a talk', () => {
       expect(isOverAfterPress).toEqual([false, true]);
     },
   );
+});
+
+it('a talk shows a key moment of the checker in both runs at once', () => {
+  const runs = [playerOf(text), playerOf(text.replace('seed: 3', 'seed: 4'))] as const;
+  const at = [instant(100_000), instant(101_000)] as const;
+  installPlayer(runs[0]);
+  beginLockStep(runs[1], stillClock(), { moments: [{ kind: 'crash', at }] });
+  const walk = walkOver(runs[0], () => true);
+  const shown = Array.from({ length: 20 }, () => {
+    walk.on();
+    return runs.map((run) => run.getState().playhead);
+  });
+  walk.end();
+  endLockStep();
+  expect(shown).toContainEqual(at);
 });

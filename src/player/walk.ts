@@ -17,6 +17,9 @@ export interface Walk {
 /** The speaker has told the present sentence, so the next one must come soon. Otherwise it seems that the press was lost. */
 const haste = 4;
 
+/** Two runs that differ only in a rule tell the same sentence at different instants. One clock cannot play to both. */
+const isAligned = (): boolean => lockStep.getState().pair?.crux !== undefined;
+
 /** If `isStill` returns true, the talk jumps to each stop, for users who prefer less motion. */
 export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   let goal: Instant | null = null;
@@ -44,6 +47,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   });
   return {
     on: () => {
+      if (isAligned()) return player.getState().nextScene();
       const start = startOfComparison();
       if (start !== null) return arrive(start);
       const next = goal ?? stopAfter(runs());
@@ -59,7 +63,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
         player.setState({ haste });
       }
     },
-    back: () => arrive(stopBefore(runs())),
+    back: () => (isAligned() ? player.getState().previousScene() : arrive(stopBefore(runs()))),
     end: () => {
       stop();
       player.setState({ haste: 1 });
