@@ -8,6 +8,7 @@ import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
 import { changePair } from '../../player/pair';
+import { presenting } from '../../player/presenting';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
@@ -53,11 +54,11 @@ export function usePlay(workshop: Workshop): Play {
     lastInquiry.setState((last) => last && { ...last, scenarios: [...last.scenarios, scenario] });
     // Only now, or the history of the browser would forget the dialog that opened the run.
     openDialog(null);
-    // Playing would rush past the answer.
-    if (found.answer !== undefined)
+    // Playing would rush past the answer. But a speaker tells how the run gets there.
+    if (found.answer !== undefined && !presenting.get().isOn)
       return player.getState().stopAt(instantOf(currentTrace(player.getState()), stepIndex(found.run.steps - 1)));
     seek(startBefore(found.crux, player.getState()));
-    if (count > 0 && company !== 'alone') {
+    if (count > 0 && found.answer === undefined && company !== 'alone') {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
         summary: rulesTitle(found, 'saves', t),

@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { checkDialogs } from '../../player/checking';
 import { canUndo } from '../../player/history';
 import { presenting, usePresenting } from '../../player/presenting';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
@@ -22,7 +23,7 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   const hasChanged = usePlayer(canUndo);
   const isPointing = usePresenting((now) => now.isPointing);
   const { openDialog } = player.getState();
-  const back = useWayBack();
+  const overview = useWayBack() ?? { labelId: 'story.checker', go: () => openDialog(checkDialogs.questions) };
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
   const open = (show: () => void): void => {
     // Otherwise the dialog would return the focus to the bar, and the bar would stay open.
@@ -44,11 +45,9 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   return (
     // A click leaves the focus on the button, and the bar would stay open.
     <footer className="presenter-bar" onPointerUp={() => requestAnimationFrame(blur)}>
-      {back && (
-        <Button className="quiet" onClick={() => open(back.go)}>
-          {t(back.labelId)}
-        </Button>
-      )}
+      <Button className="quiet" onClick={() => open(overview.go)}>
+        {t(overview.labelId)}
+      </Button>
       {button('previous', walk.back)}
       {button('next', walk.on, isOver)}
       {hasChanged ? button('undo', () => perform('undo', walk, player)) : null}
