@@ -11,6 +11,8 @@ export interface CheckRequest {
   /** By how much the term, the ballot or the round of elections may grow. */
   readonly rounds: number | null;
   readonly isSettled: boolean;
+  /** Whether it searches where the table of rules does, for the first rule that is off. */
+  readonly isTrial: boolean;
   readonly seconds: number;
   readonly format: 'text' | 'json';
   readonly language: LanguageTag;
@@ -22,6 +24,7 @@ const most = { ...Object.fromEntries([...faults, 'detours', 'rounds'].map((name)
 
 export const checkOptions = {
   ...Object.fromEntries([...Object.keys(most), 'goal'].map((name) => [name, { type: 'string' } as const])),
+  trial: { type: 'boolean' },
   settled: { type: 'boolean' },
   'any-time': { type: 'boolean' },
 } as const;
@@ -42,12 +45,15 @@ export function readCheck(
   }
   const { format = 'text', goal = null } = values;
   if (format !== 'text' && format !== 'json') return ['badCheckFormat', String(format), ''];
+  const bound = Object.keys(checkOptions).find((name) => name in values && name !== 'trial' && name !== 'seconds');
+  if (values.trial === true && bound !== undefined) return ['boundOfTrial', `--${bound}`, ''];
   const { detours, rounds = null, seconds = 90 } = numbers;
   return {
     ...{ type: 'check', file, rounds, seconds, format, language },
     goal: goal === null ? null : String(goal),
     faults: Object.fromEntries(faults.flatMap((name) => (name in numbers ? [[name, numbers[name]]] : []))),
     more: { timers: values['any-time'] === true ? 'anyTime' : 'inTime', ...(detours === undefined ? {} : { detours }) },
+    isTrial: values.trial === true,
     isSettled: values.settled === true,
   };
 }

@@ -1,6 +1,6 @@
 import { check as explore, type Finding, type Question } from '../checker/check';
 import { mostOfEach } from '../checker/moves';
-import { questionFor, trialsOf, widened } from '../checker/question';
+import { questionFor, smallSetup, trialsOf, widened } from '../checker/question';
 import type { Searching } from '../checker/search';
 import { createTranslator, type Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
@@ -45,21 +45,33 @@ export async function check(request: CheckRequest): Promise<Answer> {
   if (!source.ok) return refuse(language, source.id, source.values);
   const read = readScript(source.source, entries);
   if (!read.ok) return { status: 2, output: [], errors: firstOf(read.problems, words) };
-  const { script } = read;
-  const model = (await allModels()).find(({ protocol }) => protocol === script.entry.protocol);
+  const { entry } = read.script;
+  const model = (await allModels()).find(({ protocol }) => protocol === entry.protocol);
   if (model === undefined) return refuse(language, 'cli.noModel', { file });
   const goals = model.goals.map(({ id }) => id);
   if (goal !== null && !goals.includes(goal))
     return refuse(language, 'cli.badGoal', { found: goal, goals: goals.join(', ') });
   const idle = idleOption(request, model);
   if (idle !== null) return refuse(language, 'cli.idleOption', { found: idle, protocol: model.protocol.id });
-  const plan = planOf(request, model, script);
-  const question = questionFor(script.entry, model, script.setup, plan);
+  const search = request.isTrial
+    ? trialOf(model, read.script)
+    : { script: read.script, plan: planOf(request, model, read.script) };
+  if (search === null) return refuse(language, 'cli.noTrial', { file });
+  const { script, plan } = search;
+  const question = questionFor(entry, model, script.setup, plan);
   if (question.requests.length > mostOfEach) return refuse(language, 'cli.manyRequests', { file, most: mostOfEach });
   const start = performance.now();
   const finding = within(request.seconds, explore(model, question, limits));
   const seconds = Math.round(performance.now() - start) / 1000;
-  const told = { script, model, question, finding, words, isSettled: plan.isSettled === true };
+  const told = {
+    script,
+    model,
+    question,
+    finding,
+    words,
+    isSettled: plan.isSettled === true,
+    hasOpening: plan.opening !== undefined,
+  };
   const status = ({ never: 0, found: 1, stopped: 3 } as const)[finding.type];
   return { status, ...(request.format === 'json' ? asJson(told, seconds) : asText(told)) };
 }
@@ -68,6 +80,14 @@ export async function check(request: CheckRequest): Promise<Answer> {
 function idleOption({ faults, rounds }: CheckRequest, model: Model): string | null {
   if (rounds !== null && model.counters === undefined) return '--rounds';
   return (faults.copies ?? 0) > 0 && !faultsOf(model).includes('copies') ? '--copies' : null;
+}
+
+/** The cluster and the plan that show what the first missing rule is for. Null if all rules are on. */
+function trialOf(model: Model, script: Script<ProtocolTypes>) {
+  const rulesOff = script.setup.rulesOff.slice(0, 1);
+  const [plan] = trialsOf(model, rulesOff);
+  const setup = plan && smallSetup(script.entry, model, plan, rulesOff);
+  return plan && setup?.ok ? { script: { ...script, setup: setup.value }, plan } : null;
 }
 
 /** A goal brings its own bounds, unless the user names faults. Its requests need a cluster that has settled. */
@@ -136,6 +156,7 @@ interface Told {
   readonly finding: Finding;
   readonly words: Translate;
   readonly isSettled: boolean;
+  readonly hasOpening: boolean;
 }
 
 function scenarioOf({ script: { entry }, model, question, finding, words }: Told): string | null {
@@ -164,9 +185,9 @@ function asJson(told: Told, seconds: number): Omit<Answer, 'status'> {
 
 /** If something is found, standard output has only the scenario, so that `ensemble run -` can read it. */
 function asText(told: Told): Omit<Answer, 'status'> {
-  const { script, model, question, finding, words, isSettled } = told;
+  const { script, model, question, finding, words, isSettled, hasOpening } = told;
   const say = (sentence: Sentence): string => words(sentence);
-  const scope = { ...question, entry: script.entry, model, isSettled };
+  const scope = { ...question, entry: script.entry, model, isSettled, hasOpening };
   const verdict = verdictSentences(finding).map(say);
   const { rulesOff } = script.setup;
   const rules = `${words('check.ruleOff', { count: rulesOff.length })} ${rulesText(script.entry, rulesOff, say)}`;
@@ -197,7 +218,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
     ...[
       say(askSentence(question.goal)),
       ...verdict,
-      ...doubtSentences(rulesOff, false).map(say),
+      ...doubtSentences(rulesOff, false).flatMap((doubt) => [say(doubt), words('cli.tryTrial')]),
       ...otherRequests(told),
       ...(finding.exceeded.includes(rounds)
         ? [words('cli.moreRounds', { counter: words(`check.counter.${rounds}`) })]

@@ -35,6 +35,23 @@ describe('ensemble check', () => {
     expect(await ensemble('run', output)).toMatchObject({ status: 0, errors: '' });
   });
 
+  it('suggests the trial of a rule, which finds a bug that needs disks with data', async () => {
+    const buggy = '---\nservers: 3\nrules: {sync-on-disk-first: off}\n---\n';
+    expect((await ensemble('check', buggy)).output).toContain('use --trial');
+    const { status, output } = await ensemble('check', buggy, '--trial');
+    expect([status, (await ensemble('run', output)).status]).toEqual([1, 0]);
+  });
+
+  it.each([
+    [commit(), [], 'has all rules on'],
+    [careless, ['--crashes', '2'], 'leave out --crashes'],
+  ])('refuses a trial without a rule, or with bounds (%#)', async (text, options, problem) =>
+    expect(await ensemble('check', text, '--trial', ...options)).toMatchObject({
+      status: 2,
+      errors: expect.stringContaining(problem),
+    }),
+  );
+
   it('takes the requests of the file', async () => {
     const { output } = await ensemble(
       'check',
@@ -81,7 +98,7 @@ describe('ensemble check', () => {
   it('doubts its No if a rule is off, or if the requests are not those of the goal', async () => {
     const paxos = '---\nprotocol: paxos\nrules: {takes-newest-value: off}\n---\nP1 propose a\n';
     expect((await ensemble('check', paxos, '--goal', 'two-values', '--detours', '0')).output).toMatch(
-      /missing rule useless.*depends on the requests.*propose y/s,
+      /missing rule matters.*depends on the requests.*propose y/s,
     );
   });
 
