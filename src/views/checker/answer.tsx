@@ -109,7 +109,10 @@ function Unchecked({
   const checked = [...counts.slice(1), ...checkedSentences(plan, goal, t)];
   return (
     <>
-      <p>{why.map((sentence) => t(sentence)).join(' ')}</p>
+      <p>
+        {plan.isOwnLarge && !plan.isOwn && <strong>{t('check.never.small')} </strong>}
+        {why.map((sentence) => t(sentence)).join(' ')}
+      </p>
       {finding.type === 'never' && <p>{argumentText(plan, t)}</p>}
       {doubtSentences(plan.setup?.rulesOff ?? [], plan.isRule).map((each) => (
         <p key={each.id}>
