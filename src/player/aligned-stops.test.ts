@@ -27,6 +27,11 @@ describe('two runs of which a rule makes the second one late', () => {
       [9000, 9000],
     ]));
 
+  it('leave the first run at its alarm while the second goes on', () =>
+    expect(
+      alignedStops([told({ 1000: 'alarm' }), told({ 9000: 'leads' })], [{ kind: 'harm', at: both(1000, 1000) }]).at(-1),
+    ).toEqual([1000, 9000]));
+
   it('go to the nearest stop that takes neither run the other way', () =>
     expect([1, -1].map((way) => stopBeside(stops, both(2200, 2200), way as 1))).toEqual([
       [2500, 5500],

@@ -26,6 +26,8 @@ export function alignedStops(
   moments: readonly Moment[],
 ): readonly Two<Instant>[] {
   const shared = sharedStops([ours, theirs], moments);
+  // Later, the first run might look healthy again under its alarm.
+  const alarm = moments.some(({ kind }) => kind === 'harm') ? ours.at(-1)?.at : undefined;
   const own = (side: 0 | 1, stops: readonly Stop[]) =>
     stops.flatMap(({ at }): readonly Two<Instant>[] => {
       const other = side === 0 ? 1 : 0;
@@ -33,7 +35,7 @@ export function alignedStops(
       if (before?.[side] === at) return [];
       const shifted = at + (before ? before[other] - before[side] : 0);
       const there = instant(Math.min(shifted, (after?.[other] ?? Infinity) - 1));
-      return [side === 0 ? [at, there] : [there, at]];
+      return [side === 0 ? [at, there] : [instant(Math.min(there, alarm ?? there)), at]];
     });
   return inOrder([...shared, ...own(0, ours), ...own(1, theirs)]);
 }

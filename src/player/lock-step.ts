@@ -128,6 +128,10 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
       const start = startOfComparison();
       if (start === null && goAligned(1)) return;
       const next = start ?? stopAfter(states());
+      const { pair } = lockStep.getState();
+      // The last picture stays up longest, so it must still show the harm.
+      if (start === null && next !== null && pair && momentsIn(pair).some(({ kind }) => kind === 'harm'))
+        return pair.stopApart(runs[0].getState().playhead, next);
       // A run that never comes to rest has more to say than the page knows.
       if (next === null && !states().every(hasEnded)) runs[0].getState().play();
       goTo(next);
