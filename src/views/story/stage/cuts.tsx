@@ -70,7 +70,7 @@ function brokenWays({ world, wayOf, row: { boxes } }: Sky): readonly Way[] {
 function HeldMessage({ message, height }: { message: HeldItem; height: number }): JSX.Element {
   const { token, way, stopsAt } = message;
   return (
-    <g className={eraClass(token.era)}>
+    <g className={eraClass(token.era)} data-held>
       <path className="sky-tail" d={pathAlong(way, 0, stopsAt)} />
       <path className="sky-ahead sky-beyond" d={pathAlong(way, stopsAt, 1)} />
       <g transform={translateTo(way.at(stopsAt))} data-type={message.type}>
