@@ -14,11 +14,13 @@ interface CoverProps {
   readonly choices: ReactNode;
   /** A selector for what gets the focus at first. */
   readonly first: string;
+  /** A selector for the main button of a long page. A clicker scrolls through the page, and then presses it. */
+  readonly main?: string;
   readonly children: ReactNode;
 }
 
 /** The dialog of an overview. It covers the page. The run pauses behind it and continues if the user returns to it. */
-export function Cover({ id, label, title, choices, first, children }: CoverProps): JSX.Element {
+export function Cover({ id, label, title, choices, first, main, children }: CoverProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const { kind } = useMeasures(false);
@@ -32,7 +34,7 @@ export function Cover({ id, label, title, choices, first, children }: CoverProps
   }, [player, first]);
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
-      if (element.current !== null) takeKey(event, element.current);
+      if (element.current !== null) takeKey(event, element.current, main);
       if (event.key !== '/') return;
       // Otherwise a typed question would be taken for keys. The search must not get the slash itself.
       event.preventDefault();
@@ -41,7 +43,7 @@ export function Cover({ id, label, title, choices, first, children }: CoverProps
     // The notes window repeats its keys on the document.
     document.addEventListener('keydown', press);
     return () => document.removeEventListener('keydown', press);
-  }, [player]);
+  }, [player, main]);
   const leave = (): void => {
     player.getState().openDialog(null);
     if (wasPlaying) player.getState().play();
@@ -69,10 +71,17 @@ export function Cover({ id, label, title, choices, first, children }: CoverProps
 }
 
 /** A clicker chooses like the arrow keys. If there is nothing to choose, it returns to the story. */
-function takeKey(event: KeyboardEvent, cover: HTMLDialogElement): void {
+function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, main?: string): void {
   if (event.key === 's') presenting.begin(Date.now());
   const way = { PageDown: 1, PageUp: -1 }[event.key];
   if (way === undefined) return;
+  if (main !== undefined && presenting.get().isOn) {
+    event.preventDefault();
+    const { scrollTop } = cover;
+    cover.scrollTop += (way * cover.clientHeight) / 2;
+    if (way > 0 && cover.scrollTop === scrollTop) cover.querySelector<HTMLElement>(main)?.click();
+    return;
+  }
   const chosen = cover.querySelector<HTMLInputElement>(':focus:checked') ?? cover.querySelector('input:checked');
   const all = [...cover.querySelectorAll<HTMLInputElement>(`[name=${chosen?.name}]`)];
   const next = chosen && all.at((all.indexOf(chosen) + way) % all.length);

@@ -126,7 +126,13 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   const back = page.locator('.presenter-bar').getByRole('button', { name: 'Back to the checker' });
   await back.press('Enter');
-  await page.getByTestId('play-found').click({ timeout: 60_000 });
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(page.getByTestId('play-found')).toBeVisible({ timeout: 60_000 });
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('dialog')).toHaveCount(0, { timeout: 1000 });
+  }).toPass();
+  await expect(page.getByTestId('claim')).not.toContainText('blocked');
   await expect(back).not.toBeFocused();
 });
