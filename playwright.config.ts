@@ -5,6 +5,8 @@ import { browserVariable, findBrowser } from './scripts/find-browser.mjs';
 const port = Number(process.env.ENSEMBLE_E2E_PORT ?? 4187);
 // Search for a browser only once. The workers inherit the environment.
 process.env[browserVariable] ||= findBrowser() ?? '';
+// Playwright forces colours in its workers. With this variable too, each command that a test runs would print a warning.
+delete process.env.NO_COLOR;
 // Without a browser, Playwright reports what is missing.
 const executablePath = process.env[browserVariable];
 // A page lives for seconds. Emulating a GPU and optimizing its code take more time than they save.
