@@ -16,6 +16,7 @@ import {
   reachedSentence,
   requestsSentence,
   rulesText,
+  type Scope,
   scopeSentences,
   uncheckedSentences,
   verdictSentences,
@@ -63,15 +64,14 @@ export async function check(request: CheckRequest): Promise<Answer> {
   const start = performance.now();
   const finding = within(request.seconds, explore(model, question, limits));
   const seconds = Math.round(performance.now() - start) / 1000;
-  const told = {
-    script,
+  const scope = {
+    ...question,
+    entry,
     model,
-    question,
-    finding,
-    words,
     isSettled: plan.isSettled === true,
     hasOpening: plan.opening !== undefined,
   };
+  const told = { script, model, question, finding, words, scope };
   const status = ({ never: 0, found: 1, stopped: 3 } as const)[finding.type];
   return { status, ...(request.format === 'json' ? asJson(told, seconds) : asText(told)) };
 }
@@ -155,8 +155,7 @@ interface Told {
   readonly question: Question;
   readonly finding: Finding;
   readonly words: Translate;
-  readonly isSettled: boolean;
-  readonly hasOpening: boolean;
+  readonly scope: Scope;
 }
 
 function scenarioOf({ script: { entry }, model, question, finding, words }: Told): string | null {
@@ -185,9 +184,8 @@ function asJson(told: Told, seconds: number): Omit<Answer, 'status'> {
 
 /** If something is found, standard output has only the scenario, so that `ensemble run -` can read it. */
 function asText(told: Told): Omit<Answer, 'status'> {
-  const { script, model, question, finding, words, isSettled, hasOpening } = told;
+  const { script, model, question, finding, words, scope } = told;
   const say = (sentence: Sentence): string => words(sentence);
-  const scope = { ...question, entry: script.entry, model, isSettled, hasOpening };
   const verdict = verdictSentences(finding).map(say);
   const { rulesOff } = script.setup;
   const rules = `${words('check.ruleOff', { count: rulesOff.length })} ${rulesText(script.entry, rulesOff, say)}`;
@@ -234,10 +232,10 @@ function asText(told: Told): Omit<Answer, 'status'> {
 }
 
 /** The requests of a file can leave nothing to find, such as no write to lose. */
-function otherRequests({ script: { entry, setup }, model, question, words, isSettled }: Told): readonly string[] {
+function otherRequests({ script: { setup }, model, question, words, scope }: Told): readonly string[] {
   const goal = model.goals.find(({ id }) => id === question.goal);
   const requests = goal === undefined ? [] : (goal.requests ?? model.requests)(setup);
   if (requests.length === 0 || JSON.stringify(requests) === JSON.stringify(question.requests)) return [];
-  const usual = requestsSentence({ ...question, entry, model, isSettled, requests }, words);
+  const usual = requestsSentence({ ...scope, requests }, words);
   return [words('cli.otherRequests', { usual: words(usual) })];
 }

@@ -17,6 +17,8 @@ export const stopsOf = (state: PlayerState): readonly Stop[] =>
     says: JSON.stringify(claim.says),
   }));
 
+export const hasHarm = (moments: readonly Moment[]): boolean => moments.some(({ kind }) => kind === 'harm');
+
 /**
  * The stops for the sentences of two runs, if a rule makes the second one late. The same sentence is one stop, and so is each of
  * the `moments`. In between, the second run stays as far behind as it was.
@@ -27,7 +29,7 @@ export function alignedStops(
 ): readonly Two<Instant>[] {
   const shared = sharedStops([ours, theirs], moments);
   // Later, the first run might look healthy again under its alarm.
-  const alarm = moments.some(({ kind }) => kind === 'harm') ? ours.at(-1)?.at : undefined;
+  const alarm = hasHarm(moments) ? ours.at(-1)?.at : undefined;
   const own = (side: 0 | 1, stops: readonly Stop[]) =>
     stops.flatMap(({ at }): readonly Two<Instant>[] => {
       const other = side === 0 ? 1 : 0;

@@ -1,7 +1,7 @@
 import type { Instant } from '../kernel/ids';
 import { last } from '../kernel/vector';
 import { placeAt } from './advance';
-import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
+import { alignedStops, hasHarm, stopBeside, stopsOf } from './aligned-stops';
 import { sharedSteps } from './branches';
 import type { Player } from './contract';
 import { storeOver } from './first-player';
@@ -130,7 +130,7 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
       const next = start ?? stopAfter(states());
       const { pair } = lockStep.getState();
       // The last picture stays up longest, so it must still show the harm.
-      if (start === null && next !== null && pair && momentsIn(pair).some(({ kind }) => kind === 'harm'))
+      if (start === null && next !== null && pair && hasHarm(momentsIn(pair)))
         return pair.stopApart(runs[0].getState().playhead, next);
       // A run that never comes to rest has more to say than the page knows.
       if (next === null && !states().every(hasEnded)) runs[0].getState().play();

@@ -9,11 +9,11 @@ import { last, slice, toArray } from '../../kernel/vector';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
-import { asRead } from '../../player/front-matter-text';
 import { openScenario } from '../../player/opening';
 import { commandLines } from '../../player/scenario-text';
 import { cutPlain } from '../../scenario/plain-fields';
 import { type StepNote, writeActs } from '../../scenario/write-acts';
+import { withAllRules } from './plan';
 
 export interface ProcessStep {
   readonly step: StepIndex;
@@ -63,9 +63,7 @@ export function withRulesOn(
   { title, summary, notes }: TwinTexts,
 ): ScenarioSource {
   const { entry, run } = found;
-  // A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it.
-  const read = entry.dialect.readSetup(asRead(entry.dialect.writeSetup({ ...run.setup, rulesOff: [] })));
-  const dropped = ['rules', 'summary', ...(read.ok ? [] : read.problems.map(({ path }) => path[0]))];
+  const dropped = ['rules', 'summary', ...withAllRules(entry, run.setup).forbidden];
   const fields = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !dropped.includes(key)));
   const sourceOf = (lines: readonly string[], more = {}): ScenarioSource => ({
     id: 'found-with-rules',

@@ -97,7 +97,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
 }
 
 /** A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it. */
-function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
+export function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
   const fields = asRead(dialect.writeSetup({ ...setup, rulesOff: [] }));
   const first = dialect.readSetup(fields);
   const forbidden = first.ok ? [] : first.problems.map(({ path }) => path[0]);
