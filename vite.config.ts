@@ -101,7 +101,11 @@ export default defineConfig({
             })),
           ],
         },
-        chunkFileNames: ({ facadeModuleId }) => `assets/${textChunkName(facadeModuleId) ?? '[name]'}-[hash].js`,
+        chunkFileNames: ({ facadeModuleId }) => {
+          const texts = textChunkName(facadeModuleId);
+          // Each import repeats the hash, which does not compress.
+          return texts === null ? 'assets/[name]-[hash:7].js' : `assets/${texts}-[hash].js`;
+        },
       },
     },
   },
