@@ -360,3 +360,8 @@ it('points at the message that is late', () => {
   const [told] = actClaims(rewind(off.trace, step ?? 0), entry.dialect.writeRequest);
   expect(told?.about).toContainEqual({ type: 'message', id: act?.type === 'delay' && act.message });
 });
+
+it('names the two majorities of one term', () =>
+  expect(reasonsOf(rowsOf('raft', 'one-vote-a-term'))).toContain(
+    'S1 counted the votes of S1, S3. S3 counted those of S1, S3.',
+  ));

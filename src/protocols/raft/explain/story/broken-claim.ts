@@ -2,9 +2,9 @@ import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import { inFlight } from '../../../../kernel/intervene';
 import type { Facts, Violation } from '../../../../kernel/protocol';
-import { newlyBroken, worldAt } from '../../../../kernel/run';
+import { actorOf, newlyBroken, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
-import { at, toArray } from '../../../../kernel/vector';
+import { at, slice, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf } from '../../../../kernel/world';
 import { about, alarm, claim } from '../../../shared/story';
 import { type Command, writeIn } from '../../model/commands';
@@ -61,12 +61,30 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
 }
 
 /** What the only rule that is off has done, if its name does not say that. */
-function ownReason({ setup, steps }: Past<Raft>, { invariant, facts, step }: Broken, names: Facts): Sentence | null {
+function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: Facts): Sentence | null {
+  const { setup, steps } = past;
   const rule = setup.rulesOff.join();
+  if (rule === 'one-vote-a-term' && invariant === 'election-safety' && setup.processes.length <= mostToList) {
+    const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
+    return say('because.twoMajorities', { ...names, first, second });
+  }
   const refuses = at(steps, step)?.effects.some((each) => each.type === 'because' && each.rule === 'session-expired');
   if (rule === 'sessions-in-snapshot' && facts.differs === 'answer')
     return say('because.lostSessions', { ...names, refuses: refuses ?? false });
   return rule === 'commits-own-term' && invariant === 'leader-completeness' ? say('because.newerEnd') : null;
+}
+
+/** The two majorities of a larger cluster do not fit into a reason. */
+const mostToList = 7;
+
+/** Whose votes a leader has counted in its last election up to a step. */
+function electorsOf(past: Past<Raft>, leader: ProcessId, step: StepIndex): readonly string[] {
+  const elections = [...slice(past.steps, 0, step + 1)]
+    .flatMap((each) => (actorOf(each) === leader ? each.effects : []))
+    .flatMap((each) =>
+      each.type === 'because' && each.rule === 'majority-voted' ? [each.facts.voters as readonly ProcessId[]] : [],
+    );
+  return (elections.at(-1) ?? []).map((id) => nameIn(past, id));
 }
 
 interface Missing extends Position {
