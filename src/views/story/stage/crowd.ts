@@ -42,7 +42,6 @@ export function attachCrowd(
   // Setting a size clears the canvas, even if the size is the same. Most runs never need a context, and the first takes long.
   if (flights.length === 0 || canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size);
   const pixelsPerInstant = Math.max(...flights.map(({ way, at, sentAt }) => (way.length * scale) / (at - sentAt)));
-  const isCrowded = new Set(flights.map(({ way }) => Math.round(way.at(0).x / look.height))).size < flights.length;
   let painted = Number.NaN;
   let theme: string | undefined;
   let signs: readonly (Sprite & { readonly flight: Flight })[] = [];
@@ -61,6 +60,7 @@ export function attachCrowd(
     for (const { flight, image, ...half } of signs) {
       // A broadcast begins in one place, where its labels would cover each other.
       const { sentAt, at, way } = flight;
+      const isCrowded = flights.length > 1 && flight.tokens[0]?.form !== 'yes';
       if (isCrowded && (way.length * (now - sentAt)) / (at - sentAt) < 2 * half.width) continue;
       const { x, y } = placeOf(flight, now);
       context.drawImage(image, Math.round((x - half.width / 2) * scale), Math.round((y - half.height / 2) * scale));
