@@ -24,6 +24,7 @@ describe('a scenario as a module', () => {
     const [a, b] = await Promise.all(cuts.map((cut) => run(moduleOf(cut))));
     expect(await run(code)).toEqual({ a, b });
     expect(code).toMatch(/ask: b\?.*甲a/s);
+    expect(code).not.toContain('ask: 甲');
   });
 
   it('fails with the place of a mistake in the front matter', () => {

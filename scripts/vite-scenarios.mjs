@@ -69,7 +69,8 @@ export const moduleOf = (cut) => `export default ${JSON.stringify(shownOf(cut))}
 
 /**
  * The code of a module with the parts of these files, by their paths. It has all front matter first, then all English, and
- * then the other languages, because similar texts compress better if they are close.
+ * then the other languages, because similar texts compress better if they are close. A translation repeats the keys of the
+ * English lines, so a tab stands for each of them.
  * @type {(files: readonly string[], cuts: readonly import('../src/scenario/cut').Cut[]) => string}
  */
 export function studyModule(files, cuts) {
@@ -77,9 +78,19 @@ export function studyModule(files, cuts) {
   const sections = all.map(({ lines }) => lines.join('\n').split(/^(?=\[(?!en\])[\w-]+\]$)/m));
   return `const heads = ${JSON.stringify(all.map(({ lines: _, ...head }) => head))};
 const english = ${JSON.stringify(sections.map(([first]) => first))};
-const others = ${JSON.stringify(sections.map(([, ...rest]) => rest.join('')))};
-const entry = (file, i) => [file, { ...heads[i], lines: (english[i] + others[i]).split('\\n') }];
+const others = ${JSON.stringify(sections.map(([first = '', ...rest]) => withoutKeys(rest.join(''), first)))};
+const withKeys = (text, keys) => text.replace(/\\t/g, () => keys.shift());
+const entry = (file, i) => [file, { ...heads[i], lines: (english[i] + withKeys(others[i], english[i].match(${lineKey}))).split('\\n') }];
 export default Object.fromEntries(${JSON.stringify(files)}.map(entry));`;
+}
+
+/** The beginning of a line such as `option yes: It commits.` */
+const lineKey = /\n[\w -]+: /g;
+
+/** @type {(translation: string, english: string) => string} */
+function withoutKeys(translation, english) {
+  const keys = [...(english.match(lineKey) ?? [])];
+  return translation.replaceAll('\t', ' ').replace(lineKey, (key) => (key === keys[0] && keys.shift() ? '\t' : key));
 }
 
 /** @type {(cut: import('../src/scenario/cut').Cut) => import('../src/scenario/parts').Parts} */
