@@ -16,9 +16,9 @@ export function usePlayhead(draw: (when: number) => void): void {
   });
 }
 
-/** If the reader prefers less motion, the playhead moves from step to step. Two runs move together. */
-function shownInstant(state: Player): number {
+/** If the reader prefers less motion, the playhead moves from step to step. Two runs move together, unless one waits. */
+export function shownInstant(state: Player): number {
   if (!prefersCalm()) return state.playhead;
   const runs = lockStep.getState().pair?.runs.map(({ getState }) => getState()) ?? [state];
-  return Math.max(...runs.map((run) => instantOf(currentTrace(run), run.step)));
+  return Math.min(state.playhead, Math.max(...runs.map((run) => instantOf(currentTrace(run), run.step))));
 }
