@@ -1,51 +1,64 @@
 import { type Instant, instant } from '../kernel/ids';
 import { toArray } from '../kernel/vector';
+import { lastBootOf } from './beginning';
 import type { PlayerState } from './contract';
 import { jitter, type Two } from './differences';
-import type { Moment } from './pair';
+import { type Moment, otherSide, type Side } from './pair';
 import { stopOf, toldRun } from './told-run';
 
-/** A sentence of a run, and where the page stops for it. */
+/** A sentence of a run: when it begins, and where the page stops for it. */
 export interface Stop {
+  readonly from: Instant;
   readonly at: Instant;
   readonly says: string;
+  readonly isAlarm: boolean;
 }
 
+/** A sentence that is repeated has one stop. Otherwise a press would seem to be lost. */
 export const stopsOf = (state: PlayerState): readonly Stop[] =>
-  toArray(toldRun(state).telling.scenes).map(({ at, claim }, i) => ({
-    at: stopOf(state, i) ?? at,
-    says: JSON.stringify(claim.says),
-  }));
-
-export const hasHarm = (moments: readonly Moment[]): boolean => moments.some(({ kind }) => kind === 'harm');
+  toArray(toldRun(state).telling.scenes)
+    .map(({ at, claim }, i) => ({
+      from: at,
+      at: instant(Math.max(stopOf(state, i) ?? at, lastBootOf(state))),
+      says: JSON.stringify(claim.says),
+      isAlarm: claim.tone === 'broken',
+    }))
+    .filter(({ says }, i, all) => says !== all[i - 1]?.says);
 
 /**
  * The stops for the sentences of two runs, if a rule makes the second one late. The same sentence is one stop, and so is each of
- * the `moments`. In between, the second run stays as far behind as it was.
+ * the `moments`. In between, the second run stays as far behind as it was. The last stop is its `end`.
  */
 export function alignedStops(
-  [ours, theirs]: Two<readonly Stop[]>,
+  told: Two<readonly Stop[]>,
   moments: readonly Moment[],
+  end: Instant,
 ): readonly Two<Instant>[] {
+  const besideMoments = (side: Side) =>
+    told[side].filter(({ from, at }) => !moments.some((moment) => from <= moment.at[side] && moment.at[side] <= at));
+  const [ours, theirs] = [besideMoments(0), besideMoments(1)];
   const shared = sharedStops([ours, theirs], moments);
+  const last = told[0].at(-1);
   // Later, the first run might look healthy again under its alarm.
-  const alarm = hasHarm(moments) ? ours.at(-1)?.at : undefined;
-  const own = (side: 0 | 1, stops: readonly Stop[]) =>
+  const ourEnd = last?.isAlarm ? last.at : instant(Math.max(end, last?.at ?? 0));
+  const theirEnd = instant(Math.max(end, ...shared.map(([, there]) => there)));
+  const own = (side: Side, stops: readonly Stop[]) =>
     stops.flatMap(({ at }): readonly Two<Instant>[] => {
-      const other = side === 0 ? 1 : 0;
+      const other = otherSide(side);
       const [before, after] = [shared.findLast((each) => each[side] <= at), shared.find((each) => each[side] > at)];
       if (before?.[side] === at) return [];
-      const shifted = at + (before ? before[other] - before[side] : 0);
-      const there = instant(Math.min(shifted, (after?.[other] ?? Infinity) - 1));
-      return [side === 0 ? [at, there] : [instant(Math.min(there, alarm ?? there)), at]];
+      const lag = before ? Math.max(0, before[1] - before[0]) : 0;
+      const shifted = Math.max(side === 0 ? at + lag : at - lag, before?.[other] ?? 0);
+      const there = instant(Math.min(shifted, (after?.[other] ?? Infinity) - 1, side === 0 ? theirEnd : ourEnd));
+      return [side === 0 ? [at, there] : [there, at]];
     });
-  return inOrder([...shared, ...own(0, ours), ...own(1, theirs)]);
+  return inOrder([...shared, ...own(0, ours), ...own(1, theirs), [ourEnd, theirEnd]]);
 }
 
 function sharedStops([ours, theirs]: Two<readonly Stop[]>, moments: readonly Moment[]): readonly Two<Instant>[] {
-  const exact = moments.filter(({ kind }) => kind !== 'harm').map(({ at }) => at);
-  const lag = Math.max(0, ...exact.map(([here, there]) => there - here));
-  const shared = [...exact];
+  // At the harm, the second run can be at a much later answer.
+  const lag = Math.max(0, ...moments.map(({ kind, at }) => (kind === 'harm' ? 0 : at[1] - at[0])));
+  const shared = moments.map(({ at }) => at);
   for (const { at, says } of ours) {
     const fits = ({ at: there }: Stop): boolean =>
       there > at - jitter && there < at + lag + jitter && shared.every(([a, b]) => (a - at) * (b - there) > 0);
@@ -58,10 +71,14 @@ function sharedStops([ours, theirs]: Two<readonly Stop[]>, moments: readonly Mom
 const inOrder = (stops: readonly Two<Instant>[]): readonly Two<Instant>[] =>
   stops.toSorted((a, b) => a[0] - b[0] || a[1] - b[1]);
 
-/** The nearest stop in a direction, 1 or -1, that takes neither run the other way. */
+/**
+ * The nearest stop in a direction, 1 or -1, that takes neither run the other way. A first run that was played beyond its last stop
+ * returns to it.
+ */
 export function stopBeside(stops: readonly Two<Instant>[], now: Two<Instant>, way: 1 | -1): Two<Instant> | undefined {
+  const ours = Math.min(now[0], stops.at(-1)?.[0] ?? 0);
   return (way > 0 ? stops : stops.toReversed()).find(([here, there]) => {
-    const moves = [(here - now[0]) * way, (there - now[1]) * way];
+    const moves = [(here - ours) * way, (there - now[1]) * way];
     return Math.min(...moves) >= 0 && Math.max(...moves) > 0;
   });
 }

@@ -10,10 +10,13 @@ export const beginStory = (player: PlayerStore): void => player.getState().seek(
 
 export function startOfStory(state: PlayerState): Instant {
   const { opening } = toldRun(state);
-  // A sentence can begin before all processes run.
+  return opening === null ? state.playhead : instant(Math.max(opening.at, lastBootOf(state)));
+}
+
+/** A sentence can begin before all processes run. */
+export function lastBootOf(state: PlayerState): number {
   const { steps, setup } = currentTrace(state);
-  const lastBoot = at(steps, setup.processes.length - 1)?.at ?? 0;
-  return opening === null ? state.playhead : instant(Math.max(opening.at, lastBoot));
+  return at(steps, setup.processes.length - 1)?.at ?? 0;
 }
 
 /** Where the earliest of these stories begins. */

@@ -1,10 +1,11 @@
 import type { Instant } from '../kernel/ids';
 import { last } from '../kernel/vector';
 import { placeAt } from './advance';
-import { alignedStops, hasHarm, stopBeside, stopsOf } from './aligned-stops';
+import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
 import { sharedSteps } from './branches';
 import type { Player } from './contract';
 import { storeOver } from './first-player';
+import { foresee } from './foresee';
 import { jointReading } from './joint-reading';
 import {
   changePair,
@@ -21,6 +22,7 @@ import type { Clock } from './playback';
 import { firstRun, type PlayerStore, switchTo } from './player';
 import { currentTrace } from './selectors';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
+import { endOf } from './timeline';
 import { toldRun } from './told-run';
 import { createTransports, hasEnded, moved } from './transport';
 
@@ -113,25 +115,22 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
     for (const { dismissNotice } of states()) dismissNotice();
     runs[0].getState().stopAt(when);
   };
-  /** If the runs differ only in a rule, each goes to its own instant of the same sentence. Returns whether there is one. */
+  /** If the runs differ only in a rule, each goes to its own instant of the same sentence. Returns whether they are such runs. */
   const goAligned = (way: 1 | -1): boolean => {
     const { pair } = lockStep.getState();
     if (pair?.crux === undefined) return false;
     const [ours, theirs] = [runs[0].getState(), runs[1].getState()];
-    const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair));
+    const end = endOf(foresee(currentTrace(theirs), theirs.entry));
+    const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair), end);
     const stop = stopBeside(stops, [ours.playhead, theirs.playhead], way);
     if (stop !== undefined) pair.stopApart(...stop);
-    return stop !== undefined;
+    return true;
   };
   return {
     nextScene: () => {
       const start = startOfComparison();
       if (start === null && goAligned(1)) return;
       const next = start ?? stopAfter(states());
-      const { pair } = lockStep.getState();
-      // The last picture stays up longest, so it must still show the harm.
-      if (start === null && next !== null && pair && hasHarm(momentsIn(pair)))
-        return pair.stopApart(runs[0].getState().playhead, next);
       // A run that never comes to rest has more to say than the page knows.
       if (next === null && !states().every(hasEnded)) runs[0].getState().play();
       goTo(next);

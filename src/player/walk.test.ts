@@ -199,14 +199,3 @@ it('a talk shows a key moment of the checker in both runs at once', () => {
   endLockStep();
   expect(shown).toContainEqual(at);
 });
-
-it('a talk ends with the last sentence of the run that has gone wrong, and the end of the other', () => {
-  const runs = [playerOf(`${text}run 5s`), playerOf(`${text}run 5s`)] as const;
-  installPlayer(runs[0]);
-  beginLockStep(runs[1], stillClock(), { moments: [{ kind: 'harm', at: [instant(1), instant(1)] }] });
-  const walk = walkOver(runs[0], () => true);
-  for (let i = 0; i < 40; i++) walk.on();
-  walk.end();
-  endLockStep();
-  expect(runs.map((run) => hasEnded(run.getState()))).toEqual([false, true]);
-});

@@ -1,6 +1,6 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
-import { instant, type StepIndex, stepIndex } from '../../kernel/ids';
+import { type Instant, instant, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, eventName, repeat, worldAt } from '../../kernel/run';
@@ -8,7 +8,7 @@ import { at, last, slice, toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
 import { placeAt } from '../../player/advance';
 import { rulesText } from '../../player/check-words';
-import type { AnyTrace } from '../../player/contract';
+import type { AnyTrace, Note } from '../../player/contract';
 import type { Two } from '../../player/differences';
 import { foresee } from '../../player/foresee';
 import type { Moment } from '../../player/pair';
@@ -81,9 +81,8 @@ export function twinNotes(found: FoundRun, twin: AnyTrace, t: Translate): readon
   const trace = repeat(found.entry.protocol, found.run);
   const notes = obedienceIn(found, [trace, twin], t);
   const text = ruleOffText(found, 'saves', t);
-  const end = text !== '' && twin.violations.length === 0 && momentsOf(found, trace, twin).at(-1);
-  if (!end) return notes;
-  const { step } = placeAt(twin, end.at[1]);
+  if (text === '' || twin.violations.length > 0) return notes;
+  const { step } = placeAt(twin, harmOf(found, [trace, twin])[1]);
   return [...notes.filter((note) => note.step < step), { step, text: t('check.saves', { text }) }];
 }
 
@@ -114,27 +113,40 @@ const receiversOf = ({ steps }: AnyTrace, { step, process }: ProcessStep, until:
     .flatMap((each) => (actorOf(each) === process ? each.effects : []))
     .flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
 
-/** What a reader must see side by side: the missing rule, the crash of that process, and what goes wrong. */
-export function momentsOf({ entry, run, crux }: FoundRun, trace: AnyTrace, twin: AnyTrace): readonly Moment[] {
-  const moment = (kind: Moment['kind'], step: StepIndex, later = 0): Moment => {
-    const at = instantOf(trace, step);
-    return { kind, at: [at, instant(Math.max(at, later))] };
-  };
-  const obeyed = obeyedIn(twin, trace, crux);
-  const harm = harmIn(toArray(tell(trace, entry.story).scenes), run);
+/** When the run goes wrong, and the instant of its twin that belongs next to that. */
+function harmOf({ entry, run }: FoundRun, [trace, twin]: Two<AnyTrace>): Two<Instant> {
+  const harm = instantOf(trace, harmIn(toArray(tell(trace, entry.story).scenes), run));
   const [ours, theirs] = [last(trace.interventions), last(twin.interventions)];
-  const lagging = instantOf(trace, harm) + (theirs?.at ?? 0) - (ours?.at ?? 0);
+  const lagging = harm + (theirs?.at ?? 0) - (ours?.at ?? 0);
   // With the rule, the answer to the last act may come after the harm.
   const answer = toArray(tell(twin, entry.story).scenes).find(({ step }) => theirs && step > theirs.step);
-  const harmed = moment('harm', harm, Math.max(lagging, answer ? instantOf(twin, answer.step) : 0));
+  return [harm, instant(Math.max(harm, lagging, answer?.at ?? 0))];
+}
+
+/**
+ * What a reader must see side by side: the missing rule, the crash of that process, and what goes wrong. `notes` are those of
+ * the twin. None of them may come before its moment, or it would answer what the first run has not done yet.
+ */
+export function momentsOf(found: FoundRun, [trace, twin]: Two<AnyTrace>, notes: readonly Note[]): readonly Moment[] {
+  const [harm, safe] = harmOf(found, [trace, twin]);
+  const causes = causesOf(found, [trace, twin]).filter(({ kind, at }) => kind === 'rule' || at[0] < harm);
+  const [here = -1, there = -1] = causes.at(-1)?.at ?? [];
+  const noted = notes.findLast(({ at }) => at > there)?.at;
+  // The step that lacks the rule can be the harm itself.
+  if (harm <= here) return causes.map(({ kind, at }) => ({ kind, at: [at[0], noted ?? at[1]] }));
+  return [...causes, { kind: 'harm', at: [harm, noted ?? instant(Math.max(safe, there))] }];
+}
+
+function causesOf({ crux }: FoundRun, [trace, twin]: Two<AnyTrace>): readonly Moment[] {
   // No single step skips a rule about the sizes of quorums.
-  if (!crux) return [harmed];
+  if (!crux) return [];
+  const moment = (kind: Moment['kind'], ours: StepIndex, theirs?: StepIndex): Moment => ({
+    kind,
+    at: [instantOf(trace, ours), theirs === undefined ? instantOf(trace, ours) : instantOf(twin, theirs)],
+  });
+  const obeyed = obeyedIn(twin, trace, crux);
   const [crash, same] = [crashAfter(crux, trace), crashAfter(obeyed ?? crux, twin)];
-  return [
-    moment('rule', crux.step, obeyed ? instantOf(twin, obeyed.step) : 0),
-    ...(crash && same && crash.step < harm ? [moment('crash', crash.step, instantOf(twin, same.step))] : []),
-    ...(harm > crux.step ? [harmed] : []),
-  ];
+  return [moment('rule', crux.step, obeyed?.step), ...(crash && same ? [moment('crash', crash.step, same.step)] : [])];
 }
 
 const crashAfter = ({ step, process }: ProcessStep, { interventions }: AnyTrace) =>

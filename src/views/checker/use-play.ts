@@ -8,6 +8,7 @@ import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
 import { changePair } from '../../player/pair';
+import type { PlayerStore } from '../../player/player';
 import { presenting } from '../../player/presenting';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { currentTrace } from '../../player/selectors';
@@ -39,10 +40,10 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
     : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, name];
 }
 
+export const usePlay = (workshop: Workshop): Play => playIn(usePlayerStore(), workshop, useWords());
+
 /** Plays a run of the checker. If rules are off, the same acts with the rules on are next to it. The Back button restores the user's run. */
-export function usePlay(workshop: Workshop): Play {
-  const t = useWords();
-  const player = usePlayerStore();
+export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): Play {
   return (found, title, company) => {
     const count = found.run.setup.rulesOff.length;
     const source = scenarioOf(found, title, found.answer === undefined ? dangerText(found, t) : '');
@@ -65,9 +66,10 @@ export function usePlay(workshop: Workshop): Play {
         notes: (whole) => twinNotes(found, whole, t),
       });
       const made = runOfScenario(twin, workshop, player.getState());
-      if (made.ok) putBeside(player, made.run, workshop);
       if (made.ok) {
-        const moments = momentsOf(found, currentTrace(player.getState()), currentTrace(made.run.getState()));
+        putBeside(player, made.run, workshop);
+        const second = made.run.getState();
+        const moments = momentsOf(found, [currentTrace(player.getState()), currentTrace(second)], second.notes);
         changePair({ crux: { process: found.crux?.process, moments } });
       }
     }

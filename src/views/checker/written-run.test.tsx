@@ -9,12 +9,10 @@ import { assert } from '../../kernel/assert';
 import { repeat, rewind, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
-import type { Inquiry } from '../../player/checking';
 import { foresee } from '../../player/foresee';
 import { openScenario } from '../../player/opening';
 import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
-import { packages } from '../../protocols/packages';
 import { actClaims } from '../../protocols/shared/act-claims';
 import { tell } from '../../story/telling';
 import { describeDisk } from '../story/stage/describe-card';
@@ -24,20 +22,12 @@ import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import { planned, subjectOf } from './plan';
 import { flawText, linesOf } from './row-words';
 import { RunList } from './run-list';
+import { models, searched } from './search-fixture';
 import { toPlay } from './use-play';
 import { argumentText, cardsText } from './words';
 import type { Row } from './written-run';
 
-const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
 const t = createTranslator('en');
-
-/** The search for the counterexample of a rule, or for the answer to another inquiry. */
-function searched(protocol: string, rule: string | null, more: Partial<Inquiry> = {}) {
-  const subject = subjectOf({ registry: { entries, scenarios: [] }, models }, protocol);
-  const plan = subject && planned(subject, { protocol, own: null, goal: null, rule, ...more });
-  assert(plan?.question != null, 'the inquiry has a question');
-  return [plan, finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }))] as const;
-}
 const rowsOf = (protocol: string, rule: string): readonly Row[] => linesOf(...searched(protocol, rule), t);
 const textsOf = (rows: readonly Row[]): readonly string[] => rows.map(({ kind, says }) => `${kind}: ${t(says)}`);
 
@@ -243,7 +233,7 @@ function compared(...inquiry: Parameters<typeof searched>) {
   const [off, on] = [openScenario(source, { entries }), openScenario(twin, { entries })];
   assert(off.ok && on.ok, 'the page can play both');
   const { entry } = plan;
-  return { entry, off, on, moments: momentsOf(found, foresee(off.trace, entry), foresee(on.trace, entry)) };
+  return { entry, off, on, moments: momentsOf(found, [foresee(off.trace, entry), foresee(on.trace, entry)], on.notes) };
 }
 
 it.each([

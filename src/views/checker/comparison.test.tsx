@@ -1,0 +1,62 @@
+import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { createTranslator } from '../../i18n/translator';
+import { assert } from '../../kernel/assert';
+import type { PlayerState } from '../../player/contract';
+import { endLockStep } from '../../player/lock-step';
+import { lockStep, type Pair } from '../../player/pair';
+import { installPlayer } from '../../player/player';
+import { playerOf, stillClock } from '../../player/player-fixture';
+import { worldAtPlayhead } from '../../player/selectors';
+import { currentScene } from '../../player/told-run';
+import { hasEnded } from '../../player/transport';
+import { searched } from './search-fixture';
+import { playIn, toPlay } from './use-play';
+
+const t = createTranslator('en');
+beforeAll(() => void vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) }));
+afterAll(vi.unstubAllGlobals);
+afterEach(endLockStep);
+
+/** Opens the counterexample of a rule next to the same acts with the rule. */
+function compare(protocol: string, rule: string): Pair {
+  const [plan, finding] = searched(protocol, rule);
+  assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
+  const clock = stillClock();
+  const player = playerOf(`---\nprotocol: ${protocol}\n---\n`, clock, plan.entry);
+  installPlayer(player);
+  const play = playIn(player, { registry: { entries: [plan.entry], scenarios: [] }, clock }, t);
+  play(...toPlay(plan, finding.what, finding.run, t));
+  const { pair } = lockStep.getState();
+  assert(pair !== null, 'two runs are shown');
+  return pair;
+}
+
+/** Both runs after each press of a clicker. */
+const pressed = ({ runs: [first, second] }: Pair) =>
+  Array.from({ length: 25 }, () => {
+    first.getState().nextScene();
+    return [first.getState(), second.getState()] as const;
+  });
+
+const claimIn = (state?: PlayerState): string => t((state && currentScene(state)?.claim.says) ?? '');
+
+it.each([
+  ['S3 refuses a second vote', 'S3 votes again'],
+  ['this is safe', 'were both elected'],
+])('run 2 says “%s” only when run 1 says “%s”', (theirs, ours) => {
+  const [first] = pressed(compare('raft', 'one-vote-a-term')).find(([, run]) => claimIn(run).includes(theirs)) ?? [];
+  expect(claimIn(first)).toContain(ours);
+});
+
+it('a talk ends with the alarm of run 1, and the end of run 2', () =>
+  expect(
+    pressed(compare('raft', 'one-vote-a-term'))
+      .at(-1)
+      ?.map((run) => (run.playhead === currentScene(run)?.at ? 'alarm' : hasEnded(run))),
+  ).toEqual(['alarm', true]));
+
+it('a talk does not go back to before the processes have started', () => {
+  const [run] = compare('paxos', 'quorums-meet').runs;
+  run.getState().previousScene();
+  expect(worldAtPlayhead(run.getState()).processes.map(({ status }) => status)).toEqual(Array(5).fill('up'));
+});
