@@ -9,6 +9,7 @@ import { playerOf, stillClock } from '../../player/player-fixture';
 import { worldAtPlayhead } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
+import { toldTallies } from '../lock-step/told-tallies';
 import { searched } from './search-fixture';
 import { playIn, toPlay } from './use-play';
 
@@ -59,4 +60,15 @@ it('a talk does not go back to before the processes have started', () => {
   const [run] = compare('paxos', 'quorums-meet').runs;
   run.getState().previousScene();
   expect(worldAtPlayhead(run.getState()).processes.map(({ status }) => status)).toEqual(Array(5).fill('up'));
+});
+
+it.each([
+  ['raft', 'vote-on-disk', 'were both elected', 'Votes for S3', 2],
+  ['paxos', 'quorums-meet', 'P1 counts so few', 'Accepted replies to P1', 1],
+])('%s without %s shows the full tally behind “%s”', (protocol, rule, claim, title, count) => {
+  const [state] = pressed(compare(protocol, rule)).find(([run]) => claimIn(run).includes(claim)) ?? [];
+  const tallies = state === undefined ? [] : toldTallies(state);
+  expect(tallies.map(({ of, quorums }) => [t(of), quorums[0]?.have.filter(({ coming }) => !coming).length])).toEqual([
+    [title, count],
+  ]);
 });

@@ -10,6 +10,7 @@ import { protocolNameIn, useProtocolName } from '../story/talk/protocol-name';
 import type { AnswerType } from '../story/talk/story-talk';
 import { type SharedTime, StoryTime } from '../story/time/story-time';
 import { ShortStory } from './short-story';
+import { toldTallies } from './told-tallies';
 import '../story/compact.css';
 
 interface HalfProps {
@@ -48,7 +49,7 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
         ) : (
           <>
             <RunTitle side={side} pair={pair} hasProtocol={page.kind === 'projector'} />
-            <StoryPart {...measures} answer={answer}>
+            <StoryPart {...measures} answer={answer} talliesIn={pair.crux && toldTallies}>
               <StoryTime shared={time} />
             </StoryPart>
           </>

@@ -1,25 +1,24 @@
 import type { JSX, ReactNode } from 'react';
 import type { Measures } from './measures';
 import { StoryStage } from './stage/story-stage';
-import { type AnswerType, StoryTalk } from './talk/story-talk';
+import { StoryTalk, type StoryTalkProps } from './talk/story-talk';
 import { MeasuresContext } from './use-story';
 import './story.css';
 
-interface StoryPartProps {
+interface StoryPartProps extends StoryTalkProps {
   /** In the units of the page. */
   readonly measures: Measures;
   /** Those of the pictures, if they are magnified. */
   readonly near?: Measures;
-  readonly answer: AnswerType;
   /** Drawn in the same units, such as the time of this run. */
   readonly children?: ReactNode;
 }
 
 /** The claim, the reason and the processes of a run in a part of the page. */
-export const StoryPart = ({ measures, near = measures, answer, children }: StoryPartProps): JSX.Element => (
+export const StoryPart = ({ measures, near = measures, children, ...talk }: StoryPartProps): JSX.Element => (
   <MeasuresContext value={measures}>
     <div className="story" data-kind={measures.kind}>
-      <StoryTalk answer={answer} />
+      <StoryTalk {...talk} />
       <MeasuresContext value={near}>
         <div className="story-near">
           <StoryStage />

@@ -1,9 +1,11 @@
 import { type ComponentType, type JSX, useMemo } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Question } from '../../../kernel/describe';
+import type { Tally } from '../../../kernel/story';
 import { hasCutLink } from '../../../kernel/world';
+import type { PlayerState } from '../../../player/contract';
 import { worldAtPlayhead } from '../../../player/selectors';
-import { usePlayer } from '../../../player/use-player';
+import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { nextQuestion } from '../../../player/what-next';
 import type { Scene } from '../../../story/telling';
 import { textWidth } from '../text-width';
@@ -26,14 +28,20 @@ const Summary = lateExtra((parts) => parts.Summary);
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
 export type AnswerType = ComponentType<{ readonly asked: Question; readonly children: JSX.Element }>;
 
+export interface StoryTalkProps {
+  readonly answer: AnswerType;
+  /** The tallies to choose from. The default is all of them. */
+  readonly talliesIn?: ((state: PlayerState) => readonly Tally[]) | undefined;
+}
+
 /** What is true now, why, who has agreed so far, and what to ask next. */
-export function StoryTalk({ answer: Answer }: { readonly answer: AnswerType }): JSX.Element | null {
+export function StoryTalk({ answer: Answer, talliesIn }: StoryTalkProps): JSX.Element | null {
   const asked = useAsked();
   const scene = useScene();
   const isPlaying = usePlayer((state) => state.isPlaying);
   const isOver = useIsOver() && !isPlaying;
   if (scene === null) return null;
-  const told = <Told scene={scene} isOver={isOver} />;
+  const told = <Told {...{ scene, isOver, talliesIn }} />;
   return (
     <>
       <div className="story-talk">{asked === null ? told : <Answer asked={asked}>{told}</Answer>}</div>
@@ -42,15 +50,23 @@ export function StoryTalk({ answer: Answer }: { readonly answer: AnswerType }): 
   );
 }
 
-function Told({ scene, isOver }: { readonly scene: Scene; readonly isOver: boolean }): JSX.Element {
+interface ToldProps extends Pick<StoryTalkProps, 'talliesIn'> {
+  readonly scene: Scene;
+  readonly isOver: boolean;
+}
+
+function Told({ scene, isOver, talliesIn }: ToldProps): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
   const run = useToldRun();
   const term = useMemo(() => termsAt(run, scene, t), [run, scene, t]);
   const { says, because, tone, contest } = scene.claim;
   const world = usePlayer(worldAtPlayhead);
-  const story = usePlayer(({ entry }) => entry.story);
-  const { tally, more } = useMemo(() => shownTally(story.tallies(world)), [story, world]);
+  const { getState } = usePlayerStore();
+  const { tally, more } = useMemo(
+    () => shownTally(talliesIn?.(getState()) ?? getState().entry.story.tallies(world)),
+    [getState, talliesIn, world],
+  );
   const next = usePlayer(nextQuestion);
   const title = usePlayer((state) => state.title);
   const claim = t(says);
