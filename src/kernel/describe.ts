@@ -17,6 +17,8 @@ export interface Portrait<P extends ProtocolTypes> {
   outcome(request: ClientRequest<P>): OutcomeFigure;
   /** Which variant of the protocol this setup runs. Null if there is only one. `name` is the text that replaces the protocol's name. */
   variant(setup: Setup<P>): (Sentence & { readonly name?: string }) | null;
+  /** The setting that a rule restricts, in a few words. A comparison shows it if its runs differ in it. */
+  setting?(config: P['config']): Sentence;
   /** Explains a step. The first sentence is the headline. */
   narrate(trace: Trace<P>, step: Step<P>): readonly Sentence[];
   /** The facts of a decision with the names of processes instead of their ids. */

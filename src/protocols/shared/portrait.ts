@@ -9,7 +9,7 @@ import { type Manner, narratorOf } from './narration';
 export interface Looks<P extends ProtocolTypes>
   extends Manner<P>,
     Pick<Portrait<P>, 'process' | 'chart'>,
-    Partial<Pick<Portrait<P>, 'variant' | 'quiet'>> {
+    Partial<Pick<Portrait<P>, 'variant' | 'setting' | 'quiet'>> {
   /** The family of each message. The legend has the same order. */
   readonly families: Readonly<Record<P['message']['type'], string>>;
   /** The details of a message. By default it has only a name and a family. */
@@ -17,10 +17,11 @@ export interface Looks<P extends ProtocolTypes>
 }
 
 export function portraitOf<P extends Answering>(looks: Looks<P>): Portrait<P> {
-  const { catalogue, process, request, chart, variant = () => null, quiet = [] } = looks;
+  const { catalogue, process, request, chart, variant = () => null, setting, quiet = [] } = looks;
   const families: Readonly<Record<string, string>> = looks.families;
   return {
     ...{ catalogue, process, request, chart, variant, quiet, outcome: outcomeFigure, ...narratorOf(looks) },
+    ...(setting && { setting }),
     message(message, setup) {
       const { type } = message;
       const { fields, ...details } = looks.details?.(message, setup) ?? {};

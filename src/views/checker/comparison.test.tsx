@@ -1,3 +1,4 @@
+import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
@@ -9,6 +10,7 @@ import { playerOf, stillClock } from '../../player/player-fixture';
 import { worldAtPlayhead } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
+import { RuleTitle } from '../lock-step/half';
 import { toldTallies } from '../lock-step/told-tallies';
 import { searched } from './search-fixture';
 import { playIn, toPlay } from './use-play';
@@ -71,4 +73,11 @@ it.each([
   expect(tallies.map(({ of, quorums }) => [t(of), quorums[0]?.have.filter(({ coming }) => !coming).length])).toEqual([
     [title, count],
   ]);
+});
+
+it('the titles tell the quorums of the two runs', () => {
+  const pair = compare('paxos', 'quorums-meet');
+  // Without a browser, React reads the initial state of a store.
+  for (const run of pair.runs) run.getInitialState = run.getState;
+  expect(renderToStaticMarkup(<RuleTitle side={0} pair={pair} />)).toContain('phase 1 needs 2, phase 2 needs 1');
 });

@@ -69,7 +69,8 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
       if (made.ok) {
         putBeside(player, made.run, workshop);
         const second = made.run.getState();
-        const moments = momentsOf(found, [currentTrace(player.getState()), currentTrace(second)], second.notes);
+        const traces = [currentTrace(player.getState()), currentTrace(second)] as const;
+        const moments = momentsOf(found, traces, second.notes);
         changePair({ crux: { process: found.crux?.process, moments } });
       }
     }

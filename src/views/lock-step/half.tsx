@@ -1,5 +1,6 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
+import type { PlayerState } from '../../player/contract';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../player/use-player';
@@ -26,8 +27,9 @@ interface HalfProps {
 /** One of the two runs. It becomes the current run when the user clicks it or moves the focus into it. */
 export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JSX.Element {
   const t = useWords();
+  const hasRule = pair.crux !== undefined;
   // With new measures, the page would draw both time lines again for each sentence.
-  const measures = useMemo(() => (page.kind === 'projector' ? projected(page) : halfOf(page)), [page]);
+  const measures = useMemo(() => (page.kind === 'projector' ? projected : halfOf)(page, hasRule), [page, hasRule]);
   return (
     <PlayerContext value={pair.runs[side]}>
       <section
@@ -41,7 +43,7 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
         {isShort ? (
           <ShortStory
             {...{ page, time }}
-            height={page.kind === 'phone' ? 176 : page.height / 2 - 62}
+            height={(page.kind === 'phone' ? 176 : page.height / 2 - 62) - (hasRule ? ruleLine / 2 : 0)}
             watched={pair.crux?.process}
           >
             <RunTitle side={side} pair={pair} />
@@ -88,18 +90,7 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
         <span> · {title}</span>
       </p>
     );
-  // Half a rule would mislead. The notes of the runs quote it too.
-  const [lead, ...quote] = title.split(/(?=[ ：]“)/);
-  if (pair.crux !== undefined && branch === undefined)
-    return (
-      <p className="pair-title is-named">
-        <strong>
-          {side + 1} {hasProtocol && `${name} · `}
-          {lead}
-        </strong>
-        <span>{quote}</span>
-      </p>
-    );
+  if (pair.crux !== undefined && branch === undefined) return <RuleTitle {...{ side, pair }} />;
   return (
     <p className="pair-title">
       <strong>
@@ -118,6 +109,23 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
   );
 }
 
+/** The line above both runs quotes the rule. */
+export function RuleTitle({ side, pair: { runs } }: RunTitleProps): JSX.Element {
+  const t = useWords();
+  const count = useRun(runs[0], (state) => currentTrace(state).setup.rulesOff.length);
+  const settingIn = (state: PlayerState): string =>
+    t(state.entry.portrait.setting?.(currentTrace(state).setup.config) ?? '');
+  const settings = [useRun(runs[0], settingIn), useRun(runs[1], settingIn)];
+  return (
+    <p className="pair-title is-named">
+      <strong>
+        {side + 1} {t(side === 0 ? 'lock-step.without' : 'lock-step.with', { count })}
+      </strong>
+      {settings[0] !== settings[1] && <span> · {settings[side]}</span>}
+    </p>
+  );
+}
+
 /** Splits off the first words of a title if only they differ from the other title, as in “Without” and “With”. */
 export function splitTitle(title: string, other: string): readonly [string, string] {
   let shared = 0;
@@ -128,10 +136,12 @@ export function splitTitle(title: string, other: string): readonly [string, stri
 
 /** The head of the page, the title of a run and the bar. */
 const others = 54 + 34 + 52;
+/** The line that quotes a rule. Also in lock-step.css. */
+const ruleLine = 32;
 
 /** A claim and its reason can have two lines here, so everything below it is lower than elsewhere. The texts are placed in lock-step.css. */
-function halfOf({ width, height }: Measures) {
-  const half = compactMeasures(width / 2, height - others);
+function halfOf({ width, height }: Measures, hasRule: boolean) {
+  const half = compactMeasures(width / 2, height - others - (hasRule ? ruleLine : 0));
   const lower = <Part extends { readonly top: number }>(part: Part, by = 20): Part => ({ ...part, top: part.top + by });
   return { measures: { ...half, sky: lower(half.sky, 40), card: lower(half.card), time: lower(half.time) } };
 }
@@ -141,9 +151,9 @@ const magnified = 24 / 15;
 const border = 4;
 
 /** Half a projector is as narrow as a phone for texts of its size. So it shows the pictures of a phone, magnified. */
-function projected({ width, height }: Measures) {
-  const half = compactMeasures(width / 2, height - border);
-  const card = { top: 160, memory: 70, disk: 72 };
+function projected({ width, height }: Measures, hasRule: boolean) {
+  const half = compactMeasures(width / 2, height - border - (hasRule ? ruleLine : 0));
+  const card = { top: hasRule ? 148 : 160, memory: 70, disk: 72 };
   const near: Measures = {
     ...{
       kind: 'phone',
@@ -152,7 +162,7 @@ function projected({ width, height }: Measures) {
       margin: half.margin / magnified,
     },
     ...{ gap: 6, sky: { top: 98, turn: 14 }, card, fullCard: card },
-    time: { top: 338, head: 25, pitch: 17, bar: 14 },
+    time: { top: hasRule ? 324 : 338, head: 25, pitch: hasRule ? 16 : 17, bar: 14 },
   };
   return { measures: { ...half, card: { ...half.card, top: card.top * magnified } }, near };
 }

@@ -107,7 +107,8 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
         ✕
       </button>
       {offer === null ? (
-        <Again pair={pair} />
+        // The button would cover the rule, and a clicker does the same.
+        !pair.crux && <Again pair={pair} />
       ) : (
         <footer className="pair-bar pair-offer">
           <OfferText offer={offer} />

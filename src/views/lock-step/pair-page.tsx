@@ -8,6 +8,7 @@ import type { AnswerType } from '../story/talk/story-talk';
 import { MeasuresContext } from '../story/use-story';
 import { Half } from './half';
 import { PairBar, PairSigns } from './pair-bar';
+import { RuleLine } from './rule-line';
 import { useSharedTime } from './use-shared-time';
 import './lock-step.css';
 
@@ -32,6 +33,7 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
     <MeasuresContext value={page}>
       <div className="story pair" data-kind={page.kind} data-short={isShort || undefined} data-testid="pair">
         {isEmbedded ? null : <StoryHead />}
+        {pair.crux && <RuleLine runs={pair.runs} />}
         <main className="pair-runs" aria-label={t('lock-step.title')}>
           <Halves {...{ pair, page, answer, isShort }} />
         </main>

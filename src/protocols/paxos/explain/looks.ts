@@ -1,6 +1,8 @@
-import type { MessageFigure } from '../../../kernel/describe';
+import type { MessageFigure, Sentence } from '../../../kernel/describe';
 import type { Facts } from '../../../kernel/protocol';
 import { textOf } from '../model/ballots';
+import type { Group } from '../model/is-enough';
+import { needed } from '../model/quorums';
 import type { PaxosRequest, Proposal } from '../model/state';
 import { writeRequest } from './dialect/request-words';
 
@@ -10,7 +12,15 @@ export const manner = {
   ...{ catalogue: 'paxos', idFacts: new Set(['from', 'to', 'leader', 'process']) },
   request: (request: PaxosRequest): string => writeRequest(request),
   weight: (id: string): number => (id.startsWith('paxos.milestone.') ? 1 : 2),
+  setting: quorumSizes,
 };
+
+/** How many acceptors each phase needs. In Fast Paxos, it is each kind of ballot. */
+function quorumSizes({ quorums, acceptors }: Group): Sentence {
+  if (quorums.type === 'fast') return { id: 'paxos.check.fastSizes', values: { ...quorums } };
+  const values = { promise: needed(quorums, acceptors, 'promise'), accept: needed(quorums, acceptors, 'accept') };
+  return { id: 'paxos.check.sizes', values };
+}
 
 /** The messages of both phases, with their families. */
 export const phases = {

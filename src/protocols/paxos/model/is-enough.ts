@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../kernel/ids';
 import { isQuorum, type Phase, type Quorums } from './quorums';
 
-interface Group {
+export interface Group {
   readonly quorums: Quorums;
   readonly acceptors: readonly ProcessId[];
 }

@@ -2,7 +2,7 @@
 // Notices answer an act.
 import '../talk/notice-line.css';
 
-export { MarksKey } from '../talk/marks-key';
+export { KeyList, MarksKey } from '../talk/marks-key';
 export { Summary } from '../talk/summary';
 export { DecidedMarks } from '../time/decided-marks';
 export { LaneWords } from '../time/lane-words';

@@ -19,9 +19,9 @@ import './marks-key.css';
  * write. `room` is the free width.
  */
 export function MarksKey({ room }: { readonly room: number }): JSX.Element | null {
-  const t = useWords();
+  const nameOf = useKeyName();
   const { kind } = useStoryMeasures();
-  const { story, portrait } = usePlayer((state) => state.entry);
+  const { story } = usePlayer((state) => state.entry);
   const world = usePlayer(worldAtPlayhead);
   const cells = useMemo(() => world.processes.flatMap((each) => story.place(each, world).cells), [story, world]);
   const { lanes } = useToldRun().telling;
@@ -32,23 +32,34 @@ export function MarksKey({ room }: { readonly room: number }): JSX.Element | nul
   const isWriteNew = useIsInChapterOf(write);
   const open = cells.findLast(({ committed }) => !committed);
   const done = cells.findLast(({ committed }) => committed);
-  const named = ({ id, mark }: KeyMark) => ({ name: ownName(t, portrait, id.replace('story.', ''), t(id)), mark });
-  const main = isNew && open && done ? keyMarks(open.era, done.era).map(named) : [];
-  const writes = isWriteNew && write !== null && write <= world.now ? [named(writeMark)] : [];
+  const main = isNew && open && done ? keyMarks(open.era, done.era) : [];
+  const writes = isWriteNew && write !== null && write <= world.now ? [writeMark] : [];
   const size = smallSizes[kind];
   const widthOf = (shown: typeof main): number =>
-    shown.reduce((sum, { name }) => sum + textWidth(name, size) + 2.9 * size, 0);
+    shown.reduce((sum, { id }) => sum + textWidth(nameOf(id), size) + 2.9 * size, 0);
   // The blocks are more important. On a phone, they have a line of their own.
   const most = main.length > 0 ? main : writes;
   const shown = kind === 'phone' ? most : [[...main, ...writes], most].find((some) => widthOf(some) <= room);
-  return shown === undefined || shown.length === 0 ? null : (
+  return shown === undefined || shown.length === 0 ? null : <KeyList marks={shown} />;
+}
+
+/** A protocol can have its own word for a mark. */
+function useKeyName(): (id: string) => string {
+  const t = useWords();
+  const { portrait } = usePlayer((state) => state.entry);
+  return (id) => ownName(t, portrait, id.replace('story.', ''), t(id));
+}
+
+export function KeyList({ marks }: { readonly marks: readonly KeyMark[] }): JSX.Element {
+  const nameOf = useKeyName();
+  return (
     <ul className="story-key" data-testid="key">
-      {shown.map(({ name, mark }) => (
-        <li key={name}>
+      {marks.map(({ id, mark }) => (
+        <li key={id}>
           <svg viewBox={markView} aria-hidden="true">
             {mark}
           </svg>
-          {name}
+          {nameOf(id)}
         </li>
       ))}
     </ul>

@@ -18,7 +18,8 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('check-answer')).toContainText(/C dies.*P1 aborts/, { timeout: 60_000 });
   expect(await violationsIn(page, { part: 'dialog' })).toEqual([]);
   await page.getByTestId('play-found').click();
-  await expect(page.getByTestId('run-2')).toContainText('With the rule');
+  await expect(page.getByTestId('run-2')).toContainText('With this rule');
+  await expect(page.getByTestId('pair-rule')).toContainText(/^Two-phase commit “.+”/);
   await expect(page.getByTestId('claim').first()).not.toContainText('wait for a transfer');
   await page.keyboard.press('End');
   await expect(page.getByTestId('run-1')).toContainText('One rule is off');
