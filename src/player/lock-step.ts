@@ -22,7 +22,7 @@ import type { Clock } from './playback';
 import { firstRun, type PlayerStore, switchTo } from './player';
 import { currentTrace } from './selectors';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
-import { endOf } from './timeline';
+import { endOf, lastStep } from './timeline';
 import { toldRun } from './told-run';
 import { createTransports, hasEnded, moved } from './transport';
 
@@ -85,7 +85,9 @@ export function beginLockStep(second: PlayerStore, clock: Clock, crux?: PairCrux
   };
   shareLooks(first.getState(), null, second);
   second.getState().seek(first.getState().playhead);
-  lockStep.setState({ pair: { runs, side: 0, offer: null, isMirrored: false, crux, stopApart, end: endLockStep } });
+  lockStep.setState({
+    pair: { runs, side: 0, offer: null, isMirrored: false, crux, stopApart, isAtLastStop, end: endLockStep },
+  });
 }
 
 /** The key moments of a pair. After an act of the user, they might no longer happen. */
@@ -107,6 +109,20 @@ function rejoining(runs: Pair['runs'], seek: Player['seek'], actions: Partial<Pl
   return { ...actions, ...Object.fromEntries(names.map((name) => [name, joined(name)])) };
 }
 
+function alignedStop(pair: Pair, way: 1 | -1): Moment['at'] | undefined {
+  const [ours, theirs] = [pair.runs[0].getState(), pair.runs[1].getState()];
+  const end = endOf(foresee(currentTrace(theirs), theirs.entry));
+  const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair), end);
+  return stopBeside(stops, [ours.playhead, theirs.playhead], way);
+}
+
+const isAtEnd = (state: Player): boolean => !state.isPlaying && state.step === lastStep(currentTrace(state));
+
+function isAtLastStop(): boolean {
+  const { pair } = lockStep.getState();
+  return pair?.crux !== undefined && isAtEnd(pair.runs[1].getState()) && alignedStop(pair, 1) === undefined;
+}
+
 /** Moves both runs to the next or previous sentence of either, so that the reader misses none. */
 function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousScene'> {
   const states = (): readonly Player[] => runs.map((run) => run.getState());
@@ -119,10 +135,7 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
   const goAligned = (way: 1 | -1): boolean => {
     const { pair } = lockStep.getState();
     if (pair?.crux === undefined) return false;
-    const [ours, theirs] = [runs[0].getState(), runs[1].getState()];
-    const end = endOf(foresee(currentTrace(theirs), theirs.entry));
-    const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair), end);
-    const stop = stopBeside(stops, [ours.playhead, theirs.playhead], way);
+    const stop = alignedStop(pair, way);
     if (stop !== undefined) pair.stopApart(...stop);
     return true;
   };

@@ -39,6 +39,8 @@ export interface Pair {
   readonly crux?: PairCrux | undefined;
   /** Pauses each run at an instant of its own. Playing or a single step joins them again. */
   stopApart(first: Instant, second: Instant): void;
+  /** Whether two runs that differ only in a rule have told everything. */
+  isAtLastStop(): boolean;
   /** Shows only the first run again. */
   end(): void;
 }

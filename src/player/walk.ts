@@ -1,8 +1,9 @@
 import type { Instant } from '../kernel/ids';
 import type { PlayerState } from './contract';
 import { deedIn } from './lock-step';
-import { lockStep } from './pair';
+import { lockStep, lookAt } from './pair';
 import type { PlayerStore } from './player';
+import { origin } from './show-alone';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { hasEnded } from './transport';
 
@@ -63,7 +64,15 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
         player.setState({ haste });
       }
     },
-    back: () => (isAligned() ? player.getState().previousScene() : arrive(stopBefore(runs()))),
+    back: () => {
+      if (!isAligned()) return arrive(stopBefore(runs()));
+      const before = runs();
+      player.getState().previousScene();
+      // The slide before a counterexample is the answer that has opened it.
+      if (runs().some((state, i) => state !== before[i])) return;
+      lookAt(0);
+      player.getState().openDialog(origin.getState().dialog ?? null);
+    },
     end: () => {
       stop();
       player.setState({ haste: 1 });

@@ -2,6 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
+import { checkDialogs } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
 import { lockStep, type Pair } from '../../player/pair';
@@ -10,6 +11,7 @@ import { playerOf, stillClock } from '../../player/player-fixture';
 import { worldAtPlayhead } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
+import { walkOver } from '../../player/walk';
 import { RuleTitle } from '../lock-step/half';
 import { toldTallies } from '../lock-step/told-tallies';
 import { searched } from './search-fixture';
@@ -27,6 +29,7 @@ function compare(protocol: string, rule: string): Pair {
   const clock = stillClock();
   const player = playerOf(`---\nprotocol: ${protocol}\n---\n`, clock, plan.entry);
   installPlayer(player);
+  player.getState().openDialog(checkDialogs.rule);
   const play = playIn(player, { registry: { entries: [plan.entry], scenarios: [] }, clock }, t);
   play(...toPlay(plan, finding.what, finding.run, t));
   const { pair } = lockStep.getState();
@@ -80,4 +83,22 @@ it('the titles tell the quorums of the two runs', () => {
   // Without a browser, React reads the initial state of a store.
   for (const run of pair.runs) run.getInitialState = run.getState;
   expect(renderToStaticMarkup(<RuleTitle side={0} pair={pair} />)).toContain('phase 1 needs 2, phase 2 needs 1');
+});
+
+it('a comparison is over at its last stop, although run 1 waits', () => {
+  const pair = compare('raft', 'one-vote-a-term');
+  const atFirst = pair.isAtLastStop();
+  pressed(pair);
+  expect([atFirst, pair.isAtLastStop()]).toEqual([false, true]);
+});
+
+it('a clicker goes from the first sentence back to the checker', () => {
+  const [run] = compare('paxos', 'quorums-meet').runs;
+  const walk = walkOver(run, () => true);
+  const dialogs = [walk.on, walk.back, walk.back].map((press) => {
+    press();
+    return run.getState().dialog;
+  });
+  walk.end();
+  expect(dialogs).toEqual([null, null, checkDialogs.rule]);
 });

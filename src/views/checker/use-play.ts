@@ -62,7 +62,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     if (count > 0 && found.answer === undefined && company !== 'alone') {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
-        summary: rulesTitle(found, 'saves', t),
+        summary: t('check.run.saves'),
         notes: (whole) => twinNotes(found, whole, t),
       });
       const made = runOfScenario(twin, workshop, player.getState());

@@ -21,12 +21,9 @@ export const invariantText = ({ portrait }: ProtocolEntry, id: string): string =
 export const foundName = ({ entry, question }: Planned, what: string, t: Translate): string =>
   t(question?.goal ? reachedSentence(what) : `${invariantText(entry, what)}.name`);
 
-/** The title of a run without its rules, or the title or summary of the same acts with them. */
-export const rulesTitle = (
-  { entry, run: { setup } }: FoundRun,
-  side: 'with' | 'without' | 'saves',
-  t: Translate,
-): string => t(`check.run.${side}`, { count: setup.rulesOff.length, rules: rulesText(entry, setup.rulesOff, t) });
+/** The title of a run without its rules, or of the same acts with them. */
+export const rulesTitle = ({ entry, run: { setup } }: FoundRun, side: 'with' | 'without', t: Translate): string =>
+  t(`check.run.${side}`, { count: setup.rulesOff.length, rules: rulesText(entry, setup.rulesOff, t) });
 
 /** How a run can go wrong without its rule. The story of a run need not say that. */
 export const dangerText = (found: Run, t: Translate): string => ruleOffText(found, 'otherwise', t);

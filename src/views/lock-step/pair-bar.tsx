@@ -12,12 +12,14 @@ import { messageAct } from '../../player/message-act';
 import { isAboutBoth } from '../../player/opening';
 import { type Offer, otherSide, type Pair } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
+import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore, useRun } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
 import { outlines, PlayButtons, Sign } from '../story/time/time-buttons';
-import { useStoryMeasures } from '../story/use-story';
+import { useIsOver, useStoryMeasures } from '../story/use-story';
+import { useWayBack } from '../use-way-back';
 import { useDifferences, type Verdict } from './use-differences';
 
 type Acts = ReturnType<typeof useDifferences>['acts'][0];
@@ -107,8 +109,11 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
         ✕
       </button>
       {offer === null ? (
-        // The button would cover the rule, and a clicker does the same.
-        !pair.crux && <Again pair={pair} />
+        pair.crux ? (
+          <WayBack />
+        ) : (
+          <Again pair={pair} />
+        )
       ) : (
         <footer className="pair-bar pair-offer">
           <OfferText offer={offer} />
@@ -130,18 +135,37 @@ export function invitation(states: readonly PlayerState[]): Sentence | null {
   return isAlarmed && sound >= 0 ? { id: 'lock-step.playOn', values: { number: sound + 1 } } : null;
 }
 
-function Again({ pair: { runs } }: { readonly pair: Pair }): JSX.Element | null {
+function Again({ pair }: { readonly pair: Pair }): JSX.Element | null {
   const t = useWords();
+  const { runs, crux } = pair;
   // The second run is the last to move.
   const text = useRun(runs[1], () => {
-    const says = invitation(runs.map((run) => run.getState()));
+    const says = crux ? afterAlarm(pair) : invitation(runs.map((run) => run.getState()));
     return says && t(says);
   });
+  // Playing would also move a counterexample on, to pictures that no longer fit its alarm.
+  const go = runs[0].getState()[crux ? 'nextScene' : 'play'];
   return text === null ? null : (
-    <button type="button" className="pair-again button primary" data-testid="again" onClick={runs[0].getState().play}>
+    <button type="button" className="pair-again button primary" data-testid="again" onClick={go}>
       {text}
     </button>
   );
+}
+
+function afterAlarm({ runs: [first], isAtLastStop }: Pair): Sentence | null {
+  const isAlarmed = !first.getState().isPlaying && currentScene(first.getState())?.claim.tone === 'broken';
+  return isAlarmed && !isAtLastStop() ? { id: 'lock-step.stepOn', values: {} } : null;
+}
+
+/** A projector has no head with this link. */
+function WayBack(): JSX.Element | null {
+  const t = useWords();
+  const way = useWayBack();
+  return useIsOver() && way !== null ? (
+    <button type="button" className="pair-back button primary" onClick={way.go}>
+      {t(way.labelId)}
+    </button>
+  ) : null;
 }
 
 function VerdictText({ says, back }: Verdict): JSX.Element {

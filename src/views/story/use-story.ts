@@ -1,4 +1,5 @@
 import { createContext, use } from 'react';
+import type { PlayerState } from '../../player/contract';
 import { usePair } from '../../player/pair';
 import { currentScene, type ToldRun, toldRun } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
@@ -15,10 +16,12 @@ export const useToldRun = (): ToldRun => usePlayer(toldRun);
 /** The current scene: what the page says now. Null before anything has happened. */
 export const useScene = (): Scene | null => usePlayer(currentScene);
 
-/** Whether nothing follows. Of two runs, the other one may still continue. */
+/** Whether nothing follows. Of two runs, the other one may still continue. A counterexample waits at its alarm instead. */
 export function useIsOver(): boolean {
   const player = usePlayerStore();
-  const [first, second] = usePair((pair) => pair?.runs) ?? [player, player];
-  const isFirstOver = useRun(first, hasEnded);
-  return useRun(second, hasEnded) && isFirstOver;
+  const pair = usePair((found) => found);
+  const [first, second] = pair?.runs ?? [player, player];
+  const isOver = (state: PlayerState): boolean => hasEnded(state) || pair?.isAtLastStop() === true;
+  const isFirstOver = useRun(first, isOver);
+  return useRun(second, isOver) && isFirstOver;
 }

@@ -25,7 +25,8 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('run-1')).toContainText('One rule is off');
   await expect(page.getByTestId('run-2')).toContainText('blocked');
   await page.getByTestId('verdict').getByRole('button').click();
-  await expect(page.getByTestId('again')).toHaveText('See how run 2 goes on');
+  while (await page.getByTestId('again').isVisible()) await page.getByTestId('again').click();
+  await expect(page.getByTestId('run-2')).toContainText('The end.');
   await page.goBack();
   await expect(page.getByTestId('play-found')).toBeVisible();
   await expect(page).toHaveTitle(title);
