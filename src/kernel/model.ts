@@ -101,6 +101,8 @@ export interface Plan<P extends ProtocolTypes> {
   readonly fields?: Readonly<Record<string, unknown>>;
   /** The id of a goal. By default, the search looks for a broken invariant. */
   readonly goal?: string | null;
+  /** In the trial of a rule: a goal that this plan reaches without the rule, while the goal's own plan may miss it. */
+  readonly reaches?: string;
   requests?(setup: Setup<P>): readonly Asked<P>[];
   readonly bounds?: Partial<Bounds>;
   /** What happens first, if the whole story is too long for a search: acts, and moments to wait for. The bounds do not count it. */
@@ -110,7 +112,7 @@ export interface Plan<P extends ProtocolTypes> {
 }
 
 /** A situation about which the user can ask “Can this happen?”. */
-export interface Goal<P extends ProtocolTypes> extends Omit<Plan<P>, 'fields' | 'goal'> {
+export interface Goal<P extends ProtocolTypes> extends Omit<Plan<P>, 'fields' | 'goal' | 'reaches'> {
   readonly id: string;
   /** `broken` has the invariants that the run has broken so far. */
   isReached(world: World<P>, broken: readonly string[]): boolean;

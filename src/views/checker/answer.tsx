@@ -27,6 +27,9 @@ interface AnswerProps {
   readonly checker: Checker;
 }
 
+/** Most counterexamples are found with fewer. */
+const manyStates = 20_000;
+
 interface Asking {
   /** Asks another question about the same cluster. */
   ask(goal: string): void;
@@ -69,6 +72,7 @@ export function Answer({ plan, checker, ask, children }: PropsWithChildren<Answe
     const about = (text: ReactNode, button: string): JSX.Element => (
       <>
         <p>{text}</p>
+        {(progress?.states ?? 0) > manyStates && <Doubt plan={plan}>{children}</Doubt>}
         {button === 'again' && <Gaps plan={plan} />}
         {toggle(button)}
       </>
@@ -114,11 +118,7 @@ function Unchecked({
         {why.map((sentence) => t(sentence)).join(' ')}
       </p>
       {finding.type === 'never' && <p>{argumentText(plan, t)}</p>}
-      {doubtSentences(plan.setup?.rulesOff ?? [], plan.isRule).map((each) => (
-        <p key={each.id}>
-          {t(each)} {children}
-        </p>
-      ))}
+      <Doubt plan={plan}>{children}</Doubt>
       {goal !== 'blocked' && plan.model.goals.some(({ id }) => id === 'blocked') && (
         <p>
           {t('check.never.blocking')} <Link id={askSentence('blocked').id} act={() => ask('blocked')} />
@@ -132,6 +132,17 @@ function Unchecked({
       <Gaps plan={plan} exceeded={finding.exceeded} />
     </>
   );
+}
+
+/** Until a search finds something, a rule that is off looks useless. The children lead to its own counterexample. */
+function Doubt({ plan: { entry, setup, isRule }, children }: PropsWithChildren<Pick<AnswerProps, 'plan'>>): ReactNode {
+  const t = useWords();
+  const danger = setup === null ? '' : dangerText({ entry, run: { setup } }, t);
+  return doubtSentences(setup?.rulesOff ?? [], isRule).map((each) => (
+    <p key={each.id}>
+      {t(each)} <strong>{danger !== '' && t('check.danger', { danger })}</strong> {children}
+    </p>
+  ));
 }
 
 function Properties({ plan: { entry } }: { readonly plan: Planned }): JSX.Element {

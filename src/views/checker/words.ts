@@ -9,7 +9,7 @@ import type { FoundRun } from './found-run';
 import type { Planned, Subject } from './plan';
 import type { Row } from './written-run';
 
-type Run = Pick<FoundRun, 'entry' | 'run'>;
+type Run = Pick<FoundRun, 'entry'> & { readonly run: Pick<FoundRun['run'], 'setup'> };
 
 export const protocolName = ({ portrait, protocol }: ProtocolEntry): string =>
   `${portrait.catalogue}.name.${protocol.id}`;

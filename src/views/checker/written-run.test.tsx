@@ -355,3 +355,13 @@ it('names the two majorities of one term', () =>
   expect(reasonsOf(rowsOf('raft', 'one-vote-a-term'))).toContain(
     'S1 counted the votes of S1, S3. S3 counted those of S1, S3.',
   ));
+
+const reaching = models.flatMap(({ protocol, trials }) =>
+  Object.entries(trials).flatMap(([rule, trial]) =>
+    'reaches' in trial ? [{ id: protocol.id, rule, goal: trial.reaches }] : [],
+  ),
+);
+
+it.each(reaching)('$id without $rule reaches $goal, in the cluster of that rule', ({ id, rule, goal }) =>
+  expect(searched(id, rule, { goal })[1].type).toBe('found'),
+);

@@ -112,7 +112,11 @@ export const commitModel: Model<PaxosCommit> = {
   small: { participants: 2 },
   trials: {
     'vote-on-disk': { bounds: { ...returns, growth: { ballots: 0, questions: 0 } } },
-    'needs-all-prepared': { fields: { participants: 3 }, bounds: { growth: { ballots: 0, questions: 0 } } },
+    'needs-all-prepared': {
+      reaches: 'two-outcomes',
+      fields: { participants: 3 },
+      bounds: { growth: { ballots: 0, questions: 0 } },
+    },
     'free-is-aborted': {},
     'takes-newest-value': {},
     'reports-accepted': {},

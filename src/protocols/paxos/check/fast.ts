@@ -64,7 +64,12 @@ export const fastModel: Model<FastPaxos> = {
     'one-value-a-ballot': { fields: classic(3), bounds: { detours: 2, growth: { ballots: 2 } } },
     'one-vote-a-ballot': { isSettled: true },
     // With three acceptors, a fast quorum has all of them. Then no report can differ from a chosen value.
-    'takes-possible-value': { fields: { acceptors: 4 }, isSettled: true, bounds: { detours: 2 } },
+    'takes-possible-value': {
+      reaches: 'two-values',
+      fields: { acceptors: 4 },
+      isSettled: true,
+      bounds: { detours: 2 },
+    },
     'fast-quorums-meet': { fields: { acceptors: 3, quorums: 'small' }, isSettled: true },
   },
 };

@@ -54,6 +54,7 @@ export const trials: Model<ZooKeeper>['trials'] = {
   'epoch-promise': { bounds: { cuts: 1 } },
   // S2 crashes while it writes its promise.
   'accepted-epoch-on-disk': {
+    reaches: 'two-leaders-one-epoch',
     opening: [crash(1), receives(2, 'LEADERINFO'), crash(2)],
     bounds: { ...returns, restarts: 2 },
   },
@@ -68,6 +69,7 @@ export const trials: Model<ZooKeeper>['trials'] = {
   'truncate-divergent': { ...without(1), fields: logs('1.1 1.2', '1.1', '1.1'), bounds: { restarts: 1 } },
   // TRUNC cannot empty a log, so with empty logs the search would find that bug too.
   'log-before-ack': {
+    reaches: 'lost-write',
     fields: logs('1.1', '1.1', '1.1'),
     opening: [crash(1), 'settled', writeAt(3)],
     bounds: { ...returns, restarts: 2 },
