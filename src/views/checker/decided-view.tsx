@@ -3,6 +3,7 @@ import type { Decided } from '../../checker/decided';
 import { usualRun } from '../../checker/question';
 import { useWords } from '../../i18n/use-words';
 import { type StepIndex, stepIndex } from '../../kernel/ids';
+import { repeat } from '../../kernel/run';
 import { at } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import { sharedSteps } from '../../player/branches';
@@ -18,6 +19,7 @@ import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
 import { assumptionsOf, type Decision, onlySentence, said, useDeciding, useDecision } from './decision';
 import { type Checker, longPatience } from './job';
+import { lossNotes } from './missing-rule';
 import { reachOf, type Subject, subjectOf } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
@@ -81,7 +83,12 @@ function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
         <h2>
           {t(state === 'noModel' || state === 'running' ? `check.${state}` : `check.decided.${state}`, { count, name })}
         </h2>
-        <p>{t(state === 'noModel' ? 'check.noModel.why' : `check.decided.${state}.why`, longPatience)}</p>
+        <p>
+          {t(state === 'noModel' ? 'check.noModel.why' : `check.decided.${state}.why`, {
+            ...longPatience,
+            most: subject && mostProcesses(subject),
+          })}
+        </p>
         {state !== 'running' && subject?.model.stake && (
           <p className="checker-example">
             <button type="button" className="checker-primary" onClick={() => openExample(trace.setup.protocol)}>
@@ -135,7 +142,8 @@ function Otherwise({ entry, other, shared = -1, checker }: OtherwiseProps): Reac
   const open = (): void => {
     // A split has an alarm that tells its end.
     if (shared < 0) return play({ entry, run, goal: {} }, t(id), 'alone');
-    play({ entry, run, goal: {}, answer: t(said('otherEnd', { outcome })) }, t(id));
+    const notes = lossNotes(entry, repeat(entry.protocol, run), t).filter(({ step }) => step > shared);
+    play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome })) }, t(id));
     stopWithNote(player, stepIndex(shared), t(said('parting')));
   };
   return <Link id={id} act={open} />;
@@ -164,9 +172,11 @@ function obstacleIn(
   if (subject === null) return 'noModel';
   if (!canBeDecided(trace)) return trace.setup.rulesOff.length > 0 ? 'unsafe' : 'broken';
   if (!subject.model.stake?.(trace)) return 'open';
-  // These searches begin late in a run, so they can afford one more process.
-  return trace.setup.processes.length > reachOf(subject) + 1 ? 'tooMany' : null;
+  return trace.setup.processes.length > mostProcesses(subject) ? 'tooMany' : null;
 }
+
+/** These searches begin late in a run, so they can afford one more process. */
+const mostProcesses = (subject: Subject): number => reachOf(subject) + 1;
 
 interface MomentProps {
   readonly decision: Decision;
@@ -186,6 +196,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const goThere = (): void => {
     player.getState().openDialog(null);
     const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
+    // A speaker goes back from there, to show the difference.
+    if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
     stopWithNote(player, step, told.map((each) => t(each)).join(' '));
   };
   return (

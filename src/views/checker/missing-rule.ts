@@ -1,5 +1,6 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
+import type { ProtocolEntry } from '../../kernel/entry';
 import { type Instant, instant, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
@@ -43,9 +44,10 @@ export function cruxOf(subject: Subject, run: FoundRun['run'], t: Translate): Cr
   // A note would replace the alarm of its step.
   const end = harmIn(scenes, run);
   const missed = missedIn(subject, trace, t);
+  const [crash] = missed.slice(-1).map((each) => crashAfter(each, trace));
   const notes = [
     ...missed.map(({ step, says }) => ({ step, text: `${t(says)} ${t('check.missing')}` })),
-    ...missed.slice(-1).flatMap((each) => lossAfter(each, subject, trace, t)),
+    ...lossNotes(subject.entry, trace, t).filter(({ step }) => step === crash?.step),
   ].filter(({ step }) => step < end);
   const noted = missed.find(({ step }) => step < end);
   if (noted !== undefined) return { step: noted.step, cause: noted.step, process: noted.process, notes };
@@ -65,12 +67,13 @@ function toldIn({ entry, model }: Subject, trace: AnyTrace): Crux | null {
   return { step: scene.step, cause: cause.step, process: cause.process, notes: [] };
 }
 
-/** The story tells what a crash means for the others. After a missing rule about the disk, it matters more what the crash loses. */
-function lossAfter(missed: Missed, { entry }: Subject, trace: AnyTrace, t: Translate): readonly StepNote[] {
-  const crash = crashAfter(missed, trace);
-  const [says, because] = crash ? [actSentence(entry, trace, crash), lostWrite(trace, crash)] : [];
-  return crash && says && because ? [{ step: crash.step, text: `${t(says)} ${t(because)}` }] : [];
-}
+/** A note for each crash that loses a write. The story tells what a crash means for the others, and not what it loses. */
+export const lossNotes = (entry: ProtocolEntry, trace: AnyTrace, t: Translate): readonly StepNote[] =>
+  toArray(trace.interventions).flatMap((done) => {
+    const because = lostWrite(trace, done);
+    const says = because && actSentence(entry, trace, done);
+    return says && because ? [{ step: done.step, text: `${t(says)} ${t(because)}` }] : [];
+  });
 
 /** The first alarm, or else the end of what the checker has found. */
 const harmIn = (scenes: readonly Scene[], { steps }: FoundRun['run']) =>
