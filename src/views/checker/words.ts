@@ -62,9 +62,9 @@ export function cardsText(entry: ProtocolEntry, rows: readonly Row[], t: Transla
   return [t('check.cards'), ...own.map((id) => ownCheckText(entry, id, t))].join(' ');
 }
 
-/** What a protocol adds to a text of the checker, if anything. */
-export const ownCheckText = ({ portrait }: ProtocolEntry, id: string, t: Translate): string =>
-  ownText(`${portrait.catalogue}.check.${id}`, t);
+/** What a protocol or its family adds to a text of the checker, if anything. */
+export const ownCheckText = ({ portrait, protocol }: ProtocolEntry, id: string, t: Translate): string =>
+  ownText(`${portrait.catalogue}.check.${protocol.id}.${id}`, t) || ownText(`${portrait.catalogue}.check.${id}`, t);
 
 /** A text that a protocol need not have. */
 export const ownText = (id: string, t: Translate, values: Facts = {}): string =>

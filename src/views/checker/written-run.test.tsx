@@ -365,3 +365,12 @@ const reaching = models.flatMap(({ protocol, trials }) =>
 it.each(reaching)('$id without $rule reaches $goal, in the cluster of that rule', ({ id, rule, goal }) =>
   expect(searched(id, rule, { goal })[1].type).toBe('found'),
 );
+
+it.each([
+  ['two-phase-commit', /never decides alone/],
+  ['three-phase-commit', /^$/],
+])('%s says why it has one outcome only if that is true', (protocol, text) =>
+  expect(argumentText(searched(protocol, null, { goal: 'two-outcomes', sizes: { participants: 1 } })[0], t)).toMatch(
+    text,
+  ),
+);

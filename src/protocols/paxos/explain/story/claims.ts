@@ -116,7 +116,9 @@ export const opening = ({ setup }: PaxosPast): Claim =>
   });
 
 const rolesIn = ({ processes }: PaxosPast['setup']) =>
-  say(processes[0]?.kind === 'server' ? 'term.servers' : 'term.roles');
+  say(processes[0]?.kind === 'server' ? 'term.servers' : 'term.roles', {
+    hasLearner: processes.some(({ kind }) => kind === 'learner'),
+  });
 
 /** A paused proposer is one that waits, which ends a duel. With a main proposer, the others give their values to it. */
 function tellAct(past: PaxosPast, act: Claim): Claim {

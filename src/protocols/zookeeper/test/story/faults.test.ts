@@ -156,7 +156,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const front = ['---', 'servers: 5', 'seed: 2', 'rules: {commit-before-apply: off}', '---', 'run settled'];
     const slow = ['S3', 'S4', 'S5'].map((name) => `slow disk ${name} 10x`);
     const said = toldIn(...front, ...slow, 'S1 create /a "1"', 'run 12ms', 'S2 get /a');
-    expect(said.at(-1)).toBe('Rule off: A follower applies a write only once its leader has committed it.');
+    expect(said.at(-1)).toBe('Missing: “A follower applies a write only once its leader has committed it.”');
   });
 
   it.each([

@@ -19,7 +19,7 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
 
   it.each([
     ['on', 'No client was told that it was done.'],
-    ['off', 'Rule off: '],
+    ['off', 'Missing: '],
   ])('gives a new reason once a write is dropped (commit-before-apply is %s)', (rule, reason) => {
     const cut = ['run settled', 'S3 create /a', 'run settled', 'isolate S3', 'S3 create /b', 'run 20s'];
     const said = toldIn(...three(`rules: {commit-before-apply: ${rule}}`), ...cut, 'heal', 'run settled');
