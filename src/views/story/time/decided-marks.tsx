@@ -45,6 +45,10 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
   const isUnderText = (at: number): boolean => spans.some(([start, end]) => at > start && at < end);
   // The larger texts of a projector would touch the names of the periods.
   const y = Math.min(top + size, layout.firstLane - 1.65 * size);
+  // Then they stand above the time line, on a tab of its colour.
+  const edges = spans.filter((_, i) => texts[i]).flat();
+  const left = Math.min(...edges) - gap;
+  const tab = { x: left, y: y - size, width: Math.max(...edges) + gap - left, height: top - y + size };
   // A line leaves out the lanes and the names of the periods, so that it crosses no text.
   const gaps = telling.lanes.map((_, i) => `${short(laneTop(layout, i) + bar + 3)}v${short((pitch - bar) / 2 + 3)}`);
   const line = (at: number): string =>
@@ -53,6 +57,7 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
       .join('');
   return (
     <g fontSize={size} data-testid="decided-marks">
+      {y < top + size && <rect {...tab} fill="var(--ground)" />}
       <path stroke="var(--ink)" strokeWidth={2.4} d={line(x)} />
       {reached === 2 && <path stroke="var(--ink)" strokeWidth={1.2} d={line(knownX)} />}
       {spans.map(
