@@ -103,7 +103,7 @@ function obedienceIn({ entry, run, crux }: FoundRun, [trace, twin]: Two<AnyTrace
     // Both runs lose the write, so only the answer tells them apart.
     const answered = receiversOf(twin, obeyed, crash.step);
     const to = receiversOf(trace, crux, lost.step).find((each) => !answered.includes(each));
-    return to === undefined ? [] : note(t('check.act.unanswered', { to: nameIn(twin, to) }));
+    return note(to === undefined ? t('check.act.lostWrite') : t('check.act.unanswered', { to: nameIn(twin, to) }));
   };
   const [name, rule] = [nameIn(twin, obeyed.process), rulesText(entry, run.setup.rulesOff, t)];
   const does = ruleOffText({ entry, run }, 'obeyed', t, { name }) || t('check.obeys', { name });

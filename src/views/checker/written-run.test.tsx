@@ -136,6 +136,8 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['zookeeper', 'vote-last-logged', 'S2 votes with its last applied write'],
     ['zookeeper', 'committed-log-complete', 'S2 leaves the writes of this DIFF out'],
     ['paxos', 'one-value-a-ballot', "the last acceptors get x' in the same ballot"],
+    ['fast-paxos', 'one-value-a-ballot', 'an earlier ballot has sent two values'],
+    ['multi-paxos', 'finishes-votes', 'ignores a value that was reported'],
     ['multi-paxos', 'keeps-promise', 'S3 accepts ballot 1, but has promised 2'],
     ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
     ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
@@ -182,7 +184,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     const rows = rowsOf('zookeeper', 'forget-unsaved-snap');
     const onDisk = rows.slice(-4).map(({ places: [first] }) => first?.cells.filter(({ where }) => where === 'disk'));
     expect(onDisk.map((cells) => cells?.map(({ label }) => label).join())).toEqual(Array(4).fill('2.1'));
-    expect(textsOf(rows).filter((text) => text.includes('already has the log'))).toHaveLength(1);
+    expect(textsOf(rows).filter((text) => text.includes('reports the same last'))).toHaveLength(1);
   });
 });
 
@@ -318,6 +320,8 @@ const reasonsOf = (rows: readonly Row[]): string => rows.map(({ because }) => be
 it.each([
   ['two-phase-commit', 'decision-before-ack', /the transfer is complete/],
   ['three-phase-commit', 'commit-needs-all-yes', /takes silence for a crash/],
+  ['three-phase-commit', 'precommit-before-commit', /no crash can change/],
+  ['paxos-commit', 'needs-all-prepared', /Each Yes is on/],
   ['three-phase-commit', 'recovered-asks', /will ask|has to ask/],
 ])('%s without %s gives no reason that needs this rule', (protocol, rule, reason) =>
   expect(reasonsOf(rowsOf(protocol, rule))).not.toMatch(reason),

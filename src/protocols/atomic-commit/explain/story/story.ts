@@ -37,19 +37,23 @@ function claims(past: CommitPast): readonly Claim[] {
     ...blockedClaims(past),
     ...(damage === null ? newest : newest.map((each) => ({ ...each, because: damage, tone: 'broken' as const }))),
   ];
-  return past.setup.rulesOff.includes(allYes) ? found.map(withoutAllYes) : found;
+  return found.map((claim) => onItsBasis(claim, past.setup.rulesOff));
 }
 
-const allYes = 'commit-needs-all-yes';
-/** These reasons say that everybody has said Yes. Without the rule, a majority is enough. */
-const relyOnAllYes: ReadonlySet<string> = new Set(
-  [
+/** For each rule, the reasons that only it makes true. */
+const bases: Readonly<Record<string, readonly string[]>> = {
+  // They say that everybody has said Yes. Without the rule, a majority is enough.
+  'commit-needs-all-yes': [
     ...['precommits.skeen', 'precommitted.skeen.because', 'dies.telling.book', 'dies.telling.skeen'],
     ...['leads.commit.because', 'last.precommitted', 'returns.precommitted.because'],
-  ].map((id) => say(`claim.${id}`).id),
-);
-const withoutAllYes = (claim: Claim): Claim =>
-  relyOnAllYes.has(claim.because?.id ?? '') ? { ...claim, because: say(`claim.off.${allYes}`) } : claim;
+  ],
+  'precommit-before-commit': ['commit.because'],
+};
+
+function onItsBasis(claim: Claim, rulesOff: readonly string[]): Claim {
+  const rule = rulesOff.find((each) => bases[each]?.some((id) => say(`claim.${id}`).id === claim.because?.id));
+  return rule === undefined ? claim : { ...claim, because: say(`claim.off.${rule}`) };
+}
 
 /** Nobody has asked for anything yet: a client transfers money. */
 function sequel(past: CommitPast): readonly string[] {

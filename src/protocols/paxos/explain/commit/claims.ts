@@ -114,7 +114,11 @@ function fixed(past: CommitPast, process: ProcessId): Claim {
   const aborted = participants.filter((_, i) => chosen[i] === 'aborted');
   const size = { need: needed(quorums, acceptors, 'accept'), of: acceptors.length, quorums: quorums.type };
   const values = { ...size, ...listOf(past, aborted) };
-  return claimOf(`fixed.${decision}`, process, values, { about: about(...by) });
+  const isDespiteNo = decision === 'commit' && chosen.some((vote) => vote !== 'prepared');
+  return claimOf(`fixed.${decision}`, process, values, {
+    about: about(...by),
+    ...(isDespiteNo && { because: say('because.ruleOff', { rule: 'needs-all-prepared' }) }),
+  });
 }
 
 /** A new leader, or the coordinator after a time-out or a restart. */

@@ -116,6 +116,10 @@ function prepares(past: FastPast, reached: Milestone, values: Facts): Claim {
 
 const choosing = ['value-is-free', 'takes-possible-value', 'takes-newest-value', 'votes-are-promises'];
 
+/** Without the rule, a ballot also sends its value with a prime. */
+const heardTorn = (past: FastPast, values: Facts) =>
+  String(values.value).endsWith("'") ? tornIn(past, values) && say('because.heardTorn', values) : null;
+
 /** A proposer, or an acceptor that repairs a collision alone, has picked a value. */
 function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | null {
   const { process, step, facts } = reached;
@@ -131,7 +135,7 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   const isOwn = (kind === 'possible' || kind === 'onlyValue') && !known.includes(`${facts.value}: ${have}`);
   const because = isOwn
     ? say('because.ignoresHeard', { ...values, heard: heardIn(known) })
-    : ((kind === 'proposes' ? tornIn(past, values) : null) ??
+    : ((kind === 'proposes' ? tornIn(past, values) : heardTorn(past, values)) ??
       say(`because.${kind}`, { ...values, have, votes: known, kind: wasClassic ? 'classic' : 'fast' }));
   if (found?.type === 'because' && found.rule === 'votes-are-promises') {
     // The others do the same at about the same time.

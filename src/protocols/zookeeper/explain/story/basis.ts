@@ -19,6 +19,7 @@ const bases: Readonly<Record<string, readonly Switch[]>> = {
   'because.sync.hasAll': ['forget-unsaved-snap', 'forget-unsaved-trunc'],
   'because.sync.dropped': ['commit-before-apply'],
   // Without this rule, the zxid that a server reports is older than the end of its log.
+  'because.vote': ['vote-last-logged'],
   'because.sync.snapshot': ['vote-last-logged'],
 };
 const byId = new Map(Object.entries(bases).map(([id, rules]) => [say(id).id, rules]));
