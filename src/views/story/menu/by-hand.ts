@@ -6,6 +6,7 @@ export { KeyList, MarksKey } from '../talk/marks-key';
 export { Summary } from '../talk/summary';
 export { DecidedMarks } from '../time/decided-marks';
 export { LaneWords } from '../time/lane-words';
+export { NewBars } from '../time/new-bars';
 export { ChapterList } from './chapter-list';
 export { SkyHand } from './sky-hand';
 export { VerbBar } from './verb-bar';

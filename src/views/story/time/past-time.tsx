@@ -94,7 +94,7 @@ export const HatchPatterns = (): JSX.Element => (
 );
 
 /** A red cross where a process died, and dots while it is down. */
-function Deaths({ bars, layout }: { readonly bars: readonly Bar[]; readonly layout: TimeLayout }): JSX.Element {
+export function Deaths({ bars, layout }: { readonly bars: readonly Bar[]; readonly layout: TimeLayout }): JSX.Element {
   const size = layout.bar * 0.33;
   let [crosses, dots] = ['', ''];
   for (const [i, { fill, lane, from, to }] of bars.entries()) {
@@ -102,8 +102,9 @@ function Deaths({ bars, layout }: { readonly bars: readonly Bar[]; readonly layo
     const y = laneTop(layout, lane) + layout.bar / 2;
     const hasDied = bars[i - 1]?.lane === lane;
     const start = hasDied ? from + size * 4 : from;
-    if (hasDied && to - from > size * 2)
-      crosses += `M${short(from + size)} ${short(y - size)}l${short(2 * size)} ${short(2 * size)}m0 ${short(-2 * size)}l${short(-2 * size)} ${short(2 * size)}`;
+    // A short gap needs its cross too, or the run would seem to have no crash.
+    if (hasDied)
+      crosses += `M${short(Math.min(from + size, (from + to) / 2 - size))} ${short(y - size)}l${short(2 * size)} ${short(2 * size)}m0 ${short(-2 * size)}l${short(-2 * size)} ${short(2 * size)}`;
     // Only the visible part, because in a long run a browser draws dots very slowly.
     const [first, last] = [Math.max(start, layout.left), Math.min(to - 2, layout.right)];
     if (last > first) dots += `M${short(first)} ${short(y)}H${short(last)}`;

@@ -6,6 +6,7 @@ import { instantOf } from '../../../player/timeline';
 import type { ToldRun } from '../../../player/told-run';
 import { usePlayer } from '../../../player/use-player';
 import type { Flight } from '../../../story/telling';
+import { lateExtra } from '../talk/late-extra';
 import { textWidth } from '../text-width';
 import { useScene } from '../use-story';
 import { arrowPaths, arrowsOn, clearFlights, headOf, lineOf } from './arrows';
@@ -16,6 +17,8 @@ import { laneTop } from './time-layout';
 import { positionOf } from './time-scale';
 import { TimeSlider } from './time-slider';
 import { usePlayhead } from './use-playhead';
+
+const NewBars = lateExtra((parts) => parts.NewBars);
 
 interface PresentProps extends LanesProps {
   readonly chapters: ToldRun['chapters'];
@@ -59,6 +62,7 @@ export function PresentTime({ hold, chapters, hint, children, ...lanes }: Presen
         width={width - right}
         height={bottom - layout.firstLane + 2}
       />
+      <NewBars {...lanes} />
       <g className="time-moves" transform={moveTo(now)}>
         <path
           className="time-playhead"
