@@ -15,7 +15,7 @@ import { installPlayer } from '../../player/player';
 import { playerOf } from '../../player/player-fixture';
 import { actClaims } from '../../protocols/shared/act-claims';
 import { tell } from '../../story/telling';
-import { describeDisk } from '../story/stage/describe-card';
+import { describeDisk, describeStatus } from '../story/stage/describe-card';
 import { decidedRows } from './decided-rows';
 import { scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
@@ -378,3 +378,9 @@ it.each([
     text,
   ),
 );
+
+it('shows the value that an acceptor is still saving', () => {
+  const { entry, on } = compared('paxos', 'quorums-meet');
+  const places = tell(on.trace, entry.story).lanes.flatMap(({ spans }) => toArray(spans).map(({ place }) => place));
+  expect(places.map((place) => describeStatus(place, t))).toContain('saves 1: x');
+});

@@ -76,7 +76,10 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const newest = context?.stable.promised ?? 0;
   // The disk is still writing this promise, but the acceptor already refuses older ballots. Few cards have room for the stance.
   const isSaving = newest > promised;
-  const stance = isSaving ? [say('stance.promises', { ballot: newest })] : [];
+  const vote = context?.stable.accepted;
+  // A crash would lose this vote.
+  const unsaved = vote && vote.ballot !== accepted?.ballot ? [say('stance.saves'), proposalToken(vote)] : [];
+  const stance = isSaving ? [say('stance.promises', { ballot: newest })] : unsaved;
   const promise = isSaving ? say('kept.promising', { ballot: promised, newest }) : keptPromise(promised);
   const kept = isAcceptor ? [promise, ...(isSaving ? [] : nothing)] : null;
   const cell = (vote: Proposal): Cell => ({
