@@ -71,7 +71,7 @@ export function beginLockStep(second: PlayerStore, clock: Clock, crux?: PairCrux
     const done = deedIn(state, before);
     if (done !== null) offer({ to: otherSide(side), ...done });
   };
-  const stops = [first.subscribe(follow(0)), second.subscribe(follow(1))];
+  const stops = [first.subscribe(follow(0)), second.subscribe(follow(1)), second.subscribe(meetAlarm)];
   release = () => {
     for (const stop of stops) stop();
     first.getState().pause();
@@ -88,6 +88,14 @@ export function beginLockStep(second: PlayerStore, clock: Clock, crux?: PairCrux
   lockStep.setState({
     pair: { runs, side: 0, offer: null, isMirrored: false, crux, stopApart, isAtLastStop, end: endLockStep },
   });
+}
+
+/** Playing pauses at the alarm of the first run. Then the second one, which moves last, goes on to its answer. */
+function meetAlarm({ isPlaying }: Player, before: Player): void {
+  const { pair } = lockStep.getState();
+  if (pair === null || isPlaying || !before.isPlaying) return;
+  const harm = momentsIn(pair).at(-1);
+  if (harm?.at[0] === pair.runs[0].getState().playhead) pair.stopApart(...harm.at);
 }
 
 /** The key moments of a pair. After an act of the user, they might no longer happen. */

@@ -24,10 +24,9 @@ afterAll(vi.unstubAllGlobals);
 afterEach(endLockStep);
 
 /** Opens the counterexample of a rule next to the same acts with the rule. */
-function compare(protocol: string, rule: string): Pair {
+function compare(protocol: string, rule: string, clock = stillClock()): Pair {
   const [plan, finding] = searched(protocol, rule);
   assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
-  const clock = stillClock();
   const player = playerOf(`---\nprotocol: ${protocol}\n---\n`, clock, plan.entry);
   installPlayer(player);
   player.getState().openDialog(checkDialogs.rule);
@@ -110,3 +109,24 @@ it('a phone names both leaders at the alarm, because it has no cards', () =>
       .at(-1)
       ?.map((run) => leadersText(run, t)),
   ).toEqual(['Leaders now: S1, S3', null]));
+
+it('playing ends with the verdict of run 2 next to the alarm, and does not give it earlier', () => {
+  const clock = stillClock();
+  const [first, second] = compare('raft', 'one-vote-a-term', clock).runs;
+  const told: string[] = [];
+  first.getState().play();
+  for (let ms = 0; first.getState().isPlaying; ms += 100) {
+    clock.frame(ms);
+    if (claimIn(second.getState()).includes('this is safe')) told.push(claimIn(first.getState()));
+  }
+  expect(told).toEqual(['S1 and S3 were both elected in term 1.']);
+});
+
+it('a comparison begins before the missing rule, and its alarm names the cause', () => {
+  const pair = compare('two-phase-commit', 'decision-before-sent');
+  expect(pair.runs[0].getState().playhead).toBeLessThan(pair.crux?.moments[0]?.at[0] ?? 0);
+  const alarm = pressed(pair)
+    .map(([run]) => currentScene(run)?.claim)
+    .find((claim) => claim?.tone === 'broken');
+  expect(t(alarm?.because ?? '')).toMatch(/^C has no record/);
+});

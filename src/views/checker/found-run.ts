@@ -34,7 +34,7 @@ export interface FoundRun {
   readonly goal: Pick<Goal<ProtocolTypes>, 'expectations'> | null;
   /** What the user asked for, if no property is broken. No alarm of the story would point at it. */
   readonly answer?: string;
-  /** What the story does not tell on the way to that answer. */
+  /** What neither the story nor the crux tells. */
   readonly notes?: readonly StepNote[];
   /** Where the run needed the rule that is off. Null if no process would have acted differently with it. */
   readonly crux?: Crux | null;
@@ -43,14 +43,15 @@ export interface FoundRun {
 export const foundId = 'found';
 
 export function scenarioOf(
-  { entry, run, goal, answer, crux, notes: earlier = [] }: FoundRun,
+  { entry, run, goal, answer, crux, notes: more = [] }: FoundRun,
   title: string,
   summary = '',
 ): ScenarioSource {
   const last = run.acts.at(-1);
   // The story says more about the answer to a request than a note could.
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
-  const notes = answer === undefined || isTold ? crux?.notes : [...earlier, { step: run.steps - 1, text: answer }];
+  const ending = answer === undefined || isTold ? [] : [{ step: run.steps - 1, text: answer }];
+  const notes = [...(crux?.notes ?? []), ...more, ...ending];
   const cut = cutPlain({ file: 'found', text: foundText(entry, run, title, goal, notes) });
   assert(cut.ok, 'the page can read the scenario of a finding');
   return { id: foundId, parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };

@@ -85,7 +85,11 @@ export function twinNotes(found: FoundRun, twin: AnyTrace, t: Translate): readon
   const notes = obedienceIn(found, [trace, twin], t);
   const text = ruleOffText(found, 'saves', t);
   if (text === '' || twin.violations.length > 0) return notes;
-  const { step } = placeAt(twin, harmOf(found, [trace, twin])[1]);
+  const [, safe] = harmOf(found, [trace, twin]);
+  // While both runs play, an earlier step would give the verdict before the harm. And a note must not replace a sentence.
+  const told = new Set(toArray(tell(twin, found.entry.story).scenes).map(({ step }) => step));
+  const step =
+    toArray(twin.steps).find(({ at, index }) => at >= safe && !told.has(index))?.index ?? placeAt(twin, safe).step;
   return [...notes.filter((note) => note.step < step), { step, text: t('check.saves', { text }) }];
 }
 

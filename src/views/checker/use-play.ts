@@ -3,7 +3,7 @@ import { useWords } from '../../i18n/use-words';
 import { type Instant, instant, stepIndex } from '../../kernel/ids';
 import { repeat } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
-import { startOfStory } from '../../player/beginning';
+import { lastBootOf, startOfStory } from '../../player/beginning';
 import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
@@ -85,6 +85,8 @@ const longBeginning = 8;
 
 function startBefore(crux: FoundRun['crux'], state: PlayerState): Instant {
   const before = toArray(toldRun(state).telling.scenes).filter(({ step }) => crux && step < crux.step);
-  const skipped = before.length > longBeginning ? before.at(-leadIn)?.at : 0;
-  return instant(Math.max(startOfStory(state), skipped ?? 0));
+  const [usual, lead] = [startOfStory(state), before.at(-leadIn)?.at ?? 0];
+  if (!crux) return usual;
+  // A story opens before its first fault, but the rule can be missing earlier.
+  return instant(Math.max(lastBootOf(state), before.length > longBeginning ? lead : Math.min(usual, lead)));
 }

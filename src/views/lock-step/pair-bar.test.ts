@@ -189,6 +189,9 @@ describe('a run with an alarm next to one without', () => {
     expect(shown.map((instants) => nextMoment(instants, moments)?.kind)).toEqual(['rule', 'crash', 'harm', 'rule']);
   });
 
+  it('does not call the harm the next moment while run 1 waits there', () =>
+    expect(nextMoment(both(moments.at(-1)?.at[0] ?? 0, 99), moments)?.kind).toBe('rule'));
+
   it('leads on from between two moments', () => expect(nextMoment(both(8, 8), moments)?.kind).toBe('harm'));
 
   it('says that the run with the rule is behind, unless there is more to say', () =>

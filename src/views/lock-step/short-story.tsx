@@ -4,6 +4,9 @@ import { useWords } from '../../i18n/use-words';
 import type { ProcessId } from '../../kernel/ids';
 import { nameIn, processOf } from '../../kernel/world';
 import type { PlayerState } from '../../player/contract';
+import { headingIn } from '../../player/heading';
+import { momentsIn } from '../../player/lock-step';
+import { usePair } from '../../player/pair';
 import { currentTrace, worldAtPlayhead } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { usePlayer } from '../../player/use-player';
@@ -11,7 +14,7 @@ import type { Measures } from '../story/measures';
 import { describeDisk } from '../story/stage/describe-card';
 import { ProtocolName } from '../story/talk/protocol-name';
 import { type SharedTime, StoryTime } from '../story/time/story-time';
-import { MeasuresContext, useScene } from '../story/use-story';
+import { MeasuresContext, useIsOver, useScene } from '../story/use-story';
 import './short-story.css';
 
 interface ShortStoryProps {
@@ -30,6 +33,9 @@ export function ShortStory({ page, height, time, watched, children }: ShortStory
   const scene = useScene();
   const count = usePlayer((state) => currentTrace(state).setup.processes.length);
   const claim = scene?.claim;
+  const summary = usePlayer((state) => headingIn(state.scenario, state.language).summary);
+  const isAboutRule = usePair((pair) => pair !== null && momentsIn(pair).length > 0);
+  const isSummed = useIsOver() && isAboutRule && claim?.tone === 'plain' && summary !== '';
   const measures = useMemo(() => timeOf(page, height, count), [page, height, count]);
   return (
     <div className="short">
@@ -43,7 +49,7 @@ export function ShortStory({ page, height, time, watched, children }: ShortStory
         <h1 className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="claim">
           {claim === undefined ? null : t(claim.says.id, claim.says.values)}
         </h1>
-        <p>{claim?.because ? t(claim.because.id, claim.because.values) : null}</p>
+        <p>{isSummed ? <strong>{summary}</strong> : claim?.because && t(claim.because)}</p>
         {watched !== undefined && <Disk id={watched} />}
       </div>
       <div className="short-time" style={{ height: `calc(${height} * var(--u))` }}>

@@ -20,7 +20,9 @@ export function toldTallies(state: PlayerState): readonly Tally[] {
     .filter((tally) => tally.by === process && !all.some((each) => keyOf(each) === keyOf(tally)))
     .flatMap((tally) => filledBy(from, tally) ?? []);
   const ofEach = [process, from].map((id) => all.filter(({ by }) => by === id));
-  const others = from === process ? all : all.filter(({ by }) => by === 'nobody');
+  // A disk write can add to the count of anybody.
+  const isOpen = told.occurrence.type !== 'event' || told.occurrence.event.kind === 'synced';
+  const others = isOpen ? all : all.filter(({ by }) => by === 'nobody');
   return [ended, ...ofEach].find(({ length }) => length > 0) ?? others;
 }
 

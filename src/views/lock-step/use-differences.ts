@@ -81,8 +81,9 @@ export function useDifferences(pair: Pair): {
   const isLagging = crux !== undefined && (acts[0].length > 0 || (here < crux && now.length > 0)) && lags;
   // The second run need not have a step at the instant of a moment.
   const paused = useRun(second, ({ playhead }) => moments.find(({ at }) => at[1] === playhead)?.at[1]);
+  const isApart = useRun(second, ({ playhead, isPlaying }) => !isPlaying && playhead !== first.getState().playhead);
   const shown = [here, paused ?? there] as const;
-  const verdict = hasVerdict ? verdictAt(shown, alarm, moments, isLagging) : null;
+  const verdict = hasVerdict ? verdictAt(shown, alarm, moments, isLagging, isApart) : null;
   const next = nextMoment(shown, moments);
   const isThere = next !== undefined && isAt(shown, next);
   return {
@@ -105,21 +106,24 @@ export interface Verdict {
 const isAt = ([here, there]: Two<Instant>, { at }: Moment): boolean => here === at[0] && there === at[1];
 
 /** The moment after those that the runs have shown. After the last, the first. */
-export const nextMoment = (instants: Two<Instant>, moments: readonly Moment[]): Moment | undefined =>
-  moments[moments.findLastIndex((moment) => isAt(instants, moment) || moment.at[0] < instants[0]) + 1] ?? moments[0];
+export const nextMoment = ([here, there]: Two<Instant>, moments: readonly Moment[]): Moment | undefined =>
+  moments[moments.findLastIndex(({ at }) => at[0] < here || (at[0] === here && at[1] <= there)) + 1] ?? moments[0];
 
-/** `isLagging`: the differences of this instant only come from the delay that a rule causes. */
+/** `isLagging`: the differences of this instant only come from the delay that a rule causes. `isApart`: each run has its own playhead. */
 export function verdictAt(
   instants: Two<Instant>,
   alarm: Alarm | null,
   moments: readonly Moment[],
   isLagging: boolean,
+  isApart = false,
 ): Verdict | null {
   const say = (id: string, values = {}, back: Instant | null = null): Verdict => ({
     says: { id: `lock-step.${id}`, values },
     back,
   });
   const now = instants[alarm?.side ?? 0] ?? 0;
+  const harm = moments.at(-1)?.at;
+  if (alarm?.side === 0 && harm && now >= alarm.at && isApart && instants[1] > harm[1]) return say('waits');
   if (alarm !== null && now >= alarm.at)
     return say('wrong', { number: alarm.side + 1, isPast: now > alarm.at }, now > alarm.at ? alarm.at : null);
   const moment = moments.find(({ kind, at }) => kind !== 'harm' && at[0] === instants[0]);

@@ -32,13 +32,18 @@ function claims(past: CommitPast): readonly Claim[] {
   const isNews = news !== null && news.step >= acted;
   const damage = lastingDamage(past, course);
   const newest = [...(isNews ? [{ ...news.claim, step: news.step }] : acts), ...readers];
+  // An alarm hides the news of its step, even if that is its cause.
+  const blindAnswer = blindAnswers.includes(news?.claim.because?.id ?? '') ? news?.claim.because : null;
   const found = [
-    ...brokenClaims(past, course),
+    ...brokenClaims(past, course).map((alarm) => ({ ...alarm, because: blindAnswer ?? alarm.because })),
     ...blockedClaims(past),
     ...(damage === null ? newest : newest.map((each) => ({ ...each, because: damage, tone: 'broken' as const }))),
   ];
   return found.map((claim) => onItsBasis(claim, past.setup.rulesOff));
 }
+
+/** The coordinator has answered a question without a record. */
+const blindAnswers = ['presumed', 'forgotten'].map((id) => say(`claim.answered.${id}`).id);
 
 /** For each rule, the reasons that only it makes true. */
 const bases: Readonly<Record<string, readonly string[]>> = {
