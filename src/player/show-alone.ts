@@ -15,8 +15,13 @@ interface Shown<P extends ProtocolTypes> {
   readonly notes?: readonly Note[];
 }
 
+interface Origin extends Partial<Pick<PlayerState, 'scenario' | 'dialog'>> {
+  /** The run that the dialog was about, if it needs that run again. */
+  readonly about?: PlayerState['scenario'];
+}
+
 /** The last run that was shown alone, and the dialog that opened it. */
-export const origin = createStore<Partial<Pick<PlayerState, 'scenario' | 'dialog'>>>()(() => ({}));
+export const origin = createStore<Origin>()(() => ({}));
 
 /** Closes the dialog and shows only this run, at this step. A comparison ends. */
 export function showAlone<P extends ProtocolTypes>(
@@ -34,7 +39,7 @@ export function showAlone<P extends ProtocolTypes>(
   const made = madeRunOf(run, entry, title);
   show({ ...(notes.length === 0 ? made : annotated(made, run, notes)), step, playhead: instantOf(run, step) }, {});
   const { scenario, dialog } = player.getState();
-  origin.setState({ scenario, dialog });
+  origin.setState({ scenario, dialog }, true);
   // Only now, or the history of the browser would forget the dialog that opened the run.
   openDialog(null);
 }

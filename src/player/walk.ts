@@ -1,11 +1,11 @@
 import type { Instant } from '../kernel/ids';
 import type { PlayerState } from './contract';
 import { deedIn } from './lock-step';
-import { lockStep, lookAt } from './pair';
+import { lockStep } from './pair';
 import type { PlayerStore } from './player';
-import { origin } from './show-alone';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { hasEnded } from './transport';
+import { isChecker, openerOf, returnToOpener } from './way-back';
 
 /** Moves a talk from stop to stop. After an act, the run plays to the next one too. */
 export interface Walk {
@@ -48,6 +48,8 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   });
   return {
     on: () => {
+      const isOver = lockStep.getState().pair?.isAtLastStop() ?? hasEnded(player.getState());
+      if (isOver && isChecker(openerOf(player))) return returnToOpener(player);
       if (isAligned()) return player.getState().nextScene();
       const start = startOfComparison();
       if (start !== null) return arrive(start);
@@ -69,9 +71,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
       const before = runs();
       player.getState().previousScene();
       // The slide before a counterexample is the answer that has opened it.
-      if (runs().some((state, i) => state !== before[i])) return;
-      lookAt(0);
-      player.getState().openDialog(origin.getState().dialog ?? null);
+      if (runs().every((state, i) => state === before[i])) returnToOpener(player);
     },
     end: () => {
       stop();

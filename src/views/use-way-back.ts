@@ -1,24 +1,21 @@
 import { useStore } from 'zustand';
-import { checkDialogs } from '../player/checking';
-import { lookAt, usePair } from '../player/pair';
+import { lockStep } from '../player/pair';
 import { origin } from '../player/show-alone';
-import { usePlayerStore, useRun } from '../player/use-player';
+import { usePlayer, usePlayerStore } from '../player/use-player';
+import { isChecker, openerOf, returnToOpener } from '../player/way-back';
 
 /** The way back to the overview that has opened this run. Null if there is none. */
 export function useWayBack(): { readonly labelId: string; go(): void } | null {
   const player = usePlayerStore();
-  const { scenario, dialog = null } = useStore(origin);
-  const isAlone = usePair((pair) => pair === null);
-  const first = usePair((pair) => pair?.runs[0]) ?? player;
-  const isThere = useRun(first, (state) => state.scenario === scenario && state.dialog !== 'study');
-  const isChecker = dialog?.startsWith(checkDialogs.cluster) === true;
-  // The checker itself opens two runs. Any other pair is the user's own.
-  if (!isThere || !(isAlone || isChecker)) return null;
+  // `openerOf` reads these two stores too.
+  const isKnown = useStore(origin).dialog !== undefined;
+  useStore(lockStep);
+  const dialog = usePlayer((state) => (state.dialog === 'study' ? null : openerOf(player)));
+  if (dialog === null) return null;
+  // After a reload, the user's own question is forgotten.
+  const check = isKnown ? 'check.back' : 'check.show.rule';
   return {
-    labelId: dialog === 'study' ? 'study.back' : isChecker ? 'check.back' : 'costs.back',
-    go: () => {
-      lookAt(0);
-      first.getState().openDialog(dialog);
-    },
+    labelId: dialog === 'study' ? 'study.back' : isChecker(dialog) ? check : 'costs.back',
+    go: () => returnToOpener(player),
   };
 }

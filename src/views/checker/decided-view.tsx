@@ -12,6 +12,7 @@ import { canBeDecided, checkDialogs } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
 import type { PlayerStore } from '../../player/player';
 import { currentTrace } from '../../player/selectors';
+import { origin } from '../../player/show-alone';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { useProtocolName } from '../story/talk/protocol-name';
@@ -146,7 +147,12 @@ function Otherwise({ entry, other, shared = -1, checker }: OtherwiseProps): Reac
     play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome })) }, t(id));
     stopWithNote(player, stepIndex(shared), t(said('parting')));
   };
-  return <Link id={id} act={open} />;
+  const act = (): void => {
+    const about = player.getState().scenario;
+    open();
+    origin.setState({ about });
+  };
+  return <Link {...{ id, act }} />;
 }
 
 /** Opens a run of a protocol that has an outcome, and asks again. */
@@ -194,6 +200,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const asked = useMemo(() => at(trace.head.world.requests, model.stake?.(trace)?.request ?? -1), [model, trace]);
   const assumptions = useMemo(() => assumptionsOf(decision, trace, model), [decision, trace, model]);
   const goThere = (): void => {
+    origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided }, true);
     player.getState().openDialog(null);
     const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
     // A speaker goes back from there, to show the difference.

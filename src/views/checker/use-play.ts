@@ -51,7 +51,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     player.getState().setWorkbench(false);
     player.getState().open(source);
     const { scenario, dialog, openDialog, seek } = player.getState();
-    origin.setState({ scenario, dialog });
+    origin.setState({ scenario, dialog }, true);
     lastInquiry.setState((last) => last && { ...last, scenarios: [...last.scenarios, scenario] });
     // Only now, or the history of the browser would forget the dialog that opened the run.
     openDialog(null);

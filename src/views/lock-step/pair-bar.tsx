@@ -16,10 +16,10 @@ import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore, useRun } from '../../player/use-player';
 import type { Cut } from '../../story/telling';
+import { WayBack } from '../presenter/way-back';
 import { describeDisk, describeStatus } from '../story/stage/describe-card';
 import { outlines, PlayButtons, Sign } from '../story/time/time-buttons';
-import { useIsOver, useStoryMeasures } from '../story/use-story';
-import { useWayBack } from '../use-way-back';
+import { useStoryMeasures } from '../story/use-story';
 import { useDifferences, type Verdict } from './use-differences';
 
 type Acts = ReturnType<typeof useDifferences>['acts'][0];
@@ -155,17 +155,6 @@ function Again({ pair }: { readonly pair: Pair }): JSX.Element | null {
 function afterAlarm({ runs: [first], isAtLastStop }: Pair): Sentence | null {
   const isAlarmed = !first.getState().isPlaying && currentScene(first.getState())?.claim.tone === 'broken';
   return isAlarmed && !isAtLastStop() ? { id: 'lock-step.stepOn', values: {} } : null;
-}
-
-/** A projector has no head with this link. */
-function WayBack(): JSX.Element | null {
-  const t = useWords();
-  const way = useWayBack();
-  return useIsOver() && way !== null ? (
-    <button type="button" className="pair-back button primary" onClick={way.go}>
-      {t(way.labelId)}
-    </button>
-  ) : null;
 }
 
 function VerdictText({ says, back }: Verdict): JSX.Element {

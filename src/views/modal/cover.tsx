@@ -34,7 +34,8 @@ export function Cover({ id, label, title, choices, first, main, children }: Cove
   }, [player, first]);
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
-      if (element.current !== null) takeKey(event, element.current, main);
+      // The key that has opened this dialog must not scroll it too.
+      if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, main);
       if (event.key !== '/') return;
       // Otherwise a typed question would be taken for keys. The search must not get the slash itself.
       event.preventDefault();

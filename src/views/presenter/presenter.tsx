@@ -12,6 +12,7 @@ import { PresenterBar } from './presenter-bar';
 import { PresenterSigns } from './presenter-signs';
 import { useNotes } from './use-notes';
 import { usePresenterKeys } from './use-presenter-keys';
+import { WayBack } from './way-back';
 import './presenter.css';
 
 type Props = ComponentProps<typeof StoryPage> & ComponentProps<typeof PresenterSigns>;
@@ -50,6 +51,7 @@ export function Presenter({ answer, workshop }: Props): JSX.Element {
         ) : (
           <StoryPage answer={answer}>
             <PresenterSigns workshop={workshop} />
+            <WayBack />
           </StoryPage>
         )}
       </div>

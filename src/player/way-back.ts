@@ -1,0 +1,32 @@
+import { checkDialogs, openCheck } from './checking';
+import type { PlayerState } from './contract';
+import { lockStep, lookAt } from './pair';
+import type { PlayerStore } from './player';
+import { currentTrace } from './selectors';
+import { origin } from './show-alone';
+
+const firstOf = (player: PlayerStore): PlayerStore => lockStep.getState().pair?.runs[0] ?? player;
+
+export const isChecker = (dialog: PlayerState['dialog']): boolean => dialog?.startsWith(checkDialogs.cluster) === true;
+
+/** The overview that has opened this run, or null. */
+export function openerOf(player: PlayerStore): PlayerState['dialog'] {
+  const { pair } = lockStep.getState();
+  const { scenario, dialog = null } = origin.getState();
+  // A reload forgets the dialog, but not the rule.
+  if (firstOf(player).getState().scenario !== scenario) return pair?.crux ? checkDialogs.rule : null;
+  // The checker itself opens two runs. Any other pair is the user's own.
+  return pair === null || isChecker(dialog) ? dialog : null;
+}
+
+export function returnToOpener(player: PlayerStore): void {
+  const first = firstOf(player);
+  const { scenario, dialog = null, about } = origin.getState();
+  const { setup } = currentTrace(first.getState());
+  lookAt(0);
+  if (first.getState().scenario !== scenario) return openCheck(first, setup, setup.rulesOff[0] ?? null);
+  const isAbout = (run: Pick<PlayerState, 'scenario'>): boolean => run.scenario === about;
+  while (!isAbout(first.getState()) && first.getState().undoable.some(({ run }) => isAbout(run)))
+    first.getState().undo('anywhere');
+  first.getState().openDialog(dialog);
+}

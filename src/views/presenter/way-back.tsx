@@ -1,0 +1,15 @@
+import type { JSX } from 'react';
+import { useWords } from '../../i18n/use-words';
+import { useIsOver } from '../story/use-story';
+import { useWayBack } from '../use-way-back';
+
+/** A projector has no head with this link. So it appears at the end of the run. */
+export function WayBack(): JSX.Element | null {
+  const t = useWords();
+  const way = useWayBack();
+  return useIsOver() && way !== null ? (
+    <button type="button" className="presenter-back button primary" onClick={way.go}>
+      {t(way.labelId)}
+    </button>
+  ) : null;
+}
