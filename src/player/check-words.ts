@@ -170,5 +170,6 @@ export function uncheckedSentences(
     ...(hasOpening ? item('opening') : isSettled ? item('start') : item('late', start?.setup.start === 'all')),
     ...item('kinds'),
     ...item('others'),
+    ...item('real'),
   ];
 }

@@ -19,7 +19,7 @@ import { flawText, harmText, linesOf } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { argumentText, cardsText, dangerText, foundName, invariantText, ownCheckText } from './words';
+import { argumentText, arrowText, cardsText, dangerText, foundName, invariantText, ownCheckText } from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {
@@ -212,6 +212,7 @@ function Found({
           </details>
         )}
       </div>
+      <small>{arrowText(entry, rows, t)}</small>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>
       ) : (

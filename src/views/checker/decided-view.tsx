@@ -25,7 +25,7 @@ import { reachOf, type Subject, subjectOf } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
 import { usePlay } from './use-play';
-import { cardsText } from './words';
+import { arrowText, cardsText } from './words';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
@@ -212,7 +212,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       <h2>{t(onlySentence(decision, trace))}</h2>
       {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" />
-      <small>{cardsText(entry, rows, t)}</small>
+      <small>
+        {cardsText(entry, rows, t)} {arrowText(entry, rows, t)}
+      </small>
       <h3>{t('check.decided.bounds', { count: bounds.length })}</h3>
       <ul className="checker-small">
         {bounds.map((each) => (

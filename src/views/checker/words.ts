@@ -55,12 +55,15 @@ export function argumentText({ entry, model, setup, question }: Planned, t: Tran
 
 /** How to read the cards of a run that is written out. */
 export function cardsText(entry: ProtocolEntry, rows: readonly Row[], t: Translate): string {
-  const places = rows.flatMap((row) => row.places);
-  const hasEntries = places.some(({ cells }) => cells.length > 0);
-  const hasArrow = places.some((place) => describeDisk(place, t).join().includes('→'));
-  const own = [...(hasEntries ? ['labels', 'entries'] : []), ...(hasArrow ? ['arrow'] : [])];
+  const own = rows.some(({ places }) => places.some(({ cells }) => cells.length > 0)) ? ['labels', 'entries'] : [];
   return [t('check.cards'), ...own.map((id) => ownCheckText(entry, id, t))].join(' ');
 }
+
+/** What an arrow on a card means. Nobody can guess that. Empty if no card has one. */
+export const arrowText = (entry: ProtocolEntry, rows: readonly Row[], t: Translate): string =>
+  rows.some(({ places }) => places.some((place) => describeDisk(place, t).join().includes('→')))
+    ? ownCheckText(entry, 'arrow', t)
+    : '';
 
 /** What a protocol or its family adds to a text of the checker, if anything. */
 export const ownCheckText = ({ portrait, protocol }: ProtocolEntry, id: string, t: Translate): string =>
