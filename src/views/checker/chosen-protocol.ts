@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { PlayerState, ScenarioSource } from '../../player/contract';
 import { usePlayerStore } from '../../player/use-player';
+import { isChecker } from '../../player/way-back';
 
 /** The protocol that the checker has shown last, and the run in which the user asked. */
 let last: { readonly scenario: ScenarioSource; readonly protocol: string } | null = null;
@@ -21,8 +22,8 @@ export function useKeptProtocol(protocol: string | null = null): void {
     if (protocol !== null) keepProtocol(player.getState(), protocol);
     return () => {
       const now = player.getState();
-      // The user has closed the checker. The next visit is about the current run again.
-      if (now.dialog === null && now.scenario === scenario) last = null;
+      // The user has left the checker. The next visit is about the current run again.
+      if (!isChecker(now.dialog) && now.scenario === scenario) last = null;
     };
   }, [player, protocol]);
 }
