@@ -1,7 +1,7 @@
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { OverviewId } from '../../player/contract';
-import { presenting } from '../../player/presenting';
+import { presenting, usePresenting } from '../../player/presenting';
 import { usePlayerStore } from '../../player/use-player';
 import { useMeasures } from '../story/measures';
 import { showModal } from './show-modal';
@@ -24,6 +24,7 @@ export function Cover({ id, label, title, choices, first, main, children }: Cove
   const t = useWords();
   const player = usePlayerStore();
   const { kind } = useMeasures(false);
+  const isPresenting = usePresenting(({ isOn }) => isOn);
   const element = useRef<HTMLDialogElement>(null);
   const [wasPlaying] = useState(() => player.getState().isPlaying);
   useEffect(() => {
@@ -55,6 +56,7 @@ export function Cover({ id, label, title, choices, first, main, children }: Cove
       className="story cover"
       // The page has little text, so it is as large as for a projector.
       data-kind={kind === 'phone' ? kind : 'projector'}
+      data-presenting={isPresenting || undefined}
       data-testid={`dialog-${id}`}
       aria-label={label}
       onClose={leave}
