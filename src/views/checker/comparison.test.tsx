@@ -130,3 +130,6 @@ it('a comparison begins before the missing rule, and its alarm names the cause',
     .find((claim) => claim?.tone === 'broken');
   expect(t(alarm?.because ?? '')).toMatch(/^C has no record/);
 });
+
+it('a comparison goes on until the committed write is gone', () =>
+  expect(claimIn(pressed(compare('zookeeper', 'log-before-ack')).at(-1)?.[0])).toBe('Now no server has 2.1.'));

@@ -52,7 +52,8 @@ export function scenarioOf(
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
   const ending = answer === undefined || isTold ? [] : [{ step: run.steps - 1, text: answer }];
   const notes = [...(crux?.notes ?? []), ...more, ...ending];
-  const cut = cutPlain({ file: 'found', text: foundText(entry, run, title, goal, notes) });
+  const steps = Math.max(run.steps, ...notes.map(({ step }) => step + 1));
+  const cut = cutPlain({ file: 'found', text: foundText(entry, { ...run, steps }, title, goal, notes) });
   assert(cut.ok, 'the page can read the scenario of a finding');
   return { id: foundId, parts: { ...cut.parts, fields: { ...cut.parts.fields, ...(summary && { summary }) } } };
 }

@@ -18,6 +18,7 @@ import { toldRun } from '../../player/told-run';
 import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
+import { aftermathOf } from './aftermath';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
@@ -34,7 +35,8 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   const goal = plan.model.goals.find(({ id }) => id === plan.question?.goal) ?? null;
   const found = { entry: plan.entry, run, goal };
   const name = foundName(plan, what, t);
-  if (blamesRule(plan, run)) return [{ ...found, crux: cruxOf(plan, run, t) }, rulesTitle(found, 'without', t)];
+  if (blamesRule(plan, run))
+    return [{ ...found, crux: cruxOf(plan, run, t), notes: aftermathOf(found, t) }, rulesTitle(found, 'without', t)];
   return goal === null
     ? [found, t('check.run.broken', { name })]
     : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, name];
