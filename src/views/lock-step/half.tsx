@@ -22,10 +22,12 @@ interface HalfProps {
   readonly time: SharedTime;
   /** Whether there is no room for cards: on a phone and in a frame. */
   readonly isShort: boolean;
+  /** Whether only the other run has a new sentence. */
+  readonly isSilent: boolean;
 }
 
 /** One of the two runs. It becomes the current run when the user clicks it or moves the focus into it. */
-export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JSX.Element {
+export function Half({ side, pair, page, answer, time, isShort, isSilent }: HalfProps): JSX.Element {
   const t = useWords();
   const hasRule = pair.crux !== undefined;
   // With new measures, the page would draw both time lines again for each sentence.
@@ -36,6 +38,7 @@ export function Half({ side, pair, page, answer, time, isShort }: HalfProps): JS
         className="pair-run"
         aria-label={t('lock-step.run', { number: side + 1 })}
         aria-current={pair.side === side}
+        data-silent={isSilent || undefined}
         data-testid={`run-${side + 1}`}
         onPointerDownCapture={() => lookAt(side)}
         onFocusCapture={() => lookAt(side)}

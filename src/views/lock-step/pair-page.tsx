@@ -10,6 +10,7 @@ import { Half } from './half';
 import { PairBar, PairSigns } from './pair-bar';
 import { RuleLine } from './rule-line';
 import { useSharedTime } from './use-shared-time';
+import { useSilentSide } from './use-silent-side';
 import './lock-step.css';
 
 interface PairPageProps {
@@ -43,12 +44,13 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
   );
 }
 
-function Halves(props: Omit<ComponentProps<typeof Half>, 'side' | 'time'>): JSX.Element {
+function Halves(props: Omit<ComponentProps<typeof Half>, 'side' | 'time' | 'isSilent'>): JSX.Element {
   const time = useSharedTime(props.pair);
+  const silent = useSilentSide(props.pair);
   return (
     <>
       {sides.map((side) => (
-        <Half key={side} side={side} time={time} {...props} />
+        <Half key={side} side={side} time={time} isSilent={side === silent} {...props} />
       ))}
     </>
   );

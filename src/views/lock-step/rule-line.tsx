@@ -17,21 +17,42 @@ const diskMark: KeyMark = {
 };
 
 /** The line above two runs that differ only in a rule: that rule, and the key of the blocks as far as it has room. */
-export function RuleLine({ runs: [first] }: Pick<Pair, 'runs'>): JSX.Element {
+export function RuleLine({ runs: [first, second] }: Pick<Pair, 'runs'>): JSX.Element {
   const t = useWords();
   const name = useRun(first, (state) => protocolNameIn(state.entry, currentTrace(state), t).name);
   const rules = useRun(first, (state) => rulesText(state.entry, currentTrace(state).setup.rulesOff, t));
   const { story } = useRun(first, ({ entry }) => entry);
-  const world = useRun(first, worldAtPlayhead);
-  const cells = world.processes.flatMap((each) => story.place(each, world).cells);
-  const [open, done] = [false, true].map((is) => cells.findLast(({ committed }) => committed === is) ?? cells[0]);
-  const blocks = open ? keyMarks(open.era, done?.era) : [];
+  const worlds = [useRun(second, worldAtPlayhead), useRun(first, worldAtPlayhead)];
+  const cells = worlds.flatMap((world) => world.processes.flatMap((each) => story.place(each, world).cells));
+  // A plain swatch looks like a card of the same colour. So the key repeats a block that the cards have.
+  const blockFor = (isCommitted: boolean): readonly KeyMark[] => {
+    const cell = cells.findLast(({ committed }) => committed === isCommitted);
+    const key = cell && keyMarks(cell.era)[Number(isCommitted)];
+    const label = (
+      <text x={12.5} y={15} fontSize={12} textAnchor="middle" fill="var(--ink)">
+        {cell?.label}
+      </text>
+    );
+    return key
+      ? [
+          {
+            ...key,
+            mark: (
+              <>
+                {key.mark}
+                {label}
+              </>
+            ),
+          },
+        ]
+      : [];
+  };
   return (
     <div className="pair-rule" data-testid="pair-rule">
       <p title={rules}>
         <strong>{name}</strong> “{rules}”
       </p>
-      <KeyList marks={[...blocks.slice(1), diskMark, ...blocks.slice(0, 1)]} />
+      <KeyList marks={[...blockFor(true), diskMark, ...blockFor(false)]} />
     </div>
   );
 }
