@@ -72,7 +72,8 @@ const model: Model<ZooKeeper> = {
       ...goals.lostWrite,
       requests: anywhere(create('/a')),
       isSettled: true,
-      bounds: { crashes: 1, cuts: 1 },
+      // Only a restart puts a disk to the test. With a cut too, there are more than a million situations.
+      bounds: { crashes: 1, restarts: 1 },
     },
   ],
   usual: { requests: anywhere(create('/a')), isSettled: true, bounds: { crashes: 1, restarts: 1 } },
