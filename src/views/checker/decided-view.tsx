@@ -41,7 +41,7 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
       <div className="checker-head">
         <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
         <ProtocolChoice entries={entries} chosen={own} choose={openExample} isList />
-        <span>{variant}</span>
+        <span>{variant && t('check.decided.variant', { variant })}</span>
       </div>
       <p className="checker-reason">
         {t('check.about.decided')}

@@ -63,7 +63,7 @@ export function useDeciding(
 
 export const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.decided.${id}`, values });
 
-/** “From 5.7 ms on, only commit was possible.” */
+/** “After the deciding step at 5.7 ms, only commit was possible.” */
 export const onlySentence = ({ outcome, step }: Decision, trace: AnyTrace): Sentence =>
   said('only', { outcome, ms: inMs(instantOf(trace, step)) });
 

@@ -332,7 +332,7 @@ it('names the two quorums that do not meet, and points at the Accept that got th
   const { scenes, flights } = tell(off.trace, entry.story);
   const claims = toArray(scenes).map(({ claim }) => claim);
   const { because } = claims.find(({ tone }) => tone === 'broken') ?? {};
-  expect(because && t(because)).toMatch(/^A1 accepted x, but P2 used promises from A2.* A3\./);
+  expect(because && t(because)).toMatch(/^Earlier A1 accepted x, but P2 used promises from A2.* A3\./);
   const { about = [] } = claims.find(({ says }) => t(says).includes('nobody knows')) ?? {};
   const meant = toArray(flights).filter(({ id }) => about.some((each) => each.type === 'message' && each.id === id));
   expect(meant.map(({ to, tokens }) => [nameIn(off.trace, to), tokens[0]?.label])).toEqual([['A1', '1: x']]);

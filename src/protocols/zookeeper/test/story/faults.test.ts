@@ -202,7 +202,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
   });
 
   it('says that no other server answers an old leader', () => {
-    expect(toldIn(...isolated, 'run settled')).toContain('No other server with a vote can answer it.');
+    expect(toldIn(...isolated, 'run settled')).toContain('No follower with a vote can answer it.');
   });
 
   const observed = ['---', 'servers: 7', 'observers: 2', 'seed: 3', '---', 'run settled'];

@@ -20,7 +20,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
     const front = ['---', 'servers: 3', 'observers: 1', '---', 'run settled'];
     expect(toldIn(...front, 'cut S1 -> S3', 'cut S2 -> S3', 'run 2s').slice(-2)).toEqual([
       'S3 still thinks it leads, but can commit nothing new.',
-      'No other server with a vote can answer it.',
+      'No follower with a vote can answer it.',
     ]);
   });
 
