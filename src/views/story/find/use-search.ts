@@ -98,10 +98,10 @@ export function withSecond(first: Found, second: Found): Found {
 
 const mostRules = 3;
 
-/** The best rules if nothing else answers the query. If it asks why, the best one follows the first answer. */
+/** The best rules if nothing else answers the query. If it asks why or has only one answer, the best rule follows that. */
 export function withRules(found: Found, rules: Found, query: string): Found {
   if (!found.isAnswer) return rules.isAnswer ? { ...rules, ids: rules.ids.slice(0, mostRules) } : found;
-  return /\bwhy\b|为什么|为何/i.test(query) ? withSecond(found, rules) : found;
+  return found.ids.length === 1 || /\bwhy\b|为什么|为何/i.test(query) ? withSecond(found, rules) : found;
 }
 
 /** Adds the actions, the runs and the overviews, one part after another. */
