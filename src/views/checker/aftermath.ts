@@ -22,11 +22,13 @@ export function aftermathOf({ entry, run }: FoundRun, t: Translate): readonly St
   const has = ({ place }: { readonly place: Place }): boolean =>
     place.cells.some(({ label, where }) => label === write && where !== 'missing');
   const holders = lanes.map(({ spans }) => toArray(spans)).filter((spans) => spans.some(has));
-  const isStale = holders.some((spans) => spans.findLast(({ at }) => at <= alarm.at)?.place.role === 'stale');
+  // By the usual reason for a vote, the old leader would win.
+  const vote = toArray(scenes).findLast(({ claim }) => claim.because?.id.endsWith('.vote'));
+  const isStale = holders.some((spans) => vote && spans.findLast(({ at }) => at <= vote.at)?.place.role === 'leads');
   const drops = holders.flatMap((spans) => spans[spans.findLastIndex(has) + 1]?.at ?? []).sort((a, b) => b - a);
   const gone = drops.length === holders.length ? drops[0] : undefined;
   return [
-    ...(isStale ? [{ step: alarm.step, text: `${t(alarm.claim.says)} ${ownCheckText(entry, 'stale', t)}` }] : []),
+    ...(isStale && vote ? [{ step: vote.step, text: `${t(vote.claim.says)} ${ownCheckText(entry, 'stale', t)}` }] : []),
     ...(gone && gone > alarm.at ? [{ step: placeAt(trace, gone).step, text: t('check.gone', { write }) }] : []),
   ];
 }

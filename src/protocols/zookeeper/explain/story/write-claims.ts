@@ -45,6 +45,7 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
   if (stuck === undefined)
     return {
       ...told,
+      ...(isLast && { says: say('claim.lastAcks', { name }) }),
       because: say(isLast ? 'because.lastAcks' : 'because.cutOff', { have: within.length, of: config.voters.length }),
     };
   const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };

@@ -99,7 +99,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const cut = ['S1', 'S2', 'S3', 'S4'].map((name) => `cut S7 -> ${name}`);
     const write = ['S7 create /b "1"', 'run until S1 receives PROPOSAL', 'run 3ms'];
     const said = toldIn('---', 'servers: 7', '---', 'run settled', ...write, ...cut, 'run 20ms');
-    const since = said.slice(said.indexOf('S7 still thinks it leads, but can commit nothing new.'));
+    const since = said.slice(said.indexOf('S7 has too few followers left.'));
     expect(since).toContain('Write 1.1 is committed. A crash cannot undo it.');
   });
 

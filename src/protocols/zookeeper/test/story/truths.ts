@@ -168,6 +168,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
     serves(world, name) && zxids(world, name).includes(String(zxid)) && suffices(world, onDisks(world, zxid)),
   'zookeeper.story.claim.lost': (world, { name, zxid }) =>
     serves(world, name) && !zxids(world, name).includes(String(zxid)) && !suffices(world, onDisks(world, zxid)),
+  'zookeeper.story.claim.lastAcks': (world, { name }) => serves(world, name) && !canCommit(world, name),
   'zookeeper.story.claim.cutOff': (world, { name }) => serves(world, name) && !canCommit(world, name),
   'zookeeper.story.claim.several': (world) => openWrites(world) > 0,
   'zookeeper.story.claim.banned': (world, { name, leader, promised }) =>
