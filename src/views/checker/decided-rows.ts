@@ -39,9 +39,9 @@ function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Deci
   if (written !== null) return written;
   // The story is plainer, but it can tell a result instead of the event: “x is chosen.”
   const told = toArray(tell(trace, entry.story).scenes).find((scene) => scene.step === step)?.claim;
-  if (told?.says.values.name === name) return { says: told.says, because: told.because };
   const saved =
     occurrence.type === 'event' && occurrence.event.kind === 'synced' ? savedIn(before, after, name, t) : null;
+  if (told?.says.values.name === name) return { says: told.says, because: saved ?? told.because };
   return alone(saved ?? entry.portrait.narrate(trace, done)[0]);
 }
 
@@ -58,9 +58,12 @@ function disksAt({ story }: ProtocolEntry, trace: AnyTrace, step: number): Disks
   );
 }
 
-/** What a disk has besides its log, if this step has changed that. For example, an epoch. */
+/** What this step has added to a disk. For example, an epoch or an accepted value. */
 function savedIn(before: Disks, after: Disks, name: string, t: Translate): Sentence | null {
-  const keptIn = (disks: Disks) => describeDisk({ kept: disks.get(name)?.kept ?? [], cells: [] }, t);
+  const keptIn = (disks: Disks) => {
+    const { kept = [], cells = [] } = disks.get(name) ?? {};
+    return [...describeDisk({ kept, cells: [] }, t), ...cells.map(({ label }) => label)];
+  };
   const parts = keptIn(after).filter((part) => !keptIn(before).includes(part));
   return parts.length === 0 ? null : said('saved', { name, parts });
 }
