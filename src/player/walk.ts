@@ -5,7 +5,7 @@ import { lockStep } from './pair';
 import type { PlayerStore } from './player';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { hasEnded } from './transport';
-import { isChecker, openerOf, returnToOpener } from './way-back';
+import { isFindingTold, returnToOpener } from './way-back';
 
 /** Moves a talk from stop to stop. After an act, the run plays to the next one too. */
 export interface Walk {
@@ -48,8 +48,7 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
   });
   return {
     on: () => {
-      const isOver = lockStep.getState().pair?.isAtLastStop() ?? hasEnded(player.getState());
-      if (isOver && isChecker(openerOf(player))) return returnToOpener(player);
+      if (isFindingTold(player)) return returnToOpener(player);
       if (isAligned()) return player.getState().nextScene();
       const start = startOfComparison();
       if (start !== null) return arrive(start);

@@ -4,6 +4,7 @@ import { lockStep, lookAt } from './pair';
 import type { PlayerStore } from './player';
 import { currentTrace } from './selectors';
 import { origin } from './show-alone';
+import { hasEnded } from './transport';
 
 const firstOf = (player: PlayerStore): PlayerStore => lockStep.getState().pair?.runs[0] ?? player;
 
@@ -18,6 +19,10 @@ export function openerOf(player: PlayerStore): PlayerState['dialog'] {
   // The checker itself opens two runs. Any other pair is the user's own.
   return pair === null || isChecker(dialog) ? dialog : null;
 }
+
+/** Whether a run that the checker has opened has been told to its end. */
+export const isFindingTold = (player: PlayerStore): boolean =>
+  isChecker(openerOf(player)) && (lockStep.getState().pair?.isAtLastStop() ?? hasEnded(player.getState()));
 
 export function returnToOpener(player: PlayerStore): void {
   const first = firstOf(player);

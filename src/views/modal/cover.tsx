@@ -1,8 +1,10 @@
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { OverviewId } from '../../player/contract';
+import type { PlayerStore } from '../../player/player';
 import { presenting, usePresenting } from '../../player/presenting';
 import { usePlayerStore } from '../../player/use-player';
+import { isFindingTold } from '../../player/way-back';
 import { useMeasures } from '../story/measures';
 import { showModal } from './show-modal';
 
@@ -36,7 +38,7 @@ export function Cover({ id, label, title, choices, first, main, children }: Cove
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
       // The key that has opened this dialog must not scroll it too.
-      if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, main);
+      if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, player, main);
       if (event.key !== '/') return;
       // Otherwise a typed question would be taken for keys. The search must not get the slash itself.
       event.preventDefault();
@@ -74,7 +76,7 @@ export function Cover({ id, label, title, choices, first, main, children }: Cove
 }
 
 /** A clicker chooses like the arrow keys. If there is nothing to choose, it returns to the story. */
-function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, main?: string): void {
+function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, player: PlayerStore, main?: string): void {
   if (event.key === 's') presenting.begin(Date.now());
   const way = { PageDown: 1, PageUp: -1 }[event.key];
   if (way === undefined) return;
@@ -82,7 +84,10 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, main?: string):
     event.preventDefault();
     const { scrollTop } = cover;
     cover.scrollTop += (way * cover.clientHeight) / 2;
-    if (way > 0 && cover.scrollTop === scrollTop) cover.querySelector<HTMLElement>(main)?.click();
+    if (cover.scrollTop !== scrollTop) return;
+    if (way > 0) cover.querySelector<HTMLElement>(main)?.click();
+    // The speaker may have pressed once too often.
+    else if (isFindingTold(player)) cover.close();
     return;
   }
   const chosen = cover.querySelector<HTMLInputElement>(':focus:checked') ?? cover.querySelector('input:checked');
