@@ -13,7 +13,6 @@ import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
 import { walkOver } from '../../player/walk';
 import { RuleTitle } from '../lock-step/half';
-import { leadersText } from '../lock-step/short-story';
 import { toldTallies } from '../lock-step/told-tallies';
 import { searched } from './search-fixture';
 import { playIn, toPlay } from './use-play';
@@ -102,13 +101,6 @@ it('a clicker goes from the first sentence back to the checker', () => {
   walk.end();
   expect(dialogs).toEqual([null, null, checkDialogs.rule]);
 });
-
-it('a phone names both leaders at the alarm, because it has no cards', () =>
-  expect(
-    pressed(compare('raft', 'vote-on-disk'))
-      .at(-1)
-      ?.map((run) => leadersText(run, t)),
-  ).toEqual(['Leaders now: S1, S3', null]));
 
 it('playing ends with the verdict of run 2 next to the alarm, and does not give it earlier', () => {
   const clock = stillClock();

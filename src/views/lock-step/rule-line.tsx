@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
+import type { Cell } from '../../kernel/story';
 import { rulesText } from '../../player/check-words';
 import type { Pair } from '../../player/pair';
 import { currentTrace, worldAtPlayhead } from '../../player/selectors';
@@ -24,35 +25,28 @@ export function RuleLine({ runs: [first, second] }: Pick<Pair, 'runs'>): JSX.Ele
   const { story } = useRun(first, ({ entry }) => entry);
   const worlds = [useRun(second, worldAtPlayhead), useRun(first, worldAtPlayhead)];
   const cells = worlds.flatMap((world) => world.processes.flatMap((each) => story.place(each, world).cells));
-  // A plain swatch looks like a card of the same colour. So the key repeats a block that the cards have.
-  const blockFor = (isCommitted: boolean): readonly KeyMark[] => {
-    const cell = cells.findLast(({ committed }) => committed === isCommitted);
-    const key = cell && keyMarks(cell.era)[Number(isCommitted)];
-    const label = (
-      <text x={12.5} y={15} fontSize={12} textAnchor="middle" fill="var(--ink)">
-        {cell?.label}
-      </text>
-    );
-    return key
-      ? [
-          {
-            ...key,
-            mark: (
-              <>
-                {key.mark}
-                {label}
-              </>
-            ),
-          },
-        ]
-      : [];
-  };
   return (
     <div className="pair-rule" data-testid="pair-rule">
       <p title={rules}>
         <strong>{name}</strong> “{rules}”
       </p>
-      <KeyList marks={[...blockFor(true), diskMark, ...blockFor(false)]} />
+      <KeyList marks={[...blockIn(cells, true), diskMark, ...blockIn(cells, false)]} />
     </div>
   );
+}
+
+/** A plain swatch looks like a card of the same colour. So the key repeats a block that the cards have. */
+function blockIn(cells: readonly Cell[], isCommitted: boolean): readonly KeyMark[] {
+  const cell = cells.findLast(({ committed }) => committed === isCommitted);
+  const key = cell && keyMarks(cell.era)[Number(isCommitted)];
+  if (!key) return [];
+  const mark = (
+    <>
+      {key.mark}
+      <text x={12.5} y={15} fontSize={12} textAnchor="middle" fill="var(--ink)">
+        {cell.label}
+      </text>
+    </>
+  );
+  return [{ id: key.id, mark }];
 }

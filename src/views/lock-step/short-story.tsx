@@ -8,7 +8,6 @@ import { headingIn } from '../../player/heading';
 import { momentsIn } from '../../player/lock-step';
 import { usePair } from '../../player/pair';
 import { currentTrace, worldAtPlayhead } from '../../player/selectors';
-import { currentScene } from '../../player/told-run';
 import { usePlayer } from '../../player/use-player';
 import type { Measures } from '../story/measures';
 import { describeDisk } from '../story/stage/describe-card';
@@ -63,20 +62,12 @@ export function ShortStory({ page, height, time, watched, children }: ShortStory
 
 function Disk({ id }: { readonly id: ProcessId }): JSX.Element {
   const t = useWords();
-  const text = usePlayer((state) => leadersText(state, t) ?? diskText(state, id, t));
+  const text = usePlayer((state) => diskText(state, id, t));
   return (
     <p className="short-disk" data-testid="short-disk">
       {text}
     </p>
   );
-}
-
-/** At an alarm about two leaders, the bar of the second one has no length yet. Null at any other moment. */
-export function leadersText(state: PlayerState, t: Translate): string | null {
-  if (currentScene(state)?.claim.tone !== 'broken') return null;
-  const world = worldAtPlayhead(state);
-  const leaders = world.processes.filter((each) => state.entry.story.place(each, world).role === 'leads');
-  return leaders.length < 2 ? null : t('lock-step.leaders', { names: leaders.map(({ id }) => nameIn(world, id)) });
 }
 
 /** The end of a log says the most, and the line is short. */
