@@ -41,8 +41,9 @@ function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Deci
   const told = toArray(tell(trace, entry.story).scenes).find((scene) => scene.step === step)?.claim;
   const saved =
     occurrence.type === 'event' && occurrence.event.kind === 'synced' ? savedIn(before, after, name, t) : null;
-  if (told?.says.values.name === name) return { says: told.says, because: saved ?? told.because };
-  return alone(saved ?? entry.portrait.narrate(trace, done)[0]);
+  if (told?.says.values.name !== name) return alone(saved ?? entry.portrait.narrate(trace, done)[0]);
+  if (saved === null || t(told.says).includes(name)) return { says: told.says, because: told.because };
+  return { says: told.says, because: { id: 'story.plain', values: { text: `${t(saved)} ${t(told.because ?? '')}` } } };
 }
 
 type Disks = ReadonlyMap<string, Pick<Place, 'kept' | 'cells'>>;

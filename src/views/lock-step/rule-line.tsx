@@ -30,7 +30,7 @@ export function RuleLine({ runs: [first, second] }: Pick<Pair, 'runs'>): JSX.Ele
       <p title={rules}>
         <strong>{name}</strong> “{rules}”
       </p>
-      <KeyList marks={[...blockIn(cells, true), diskMark, ...blockIn(cells, false)]} />
+      <KeyList marks={[...blockIn(cells, false), ...blockIn(cells, true), diskMark]} />
     </div>
   );
 }

@@ -52,7 +52,7 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
   // A line leaves out the lanes and the names of the periods, so that it crosses no text.
   const gaps = telling.lanes.map((_, i) => `${short(laneTop(layout, i) + bar + 3)}v${short((pitch - bar) / 2 + 3)}`);
   const line = (at: number): string =>
-    [...(isUnderText(at) ? [] : [`${top + 2}v${size + 3}`]), `${layout.firstLane - 7}v5`, ...gaps.slice(0, -1)]
+    [...(isUnderText(at) ? [] : [`${y - size + 2}v${size + 3}`]), `${layout.firstLane - 7}v5`, ...gaps.slice(0, -1)]
       .map((part) => `M${at} ${part}`)
       .join('');
   return (
