@@ -63,7 +63,11 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
     <div className="checker-bounds" data-testid="bounds">
       <ClusterText {...{ plan, inquiry, change }} />
       <p>
-        <Listing id="check.atMost" name="bounds" parts={[...faults, ...counters]} />{' '}
+        <Listing
+          id={plan.hasOpening ? 'check.afterOpening' : 'check.atMost'}
+          name="bounds"
+          parts={[...faults, ...counters]}
+        />{' '}
         <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
       {(isWhole || !isAnyOrder) && (
