@@ -125,3 +125,8 @@ it('a comparison begins before the missing rule, and its alarm names the cause',
 
 it('a comparison goes on until the committed write is gone', () =>
   expect(claimIn(pressed(compare('zookeeper', 'log-before-ack')).at(-1)?.[0])).toBe('Now no server has 2.1.'));
+
+it('shows blocked participants next to those that have committed with the rule', () => {
+  const stops = pressed(compare('three-phase-commit', 'timeout-commits'));
+  expect(claimIn(stops.find(([run]) => claimIn(run).includes('blocked'))?.[1])).toBe('All three have committed.');
+});

@@ -140,7 +140,8 @@ export function momentsOf(found: FoundRun, [trace, twin]: Two<AnyTrace>, notes: 
   const [here = -1, there = -1] = causes.at(-1)?.at ?? [];
   const noted = notes.findLast(({ at }) => at > there)?.at;
   // The step that lacks the rule can be the harm itself.
-  if (harm <= here) return causes.map(({ kind, at }) => ({ kind, at: [at[0], noted ?? at[1]] }));
+  if (harm <= here)
+    return causes.map(({ kind, at }) => ({ kind, at: [at[0], notes.at(-1)?.at ?? instant(Math.max(...at))] }));
   return [...causes, { kind: 'harm', at: [harm, noted ?? instant(Math.max(safe, there))] }];
 }
 
