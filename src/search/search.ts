@@ -30,7 +30,10 @@ interface IndexedWord {
   readonly fits: Map<Findable, number>;
 }
 
-const synonyms = [...english.same, ...chinese.same].map((phrases) => ({ phrases, forms: phrases.map(stemmed) }));
+const synonyms = [...english.same, ...chinese.same].map((phrases) => {
+  const forms = phrases.map(stemmed);
+  return { forms, pattern: new RegExp(forms.join('|')), words: wordsIn(phrases.join(' | ')) };
+});
 /** People ask about these, but few runs are about them. An answer must mention them. */
 const subjects = `${english.subjects}, ${chinese.subjects}`.split(', ');
 /**
@@ -85,8 +88,8 @@ const leastAnswered = { all: 0.2, known: 0.68, named: 0.8 };
 export const emptyIndex = (): SearchIndex => ({ findables: [], words: new Map(), plainNames: new Map() });
 
 export function addTo({ findables, words, plainNames }: SearchIndex, findable: Findable): void {
-  const add = (text: string, fit: number): void => {
-    for (const word of wordsIn(text)) {
+  const add = (added: readonly string[], fit: number): void => {
+    for (const word of added) {
       const indexed = words.get(word) ?? { stem: stem(word), fits: new Map<Findable, number>() };
       words.set(word, indexed);
       indexed.fits.set(findable, Math.max(fit, indexed.fits.get(findable) ?? 0));
@@ -96,14 +99,11 @@ export function addTo({ findables, words, plainNames }: SearchIndex, findable: F
   plainNames.set(findable, findable.names.map(plain));
   for (const [i, texts] of findable.texts.entries()) {
     const fit = 1 + (importance[i] ?? 0);
-    for (const text of texts) {
-      add(text, fit);
-      const form = stemmed(text);
-      // The actions of the page list their own synonyms.
-      if (findable.protocol === null) continue;
-      for (const { phrases, forms } of synonyms)
-        if (forms.some((phrase) => form.includes(phrase))) add(phrases.join(' | '), fit * worth.synonym);
-    }
+    add(wordsIn(texts.join(' ')), fit);
+    // The actions of the page list their own synonyms.
+    if (findable.protocol === null) continue;
+    const form = texts.map(stemmed).join('|');
+    for (const each of synonyms) if (each.pattern.test(form)) add(each.words, fit * worth.synonym);
   }
 }
 
