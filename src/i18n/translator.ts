@@ -14,7 +14,7 @@ export type Translate = (said: string | { readonly id: string; readonly values: 
 type Compile = (text: string) => Compiled;
 
 interface Texts {
-  readonly byId: Readonly<Record<string, Compiled>>;
+  readonly byId: Map<string, Compiled>;
   readonly compile: Compile;
 }
 
@@ -25,13 +25,10 @@ const listeners = new Set<() => void>();
 /** Adds texts to a language. `compile` is for strings that the build has not compiled. */
 export function provideTexts(language: LanguageTag, catalogue: CompiledCatalogue, compile?: Compile): void {
   const before = known.get(language);
-  const added = Object.entries(catalogue).flatMap(([namespace, texts]) =>
-    Object.entries(texts).map(([key, text]) => [`${namespace}.${key}`, text] as const),
-  );
-  known.set(language, {
-    byId: { ...before?.byId, ...Object.fromEntries(added) },
-    compile: compile ?? before?.compile ?? ((text) => text),
-  });
+  const byId = before?.byId ?? new Map<string, Compiled>();
+  for (const [namespace, texts] of Object.entries(catalogue))
+    for (const [key, text] of Object.entries(texts)) byId.set(`${namespace}.${key}`, text);
+  known.set(language, { byId, compile: compile ?? before?.compile ?? ((text) => text) });
   // Drop the cached translator, so that the page renders its texts again.
   translators.delete(language);
   for (const listener of listeners) listener();
@@ -53,7 +50,7 @@ export function createTranslator(language: LanguageTag): Translate {
   const translate: Translate = (said, values = {}) => {
     if (typeof said !== 'string') return translate(said.id, said.values);
     const texts = known.get(language);
-    const text = texts !== undefined && Object.hasOwn(texts.byId, said) ? texts.byId[said] : undefined;
+    const text = texts?.byId.get(said);
     if (texts === undefined || text === undefined) return said;
     const message = typeof text === 'string' ? texts.compile(text) : text;
     return withNested(format(message, values, language), said, translate);
@@ -62,8 +59,7 @@ export function createTranslator(language: LanguageTag): Translate {
   return translate;
 }
 
-export const hasText = (language: LanguageTag, id: string): boolean =>
-  Object.hasOwn(known.get(language)?.byId ?? {}, id);
+export const hasText = (language: LanguageTag, id: string): boolean => known.get(language)?.byId.has(id) === true;
 
 /** English writes small numbers as words: `{count, words}`, or `{count, Words}` at the beginning of a sentence. */
 const words: Readonly<Record<string, readonly string[]>> = {
@@ -83,12 +79,16 @@ function format(message: Compiled, values: Values, language: LanguageTag, count?
     const isPlural = kind === 'plural';
     const chosen =
       choices[String(value)] ??
-      (isPlural ? choices[new Intl.PluralRules(language).select(Number(value))] : undefined) ??
+      (isPlural ? choices[pluralsOf(language).select(Number(value))] : undefined) ??
       choices.other;
     return format(chosen ?? [], values, language, isPlural ? Number(value) : count);
   });
   return parts.join('');
 }
+
+/** Creating the rules takes longer than the rest of a sentence. */
+const plurals: Partial<Record<LanguageTag, Intl.PluralRules>> = {};
+const pluralsOf = (language: LanguageTag): Intl.PluralRules => (plurals[language] ??= new Intl.PluralRules(language));
 
 const isChoices = (format: unknown): format is Readonly<Record<string, Compiled>> =>
   typeof format === 'object' && format !== null;
