@@ -101,8 +101,8 @@ export interface Plan<P extends ProtocolTypes> {
   readonly fields?: Readonly<Record<string, unknown>>;
   /** The id of a goal. By default, the search looks for a broken invariant. */
   readonly goal?: string | null;
-  /** In the trial of a rule: a goal that this plan reaches without the rule, while the goal's own plan may miss it. */
-  readonly reaches?: string;
+  /** In the trial of a rule: the goals whose own plans may miss its harm, and the changes with which this plan reaches them. */
+  readonly reaches?: Readonly<Record<string, Plan<P>>>;
   requests?(setup: Setup<P>): readonly Asked<P>[];
   readonly bounds?: Partial<Bounds>;
   /** What happens first, if the whole story is too long for a search: acts, and moments to wait for. The bounds do not count it. */

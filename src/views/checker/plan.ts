@@ -114,8 +114,9 @@ function usualPlan({ entry, model }: Subject, { goal, rule, own }: Inquiry): Pla
   const asked = goals.find(({ id }) => id === goal);
   const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
   if (asked !== undefined) {
-    const reaching = trialsOf(model, rule === null ? [] : [rule]).find(({ reaches }) => reaches === goal);
-    if (reaching !== undefined) return reaching;
+    const [ofRule] = trialsOf(model, rule === null ? [] : [rule]);
+    const changes = ofRule?.reaches?.[asked.id];
+    if (changes !== undefined) return { ...ofRule, ...changes };
     // Some rules only forbid a setting, such as small quorums. Without that setting, turning them off would change nothing.
     const { fields } = trialsOf(model, rulesOff).find((trial) => !smallSetup(entry, model, trial, []).ok) ?? {};
     return { ...asked, ...(fields && { fields }), bounds: widened(model, asked.bounds ?? {}, rulesOff) };

@@ -366,7 +366,7 @@ it('names the two majorities of one term', () =>
 
 const reaching = models.flatMap(({ protocol, trials }) =>
   Object.entries(trials).flatMap(([rule, trial]) =>
-    'reaches' in trial ? [{ id: protocol.id, rule, goal: trial.reaches }] : [],
+    'reaches' in trial ? Object.keys(trial.reaches ?? {}).map((goal) => ({ id: protocol.id, rule, goal })) : [],
   ),
 );
 

@@ -125,7 +125,7 @@ const twoPhase: Commit = {
     'commit-needs-all-yes': {},
     'decision-before-ack': { bounds: returns },
     'acks-before-forgetting': { bounds: returns },
-    'collecting-before-query': { reaches: 'two-outcomes', fields: variant('presumed-commit'), bounds: returns },
+    'collecting-before-query': { reaches: { 'two-outcomes': {} }, fields: variant('presumed-commit'), bounds: returns },
     'in-doubt-waits': { bounds: { crashes: 1 } },
   },
 };

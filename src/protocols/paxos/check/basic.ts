@@ -29,7 +29,7 @@ export const basicModel: Model<Paxos> = {
     'keeps-promise': {},
     // An acceptor must miss a ballot and then accept in it. With three acceptors, that takes a million situations.
     'accepting-promises': {
-      reaches: 'two-values',
+      reaches: { 'two-values': {} },
       fields: { acceptors: 2, quorums: { promise: 1, accept: 2 } },
       bounds: { growth: { ballots: 3 } },
     },

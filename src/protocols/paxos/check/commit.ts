@@ -113,7 +113,7 @@ export const commitModel: Model<PaxosCommit> = {
   trials: {
     'vote-on-disk': { bounds: { ...returns, growth: { ballots: 0, questions: 0 } } },
     'needs-all-prepared': {
-      reaches: 'two-outcomes',
+      reaches: { 'two-outcomes': {} },
       fields: { participants: 3 },
       bounds: { growth: { ballots: 0, questions: 0 } },
     },

@@ -65,7 +65,7 @@ export const fastModel: Model<FastPaxos> = {
     'one-vote-a-ballot': { isSettled: true },
     // With three acceptors, a fast quorum has all of them. Then no report can differ from a chosen value.
     'takes-possible-value': {
-      reaches: 'two-values',
+      reaches: { 'two-values': {} },
       fields: { acceptors: 4 },
       isSettled: true,
       bounds: { detours: 2 },

@@ -108,7 +108,7 @@ export const multiModel: Model<MultiPaxos> = {
     'finishes-votes': {},
     // S1 and S2 have chosen two values, and S3 has missed both.
     'promise-for-all-slots': {
-      reaches: 'two-values',
+      reaches: { 'two-values': {} },
       fields: { disks: { S1: { used: 1, accepted: twoVotes }, S2: { accepted: twoVotes } } },
       bounds: { detours: 2 },
     },

@@ -45,6 +45,17 @@ const brokenOff = (packet: string): Plan<ZooKeeper> => ({
   bounds: returns,
 });
 
+/** S2 leads S1 into the next epoch, but crashes before its own disk has that epoch. */
+const nextEpoch = ['settled', crash(3), start(1), receives(2, 'ACKEPOCH'), crash(2)] as const;
+/** TRUNC cannot empty a log, so with empty logs the search would find that bug too. */
+const missedWrite = {
+  fields: logs('1.1', '1.1', '1.1'),
+  opening: [crash(1), 'settled', writeAt(3)] as const,
+  bounds: { ...returns, restarts: 2 },
+};
+/** No client was told about a write that a disk has from the start. */
+const lostInSync = { 'lost-write': { ...missedWrite, opening: [...missedWrite.opening, ...nextEpoch] } };
+
 export const trials: Model<ZooKeeper>['trials'] = {
   'most-recent-leads': {
     ...without(3),
@@ -54,26 +65,20 @@ export const trials: Model<ZooKeeper>['trials'] = {
   'epoch-promise': { bounds: { cuts: 1 } },
   // S2 crashes while it writes its promise.
   'accepted-epoch-on-disk': {
-    reaches: 'two-leaders-one-epoch',
+    reaches: { 'two-leaders-one-epoch': {} },
     opening: [crash(1), receives(2, 'LEADERINFO'), crash(2)],
     bounds: { ...returns, restarts: 2 },
   },
   'new-leader-quorum': { fields: ahead, bounds: { cuts: 1 } },
-  'sync-on-disk-first': { fields: ahead, bounds: { cuts: 1 } },
-  // 1.2 is committed. Then S2 leads S1 into the next epoch, but crashes before its own disk has that epoch.
+  'sync-on-disk-first': { reaches: lostInSync, fields: ahead, bounds: { cuts: 1 } },
   'current-epoch-last': {
+    reaches: lostInSync,
     fields: logs('1.1', '1.1 1.2', '1.1 1.2'),
-    opening: [crash(1), 'settled', crash(3), start(1), receives(2, 'ACKEPOCH'), crash(2)],
+    opening: [crash(1), ...nextEpoch],
     bounds: { ...returns, restarts: 2 },
   },
   'truncate-divergent': { ...without(1), fields: logs('1.1 1.2', '1.1', '1.1'), bounds: { restarts: 1 } },
-  // TRUNC cannot empty a log, so with empty logs the search would find that bug too.
-  'log-before-ack': {
-    reaches: 'lost-write',
-    fields: logs('1.1', '1.1', '1.1'),
-    opening: [crash(1), 'settled', writeAt(3)],
-    bounds: { ...returns, restarts: 2 },
-  },
+  'log-before-ack': { ...missedWrite, reaches: { 'lost-write': {} } },
   'majority-commits': { isSettled: true, requests: write, bounds: { cuts: 1 } },
   'commit-before-apply': {
     opening: ['settled', writeAt(3), receives(1, 'PROPOSAL'), isolate(3)],
