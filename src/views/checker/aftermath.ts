@@ -7,13 +7,13 @@ import { foresee } from '../../player/foresee';
 import type { StepNote } from '../../scenario/write-acts';
 import { tell } from '../../story/telling';
 import type { FoundRun } from './found-run';
+import type { Planned } from './plan';
+import { confirmationIn } from './row-words';
 import { ownCheckText } from './words';
 
-/**
- * An alarm can come while a disk still has the committed write that it names, and then it hides all later news. These notes say
- * why that disk does not help, and when the write is gone.
- */
-export function aftermathOf({ entry, run }: FoundRun, t: Translate): readonly StepNote[] {
+/** Notes about a committed write that gets lost: when its client was told, and when it is gone. The alarm would hide that. */
+export function aftermathOf(plan: Planned, run: FoundRun['run'], t: Translate): readonly StepNote[] {
+  const { entry } = plan;
   const trace = foresee(repeat(entry.protocol, run), entry);
   const { scenes, lanes } = tell(trace, entry.story);
   const alarm = last(scenes);
@@ -22,13 +22,12 @@ export function aftermathOf({ entry, run }: FoundRun, t: Translate): readonly St
   const has = ({ place }: { readonly place: Place }): boolean =>
     place.cells.some(({ label, where }) => label === write && where !== 'missing');
   const holders = lanes.map(({ spans }) => toArray(spans)).filter((spans) => spans.some(has));
-  // By the usual reason for a vote, the old leader would win.
-  const vote = toArray(scenes).findLast(({ claim }) => claim.because?.id.endsWith('.vote'));
-  const isStale = holders.some((spans) => vote && spans.findLast(({ at }) => at <= vote.at)?.place.role === 'leads');
   const drops = holders.flatMap((spans) => spans[spans.findLastIndex(has) + 1]?.at ?? []).sort((a, b) => b - a);
   const gone = drops.length === holders.length ? drops[0] : undefined;
-  return [
-    ...(isStale && vote ? [{ step: vote.step, text: `${t(vote.claim.says)} ${ownCheckText(entry, 'stale', t)}` }] : []),
-    ...(gone && gone > alarm.at ? [{ step: placeAt(trace, gone).step, text: t('check.gone', { write }) }] : []),
-  ];
+  const text = ownCheckText(entry, 'gone', t, { write });
+  const confirmed = confirmationIn(plan, trace).flatMap(({ step, says }) => {
+    const told = toArray(scenes).find((scene) => scene.step === step && scene !== alarm);
+    return told ? [{ step, text: `${t(told.claim.says)} ${t(says)}` }] : [];
+  });
+  return [...confirmed, ...(gone && gone > alarm.at && text ? [{ step: placeAt(trace, gone).step, text }] : [])];
 }

@@ -200,8 +200,7 @@ function Found({
       </p>
       <p>
         {meaningSentences(question?.goal ?? null, off).map((meaning) => `${t(meaning)} `)}
-        {ownCheckText(entry, `about.${question?.goal}`, t)}{' '}
-        {rows.at(-1)?.places.some(({ role }) => role === 'stale') && ownCheckText(entry, 'stale', t)}
+        {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>
       <div className="checker-legend">
         <h3>{t(verdictSentences(finding)[0])}</h3>

@@ -130,3 +130,11 @@ it('shows blocked participants next to those that have committed with the rule',
   const stops = pressed(compare('three-phase-commit', 'timeout-commits'));
   expect(claimIn(stops.find(([run]) => claimIn(run).includes('blocked'))?.[1])).toBe('All three have committed.');
 });
+
+it.each(['S3 tells the client that its write is done.', 'S3 has a newer log, but it thinks it still leads.'])(
+  'before a write is lost, a reason says “%s”',
+  (reason) => {
+    const stops = pressed(compare('zookeeper', 'log-before-ack'));
+    expect(stops.map(([run]) => t(currentScene(run)?.claim.because ?? '')).join()).toContain(reason);
+  },
+);

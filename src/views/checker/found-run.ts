@@ -51,7 +51,8 @@ export function scenarioOf(
   // The story says more about the answer to a request than a note could.
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
   const ending = answer === undefined || isTold ? [] : [{ step: run.steps - 1, text: answer }];
-  const notes = [...(crux?.notes ?? []), ...more, ...ending];
+  // Of two notes for one step, the later one is shown.
+  const notes = [...more, ...(crux?.notes ?? []), ...ending];
   const steps = Math.max(run.steps, ...notes.map(({ step }) => step + 1));
   const cut = cutPlain({ file: 'found', text: foundText(entry, { ...run, steps }, title, goal, notes) });
   assert(cut.ok, 'the page can read the scenario of a finding');

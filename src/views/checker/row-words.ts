@@ -23,7 +23,7 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
 }
 
 /** A stale read or a lost write is only a harm because a client had its answer. */
-function confirmationIn({ model }: Planned, trace: AnyTrace) {
+export function confirmationIn({ model }: Planned, trace: AnyTrace) {
   const [write] = model.goals.flatMap((goal) => goal.confirmedIn?.(trace.head.world) ?? []);
   if (!write?.outcome) return [];
   return [{ step: write.outcome.step, says: { id: 'check.confirms', values: { name: nameIn(trace, write.target) } } }];

@@ -36,7 +36,10 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   const found = { entry: plan.entry, run, goal };
   const name = foundName(plan, what, t);
   if (blamesRule(plan, run))
-    return [{ ...found, crux: cruxOf(plan, run, t), notes: aftermathOf(found, t) }, rulesTitle(found, 'without', t)];
+    return [
+      { ...found, crux: cruxOf(plan, run, t), notes: aftermathOf(plan, run, t) },
+      rulesTitle(found, 'without', t),
+    ];
   return goal === null
     ? [found, t('check.run.broken', { name })]
     : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, name];

@@ -231,6 +231,7 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     because:
       whyUnanswered(world, candidate) ??
       noWeight(world, votes, winner) ??
+      (isTie ? null : stillLeads(world, winner)) ??
       say(isSlow ? 'because.slowVotes' : !countsLog(world) ? 'because.byId' : isTie ? 'because.tie' : 'because.vote'),
     chapter: say('chapter.whoLeads'),
     about: about(candidate),
@@ -238,6 +239,14 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     contest: contestIn(world, votes, winner),
     terms: [say('term.epoch'), say('term.zxid')],
   });
+}
+
+/** By the usual reason, an old leader with a newer log would win. */
+function stillLeads(world: World<ZooKeeper>, winner: Vote): Sentence | null {
+  const old = overviewOf(world).leads.find(
+    ({ id }) => lastZxidOf((processOf(world, id) as Server).disk.stable) > winner.zxid,
+  );
+  return old ? say('because.noCandidate', { name: nameIn(world, old.id) }) : null;
 }
 
 /** A server with weight 0 never wins, so its vote can look better than the best one. */

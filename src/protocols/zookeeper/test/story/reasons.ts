@@ -139,6 +139,7 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
     );
   },
   'zookeeper.story.because.oldLeader': (world, { name }) => serves(world, name),
+  'zookeeper.story.because.noCandidate': (world, { name }) => leadership(world, name) != null,
   'zookeeper.story.because.lateAcks': (world, { name }) => !suffices(world, answering(world, name)),
   'zookeeper.story.term.majority': (world, { spare, away }) =>
     Number(away) <= Number(spare) && voters(world).filter((server) => !isRunning(server)).length <= Number(away),
