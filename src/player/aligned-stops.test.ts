@@ -35,6 +35,11 @@ describe('two runs of which a rule makes the second one late', () => {
       [end, end],
     ]));
 
+  it('stop once if the second run only repeats what the first has just said', () => {
+    const runs = [told({ 0: 'begins', 1000: 'leads' }), told({ 0: 'begins', 9000: 'leads' })] as const;
+    expect(alignedStops(runs, [], end).map(([here]) => here)).toEqual([0, 9000, end]);
+  });
+
   it('leave the first run at its alarm while the second goes on', () =>
     expect(alignedStops([told({ 1000: 'alarm' }), told({ 9000: 'leads' })], [], end).slice(-2)).toEqual([
       [1000, 9000],

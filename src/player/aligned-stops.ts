@@ -52,8 +52,16 @@ export function alignedStops(
       const there = instant(Math.min(shifted, (after?.[other] ?? Infinity) - 1, side === 0 ? theirEnd : ourEnd));
       return [side === 0 ? [at, there] : [there, at]];
     });
-  return inOrder([...shared, ...own(0, ours), ...own(1, theirs), [ourEnd, theirEnd]]);
+  const stops = inOrder([...shared, ...own(0, ours), ...own(1, theirs), [ourEnd, theirEnd]]);
+  const [here, there] = [saidAt(stops, told, 0), saidAt(stops, told, 1)];
+  // If the second run only repeats a sentence of the first, one stop shows both.
+  const isEchoed = (i: number): boolean =>
+    there[i] === there[i - 1] && there[i] !== here[i] && here[i] === here[i + 1] && here[i] === there[i + 1];
+  return stops.filter((stop, i) => shared.includes(stop) || !isEchoed(i));
 }
+
+const saidAt = (stops: readonly Two<Instant>[], told: Two<readonly Stop[]>, side: Side) =>
+  stops.map((stop) => told[side].findLast(({ from }) => from <= stop[side])?.says ?? '');
 
 function sharedStops([ours, theirs]: Two<readonly Stop[]>, moments: readonly Moment[]): readonly Two<Instant>[] {
   // At the harm, the second run can be at a much later answer.
