@@ -12,7 +12,7 @@ it('the heading of a run is its question, and names the acts of the user', () =>
   player.getState().command('crash S3');
   player.getState().command('run 1s');
   player.getState().command('start S3');
-  expect(heading()).toEqual({ title: 'An election', summary: 'S3 dies. S3 starts.' });
+  expect(heading()).toEqual({ title: 'An election', summary: 'S3 dies. S3 restarts.' });
 });
 
 it('what the user should do on the page is not on paper', () => {

@@ -66,7 +66,7 @@ describe('a handout', () => {
   test('shows the faults, and how the run ends', async () => {
     const claims = claimsIn(await made(troubled));
     expect(claims).toContain('S3 dies.');
-    expect(claims).toContain('S3 starts.');
+    expect(claims).toContain('S3 restarts.');
     expect(claims.at(-1)).toMatch(/S1|S2/);
   });
 

@@ -92,6 +92,7 @@ function valuesOf<P extends ProtocolTypes>(
 ): Facts {
   return {
     ...('process' in act && { name: nameIn(past, act.process) }),
+    ...(act.type === 'start' && { isAgain: Number(processOf(past.head.world, act.process)?.incarnation) > 1 }),
     ...('from' in act && { from: nameIn(past, act.from), to: nameIn(past, act.to) }),
     ...((act.type === 'cut' || act.type === 'latency') && linkValues(past)),
     ...(act.type === 'slowLink' && fastFrom(past, act.from)),

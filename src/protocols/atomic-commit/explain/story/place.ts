@@ -54,9 +54,8 @@ const asking: Readonly<Record<string, string>> = {
   ...{ collecting: 'asks', waiting: 'asks', canCommit: 'asks', recovering: 'asks' },
   ...{ preCommit: 'precommits', committed: 'commits', doCommit: 'commits', aborted: 'aborts' },
 };
-const working: Readonly<Record<string, string>> = {
-  ...{ precommitting: 'writes', committing: 'decides', aborting: 'decides' },
-};
+/** It has not decided until its disk has the decision. */
+const writing = ['precommitting', 'committing', 'aborting'];
 
 function coordinatorStance(process: CommitProcess): Place['stance'] {
   const state = placeOf(process) ?? '';
@@ -65,8 +64,8 @@ function coordinatorStance(process: CommitProcess): Place['stance'] {
   if (state === 'ended') return [say(coordinator.decision === 'commit' ? 'stance.committed' : 'stance.aborted')];
   const isVoting = state === 'waiting' || state === 'canCommit';
   const isAnswered = isVoting ? Object.keys(coordinator.votes).length > 0 : coordinator.acks.length > 0;
-  const stance = asking[state] === undefined ? working[state] : isAnswered ? 'waits' : asking[state];
-  return stance === undefined ? [] : [say(`stance.${stance}`)];
+  if (writing.includes(state)) return [say('stance.writes')];
+  return asking[state] === undefined ? [] : [say(`stance.${isAnswered ? 'waits' : asking[state]}`)];
 }
 
 function participantDisk({ log, balance }: Stable, tx: TransactionId | null): Place['kept'] {

@@ -138,8 +138,8 @@ describe('the story of a transaction', () => {
     const commands = ['run until C sends PreCommit', 'crash P1', 'crash P2', 'crash C', 'run 10ms', 'crash P3'];
     const said = toldIn('protocol: three-phase-commit\nconfig: {variant: skeen}', ...commands, 'start C', 'run 1s');
     const claim = said.findIndex((text) => text.startsWith('Nobody can decide until'));
-    expect(said.indexOf('C starts.')).toBeGreaterThan(0);
-    expect(claim).toBeGreaterThan(said.indexOf('C starts.'));
+    expect(said.indexOf('C restarts.')).toBeGreaterThan(0);
+    expect(claim).toBeGreaterThan(said.indexOf('C restarts.'));
   });
 
   it('says that a new coordinator sends PreCommit before it commits, and why', () => {

@@ -137,7 +137,9 @@ export function toldSecondVote({ past, step, world, actor }: Event, candidate: P
   const first = remembered ?? firstVoteOf({ past, step, actor }, term);
   if (first === null || first === candidate) return null;
   return claim(say('claim.votesAgain', { voter: nameIn(world, actor), name: nameIn(world, candidate), term }), news, {
-    because: say(remembered === null ? 'because.forgotVote' : 'because.votesAgain', { first: nameIn(world, first) }),
+    because: say(remembered === null ? 'because.forgotVote' : 'because.votesAgain', {
+      first: first === actor ? 'self' : nameIn(world, first),
+    }),
     about: about(actor, candidate),
   });
 }

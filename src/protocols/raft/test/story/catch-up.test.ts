@@ -12,17 +12,17 @@ const setup = '---\nprotocol: raft\n---\nrun settled\nleader set x 1\nrun settle
 it.each([
   [
     'crash S2\nleader set x 2\nrun settled\nstart S2',
-    ['S2 starts.', 'S2 lacks an entry, and gets it from S5.', 'S2 has caught up.'],
+    ['S2 restarts.', 'S2 lacks an entry, and gets it from S5.', 'S2 has caught up.'],
   ],
   // Here it does not refuse a heartbeat. Its answer to the first one shows where its log ends.
   [
     'crash leader\nrun until leaderElected\nrun settled\nstart S5',
-    ['S5 starts.', 'S5 lacks an entry, and gets it from S3.', 'S5 has caught up.'],
+    ['S5 restarts.', 'S5 lacks an entry, and gets it from S3.', 'S5 has caught up.'],
   ],
   // The network has kept the messages.
   ['isolate S2\nleader set x 2\nrun 50ms\nheal', ['The network heals.', 'S2 has caught up.']],
   // Only its memory was lost: it no longer knew what is committed.
-  ['restart S2', ['S2 starts.', 'S2 has caught up.']],
+  ['restart S2', ['S2 restarts.', 'S2 has caught up.']],
 ])('says how a server catches up: %s', (commands, expected) => {
   const scenes = toArray(tell(played(`${setup}${commands}\nrun settled`), story).scenes);
   const said = scenes.map(({ claim: { says } }) => t(says.id, says.values));

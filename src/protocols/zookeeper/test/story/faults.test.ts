@@ -15,7 +15,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const before = ['S1 create /a', 'run committed', 'crash leader', 'run 20ms', 'restart S7', 'run settled'];
     const cut = ['partition S1 S2 S3 S4 / S5 S6 S7', 'crash S1', 'run 14s', 'start S1', 'run 35ms'];
     const said = toldIn('---', 'servers: 7', 'seed: 1', '---', 'run settled', ...before, ...cut);
-    const since = said.slice(said.lastIndexOf('S1 starts.'));
+    const since = said.slice(said.lastIndexOf('S1 restarts.'));
     expect(since).toContain('S4 has the best vote so far, so others vote for it.');
     expect(since).not.toContain('S7 has the best vote so far, so others vote for it.');
   });
@@ -73,7 +73,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const written = ['---', 'servers: 5', 'seed: 9', '---', 'run settled', 'S1 create /a', 'run settled'];
     const said = toldIn(...written, ...wiped, ...back);
     expect(said).toContain('A majority has joined S5 again.');
-    expect(said.filter((sentence) => sentence === 'S3 starts.')).toHaveLength(1);
+    expect(said.filter((sentence) => sentence === 'S3 restarts.')).toHaveLength(1);
   });
 
   it.each([

@@ -6,7 +6,7 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
 
   it('does not tell the synchronization of an old connection when a server returns', () => {
     const said = toldIn(...three(), 'run settled', 'S3 create /a', 'run settled', 'die S1', 'start S1', 'run 1s');
-    expect(said.filter((text) => text === 'S1 starts.')).toHaveLength(1);
+    expect(said.filter((text) => text === 'S1 restarts.')).toHaveLength(1);
   });
 
   it('does not say that all followers have the log after one has died during its snapshot', () => {
@@ -30,7 +30,7 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
 
   it('says once that a winner starts again, although a server still follows it', () => {
     const said = toldIn(...three('seed: 5'), ...restart);
-    expect(said.filter((text) => text === 'S3 starts.')).toHaveLength(1);
+    expect(said.filter((text) => text === 'S3 restarts.')).toHaveLength(1);
   });
 
   it('does not stay with the count of an earlier round while the others elect another server', () => {
