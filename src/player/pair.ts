@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Instant, ProcessId } from '../kernel/ids';
+import type { Instant } from '../kernel/ids';
 import { type PlayerStore, switchTo } from './player';
 
 export type Side = 0 | 1;
@@ -22,9 +22,8 @@ export interface Moment {
   readonly at: readonly [Instant, Instant];
 }
 
-/** The moments that show a rule that only the second run has, and the process of the first run that needed it. */
+/** The moments that show a rule that only the second run has. */
 export interface PairCrux {
-  readonly process?: ProcessId | undefined;
   readonly moments: readonly Moment[];
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Sentence } from '../kernel/describe';
-import { instant, processId } from '../kernel/ids';
+import { instant } from '../kernel/ids';
 import type { PairCrux } from '../player/pair';
 import type { Parts } from '../scenario/parts';
 import { limits } from './limits';
@@ -110,10 +110,8 @@ const single = {
 const kinds = ['rule', 'crash', 'harm'] as const;
 const when = v.pipe(time, v.transform(instant));
 const moment = v.strictObject({ kind: v.picklist(kinds), at: v.tuple([when, when]) });
-const crux = v.strictObject({
-  process: v.optional(v.pipe(whole, v.transform(processId))),
-  moments: v.pipe(v.array(moment), v.maxLength(kinds.length)),
-});
+/** Older links also name a process. */
+const crux = v.object({ moments: v.pipe(v.array(moment), v.maxLength(kinds.length)) });
 const savedRun: v.GenericSchema<unknown, SavedRun> = v.strictObject({
   ...single,
   beside: v.exactOptional(v.strictObject(single)),

@@ -76,7 +76,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
         const second = made.run.getState();
         const traces = [currentTrace(player.getState()), currentTrace(second)] as const;
         const moments = momentsOf(found, traces, second.notes);
-        changePair({ crux: { process: found.crux?.process, moments } });
+        changePair({ crux: { moments } });
       }
     }
     if (!isStartByHand()) player.getState().play();

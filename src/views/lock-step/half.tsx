@@ -20,7 +20,7 @@ interface HalfProps {
   readonly page: Measures;
   readonly answer: AnswerType;
   readonly time: SharedTime;
-  /** Whether there is no room for cards: on a phone and in a frame. */
+  /** Whether there is room for only one picture: on a phone and in a frame. */
   readonly isShort: boolean;
   /** Whether only the other run has a new sentence. */
   readonly isSilent: boolean;
@@ -46,8 +46,8 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
         {isShort ? (
           <ShortStory
             {...{ page, time }}
-            height={(page.kind === 'phone' ? 176 : page.height / 2 - 62) - (hasRule ? ruleLine / 2 : 0)}
-            watched={pair.crux?.process}
+            height={page.kind === 'phone' ? (hasRule ? 196 : 176) : (page.height - (hasRule ? ruleLine : 0)) / 2 - 62}
+            hasCards={hasRule}
           >
             <RunTitle side={side} pair={pair} />
           </ShortStory>

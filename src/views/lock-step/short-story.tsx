@@ -1,16 +1,12 @@
 import { type JSX, type ReactNode, useMemo } from 'react';
-import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
-import type { ProcessId } from '../../kernel/ids';
-import { nameIn, processOf } from '../../kernel/world';
-import type { PlayerState } from '../../player/contract';
 import { headingIn } from '../../player/heading';
 import { momentsIn } from '../../player/lock-step';
 import { usePair } from '../../player/pair';
-import { currentTrace, worldAtPlayhead } from '../../player/selectors';
+import { currentTrace } from '../../player/selectors';
 import { usePlayer } from '../../player/use-player';
 import type { Measures } from '../story/measures';
-import { describeDisk } from '../story/stage/describe-card';
+import { StoryStage } from '../story/stage/story-stage';
 import { ProtocolName } from '../story/talk/protocol-name';
 import { type SharedTime, StoryTime } from '../story/time/story-time';
 import { MeasuresContext, useIsOver, useScene } from '../story/use-story';
@@ -18,16 +14,16 @@ import './short-story.css';
 
 interface ShortStoryProps {
   readonly page: Measures;
-  /** Of the time line, in the units of the page. */
+  /** Of the picture, in the units of the page. */
   readonly height: number;
   readonly time?: SharedTime | undefined;
-  /** The process whose disk matters. Two runs that differ only in a rule show it instead of their protocol. */
-  readonly watched?: ProcessId | undefined;
+  /** Two runs that differ only in a rule show their cards instead of their time, because their disks matter. */
+  readonly hasCards?: boolean;
   readonly children?: ReactNode;
 }
 
-/** A run without its cards: the claim, the reason and the time line. So two runs fit into a frame or on a phone. */
-export function ShortStory({ page, height, time, watched, children }: ShortStoryProps): JSX.Element {
+/** A run with only one picture below its claim and its reason. So two runs fit into a frame or on a phone. */
+export function ShortStory({ page, height, time, hasCards = false, children }: ShortStoryProps): JSX.Element {
   const t = useWords();
   const scene = useScene();
   const count = usePlayer((state) => currentTrace(state).setup.processes.length);
@@ -35,11 +31,11 @@ export function ShortStory({ page, height, time, watched, children }: ShortStory
   const summary = usePlayer((state) => headingIn(state.scenario, state.language).summary);
   const isAboutRule = usePair((pair) => pair !== null && momentsIn(pair).length > 0);
   const isSummed = useIsOver() && isAboutRule && claim?.tone === 'plain' && summary !== '';
-  const measures = useMemo(() => timeOf(page, height, count), [page, height, count]);
+  const measures = useMemo(() => (hasCards ? stageOf : timeOf)(page, height, count), [page, height, count, hasCards]);
   return (
-    <div className="short">
+    <div className="short" data-cards={hasCards || undefined}>
       <div className="short-says">
-        {watched === undefined && (
+        {!hasCards && (
           <p className="short-protocol">
             <ProtocolName />
           </p>
@@ -49,44 +45,37 @@ export function ShortStory({ page, height, time, watched, children }: ShortStory
           {claim === undefined ? null : t(claim.says.id, claim.says.values)}
         </h1>
         <p>{isSummed ? <strong>{summary}</strong> : claim?.because && t(claim.because)}</p>
-        {watched !== undefined && <Disk id={watched} />}
       </div>
       <div className="short-time" style={{ height: `calc(${height} * var(--u))` }}>
         <MeasuresContext value={measures}>
-          <StoryTime shared={time} />
+          {hasCards ? (
+            <div className="story-near">
+              <StoryStage />
+            </div>
+          ) : (
+            <StoryTime shared={time} />
+          )}
         </MeasuresContext>
       </div>
     </div>
   );
 }
 
-function Disk({ id }: { readonly id: ProcessId }): JSX.Element {
-  const t = useWords();
-  const text = usePlayer((state) => diskText(state, id, t));
-  return (
-    <p className="short-disk" data-testid="short-disk">
-      {text}
-    </p>
-  );
-}
-
-/** The end of a log says the most, and the line is short. */
-const mostCells = 3;
-
-export function diskText(state: PlayerState, id: ProcessId, t: Translate): string {
-  const world = worldAtPlayhead(state);
-  const process = processOf(world, id);
-  if (process === undefined) return '';
-  const { kept = [], cells } = state.entry.story.place(process, world);
-  const log = cells.filter(({ where }) => where === 'disk').map(({ label }) => label);
-  const parts = [
-    ...describeDisk({ kept, cells: [] }, t),
-    ...(log.length === 0
-      ? []
-      : [t('lock-step.log', { count: log.length, entries: log.slice(-mostCells), isCut: log.length > mostCells })]),
-  ];
-  const isWriting = Boolean(process.disk.writing);
-  return t('lock-step.disk', { name: nameIn(currentTrace(state), id), isWriting, parts, count: parts.length });
+/** The stage of a phone. A frame magnifies it, as short-story.css does. */
+function stageOf(page: Measures, room: number): Measures {
+  const [width, height] = page.kind === 'phone' ? [page.width, room] : [720 / 1.28, room / 1.28];
+  const card = { top: height - 144, memory: 70, disk: 72 };
+  return {
+    ...page,
+    kind: 'phone',
+    width,
+    height,
+    margin: 16,
+    gap: 6,
+    sky: { top: 0, turn: 14 },
+    card,
+    fullCard: card,
+  };
 }
 
 const widestPitch = 60;
