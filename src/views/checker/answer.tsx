@@ -189,13 +189,13 @@ function Found({
   const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
   const count = isBlamed ? off.length : 0;
+  const promise =
+    question?.goal === null &&
+    t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) });
   return (
     <>
       <p>
-        {question?.goal === null &&
-          t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) })}{' '}
-        {danger !== '' && t('check.danger', { danger })}
-        {flawText(plan, rows, t)}
+        {danger === '' ? promise : t('check.danger', { danger })} {flawText(plan, rows, t)}
         {run !== null && off.length > 0 && !isBlamed && t('check.blameless')}
       </p>
       <p>
@@ -221,6 +221,7 @@ function Found({
           known={rulesText(entry, run.setup.rulesOff, t)}
         />
       )}
+      {danger !== '' && <p>{promise}</p>}
       {run !== null && (
         <footer>
           {count > 0 && (

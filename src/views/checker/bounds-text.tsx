@@ -62,6 +62,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
   return (
     <div className="checker-bounds" data-testid="bounds">
       <ClusterText {...{ plan, inquiry, change }} />
+      {plan.hasOpening && <Opening plan={plan} />}
       <p>
         <Listing
           id={plan.hasOpening ? 'check.afterOpening' : 'check.atMost'}
@@ -71,7 +72,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
         <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
       {(isWhole || !isAnyOrder) && (
-        <p>
+        <p className={isWhole ? undefined : 'checker-caveat'}>
           {isAnyOrder ? (
             t(orderSentence(bounds))
           ) : (
@@ -92,7 +93,6 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
           />
         </p>
       )}
-      {plan.hasOpening && <Opening plan={plan} />}
       {(isWhole || startsFreely(plan)) && !plan.hasOpening && (
         <p>
           {t(beginSentence(plan))}{' '}

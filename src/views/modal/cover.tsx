@@ -83,7 +83,7 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, player: PlayerS
   if (main !== undefined && presenting.get().isOn) {
     event.preventDefault();
     const { scrollTop } = cover;
-    cover.scrollTop += (way * cover.clientHeight) / 2;
+    cover.scrollTop += pageOf(cover, way);
     if (cover.scrollTop !== scrollTop) return;
     if (way > 0) cover.querySelector<HTMLElement>(main)?.click();
     // The speaker may have pressed once too often.
@@ -97,4 +97,13 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, player: PlayerS
   else if (presenting.get().isOn) cover.close();
   next?.focus();
   next?.click();
+}
+
+/** How far a clicker scrolls: less than the screen above a footer, and so that a whole row comes first. */
+function pageOf(cover: HTMLElement, way: number): number {
+  const most = 0.8 * cover.clientHeight;
+  const head = cover.querySelector('thead')?.clientHeight ?? 0;
+  const rows = [...cover.querySelectorAll('li, tbody tr')].map((row) => way * (row.getBoundingClientRect().top - head));
+  const near = rows.filter((distance) => distance > most / 2 && distance < most);
+  return way * (near.length > 0 ? Math.max(...near) : most);
 }
