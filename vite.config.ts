@@ -54,7 +54,8 @@ export default defineConfig({
     target: 'es2022',
     // Terser runs after the bundler's own minifier, and saves another 5 kB.
     minify: 'terser',
-    terserOptions: { ecma: 2020, compress: { passes: 3 } },
+    // Comparisons compress better in the order in which they were written. No plain function is a constructor.
+    terserOptions: { ecma: 2020, compress: { passes: 3, lhs_constants: false, unsafe_arrows: true } },
     // All browsers of the target preload modules without help. A part that loads on demand finds its few modules by itself, which
     // saves the list of them.
     modulePreload: {
