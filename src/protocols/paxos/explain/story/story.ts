@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kernel/ids';
-import type { Story, Token } from '../../../../kernel/story';
+import type { Story, Tally, Token } from '../../../../kernel/story';
 import { nameIn, type World } from '../../../../kernel/world';
 import type { Paxos, PaxosMessage } from '../../model/state';
 import { contextOf } from '../group';
@@ -10,13 +10,20 @@ import { ballotToken, proposalToken, say, token } from './parts';
 import { canSucceed, place } from './place';
 import { tallies } from './tallies';
 
+/** Whether a proposal has an answer, or an acceptor is saving it. Otherwise its proposer only waits for its timer. */
+const isUnderWay = ({ quorums, era }: Tally, { processes }: World<Paxos>): boolean =>
+  quorums.some(({ have }) => have.length > 0) ||
+  processes.some((each) => each.disk.writing && contextOf(each)?.stable.accepted?.ballot === era);
+
 /** The story of Paxos, with ballots as eras. */
 export const plainStory: Story<Paxos> = {
   ...{ claims, place, tokens },
   /** While a proposer asks the acceptors to accept, the sentences are about it, and not about the promises of its rival. */
   tallies(world) {
     const open = tallies(world).filter(({ by }) => canSucceed(by, world));
-    const proposing = open.filter(({ by, value }) => value !== null && by !== 'nobody' && !hopelessPhase(world, by));
+    const proposing = open
+      .filter(({ by, value }) => value !== null && by !== 'nobody' && !hopelessPhase(world, by))
+      .filter((tally) => isUnderWay(tally, world));
     return proposing.length > 0 ? proposing : open;
   },
   period(world) {

@@ -69,3 +69,9 @@ it('gives the ballot of each vote in the log of Multi-Paxos', () => {
   const { log } = portrait.process(world.processes[0] as never, world as never);
   expect(log.map(({ label, title }) => [label, title])).toEqual([['1', '2: a']]);
 });
+
+it('counts the promises of a rival if all Accepts of a proposal were lost', () => {
+  const lost = ['run 1ms', 'P1 propose x', 'run until P1 sends Accept', 'crash A1 A2 A3', 'run 20ms'];
+  const { trace, story } = told('protocol: paxos', ...lost, 'start A1 A2 A3', 'P2 propose y');
+  expect(story.tallies(trace.head.world).map(({ of }) => translate(of))).toContain('Promises to P2');
+});
