@@ -68,6 +68,13 @@ describe('the labels above the lanes', () => {
       );
   });
 
+  it('name a new period on the right without its duration, if only the name has room', () => {
+    const layout = timeLayout(measure({ width: 390, height: 844 }, false), ['S1']);
+    const scale = timeScale({ seconds: [0, 30], instants: [instant(0), instant(end)], squeezed: [] }, [0, 30], layout);
+    const period = { at: instant(550_000), name: { id: 'no row is locked', values: {} } };
+    expect(presentLabel(period, period.at, { scale, layout, words }).x).toBeGreaterThan(positionOf(scale, period.at));
+  });
+
   it('tell how long each of two periods with the same name took', () => {
     const names = ['down', 'epoch 1', 'down', 'epoch 2'];
     const periods = vectorOf(

@@ -52,6 +52,9 @@ export function presentLabel(period: Period, now: number, places: PeriodPlaces):
     return { x: before >= earliest ? before : playhead + space, width, name, lasted };
   };
   const whole = place(period.name.isUntimed ? '' : words.soFar(now - period.at));
+  const after = { ...place(''), x: playhead + space };
+  // On the left, most of it would stand above the period before.
+  if (whole.x + whole.width / 2 < positionOf(scale, period.at) && after.x + after.width <= right) return after;
   return whole.x + whole.width <= right ? whole : place('');
 }
 
