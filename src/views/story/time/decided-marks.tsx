@@ -56,7 +56,7 @@ export function DecidedMarks({ scale, layout, telling }: LanesProps): JSX.Elemen
       .map((part) => `M${at} ${part}`)
       .join('');
   return (
-    <g fontSize={size} data-testid="decided-marks">
+    <g className="decided-marks" fontSize={size} data-testid="decided-marks">
       {y < top + size && <rect {...tab} fill="var(--ground)" />}
       <path stroke="var(--ink)" strokeWidth={2.4} d={line(x)} />
       {reached === 2 && <path stroke="var(--ink)" strokeWidth={1.2} d={line(knownX)} />}
