@@ -102,7 +102,7 @@ function meetAlarm({ isPlaying }: Player, before: Player): void {
 export const momentsIn = ({ runs, crux }: Pair): readonly Moment[] =>
   crux && runs.every((run) => isAsScripted(run.getState())) ? crux.moments : [];
 
-const isAsScripted = (state: Player): boolean =>
+export const isAsScripted = (state: Player): boolean =>
   (last(currentTrace(state).interventions)?.step ?? -1) <= sharedSteps(state);
 
 /** The same actions, but each first joins two runs that were paused apart. A step forward only lets the first run catch up. */

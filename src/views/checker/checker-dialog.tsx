@@ -1,13 +1,16 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { askSentence } from '../../player/check-words';
-import { checkDialogs, goalDialog } from '../../player/checking';
+import { canBeDecided, checkDialogs, goalDialog } from '../../player/checking';
 import type { OverviewId } from '../../player/contract';
-import { usePlayer } from '../../player/use-player';
+import { isAsScripted } from '../../player/lock-step';
+import { currentTrace } from '../../player/selectors';
+import { usePlayerStore } from '../../player/use-player';
 import { Cover } from '../modal/cover';
 import { Chevron } from '../story/talk/chevron';
-import { useKeptProtocol } from './chosen-protocol';
-import { DecidedView } from './decided-view';
+import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { DecidedView, useExample } from './decided-view';
+import { foundId } from './found-run';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
 import { modelsWith, subjectOf } from './plan';
@@ -25,12 +28,21 @@ const tabOf = (id: OverviewId): (typeof tabs)[number] =>
 /** All views of the checker. Each is a dialog of its own, so that the search and the Back button can open it. */
 export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readonly checker: Checker }): JSX.Element {
   const t = useWords();
-  const openDialog = usePlayer((state) => state.openDialog);
+  const player = usePlayerStore();
   useKeptProtocol();
+  const openExample = useExample(checker);
+  const show = (next: OverviewId): void => {
+    const state = player.getState();
+    state.openDialog(next);
+    // A counterexample has no single outcome, and it is not the user's work.
+    const isUntouched = state.scenario.id === foundId && isAsScripted(state);
+    if (next === checkDialogs.decided && isUntouched && !canBeDecided(currentTrace(state)))
+      openExample(chosenProtocol(state));
+  };
   const sought = ruleRows(checker.models).find((each) => each.id === id);
   const view = sought === undefined ? id : checkDialogs.rules;
   const views: Readonly<Record<OverviewId, ReactNode>> = {
-    [checkDialogs.questions]: <Questions checker={checker} />,
+    [checkDialogs.questions]: <Questions {...{ checker, show }} />,
     [checkDialogs.rules]: <RulesTable {...{ checker, sought }} />,
     [checkDialogs.decided]: <DecidedView checker={checker} />,
   };
@@ -44,12 +56,7 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
       choices={
         <nav aria-label={t('story.checker')}>
           {tabs.map((tab) => (
-            <button
-              key={tab}
-              type="button"
-              aria-pressed={tab === tabOf(view)}
-              onClick={() => openDialog(checkDialogs[tab])}
-            >
+            <button key={tab} type="button" aria-pressed={tab === tabOf(view)} onClick={() => show(checkDialogs[tab])}>
               {t(`check.tab.${tab}`)}
             </button>
           ))}
@@ -62,9 +69,8 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
 }
 
 /** Every goal of every protocol. */
-function Questions({ checker }: { readonly checker: Checker }): JSX.Element {
+function Questions({ checker, show }: { readonly checker: Checker; show(id: OverviewId): void }): JSX.Element {
   const t = useWords();
-  const openDialog = usePlayer((state) => state.openDialog);
   const goals = new Set(checker.models.flatMap((model) => model.goals.map(({ id }) => id)));
   return (
     <>
@@ -77,7 +83,7 @@ function Questions({ checker }: { readonly checker: Checker }): JSX.Element {
             .map(({ entry }) => t(protocolName(entry)));
           return (
             <li key={goal}>
-              <button type="button" onClick={() => openDialog(goalDialog(goal))}>
+              <button type="button" onClick={() => show(goalDialog(goal))}>
                 <span>
                   {t(askSentence(goal))} <Chevron />
                 </span>
@@ -87,7 +93,7 @@ function Questions({ checker }: { readonly checker: Checker }): JSX.Element {
           );
         })}
         <li>
-          <button type="button" onClick={() => openDialog(checkDialogs.decided)}>
+          <button type="button" onClick={() => show(checkDialogs.decided)}>
             <span>
               {t('check.show.decided')} <Chevron />
             </span>

@@ -156,7 +156,7 @@ function Otherwise({ entry, other, shared = -1, checker }: OtherwiseProps): Reac
 }
 
 /** Opens a run of a protocol that has an outcome, and asks again. */
-function useExample(checker: Checker): (protocol: string) => void {
+export function useExample(checker: Checker): (protocol: string) => void {
   const t = useWords();
   const player = usePlayerStore();
   const play = usePlay(checker);

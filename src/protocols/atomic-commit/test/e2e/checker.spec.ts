@@ -112,6 +112,8 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Checker', exact: true }).click();
   await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
+  await page.getByRole('button', { name: 'Decision', exact: true }).click();
+  await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
 });
 
 test('a comparison keeps its moments after a reload, and its presentation leads back to the checker', async ({
