@@ -41,6 +41,10 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByRole('button', { name: 'Next: what goes wrong' }).click();
   await expect(page.getByTestId('verdict')).toHaveText('Only run 1 has gone wrong.');
   await expect(page.getByTestId('claim').last()).toHaveText('With the rule, this is safe.');
+  await expect(page.getByTestId('pair-rule').getByRole('listitem').last()).toContainText('disk');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.locator('[data-short] [data-process=P3]').last()).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 1440, height: 900 });
   await page.goBack();
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
   await expect(page.getByTestId('rule-keeps-promise')).toBeVisible();
@@ -87,6 +91,9 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page.getByTestId('check-answer')).toContainText(/abort was still possible.*C decides to commit/);
   await page.getByRole('button', { name: 'Go to that step' }).click();
   await expect(page.getByTestId('reason')).toContainText('only commit was possible');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
+  await page.keyboard.press('ArrowRight');
   await page.getByTestId('decided-line').click();
   await page.getByRole('button', { name: 'How it could have gone otherwise' }).click();
   await expect(page.getByTestId('claim')).toHaveText('This is the same run, just before the deciding step.');
@@ -141,4 +148,14 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   }).toPass();
   await expect(page.getByTestId('claim')).not.toContainText('blocked');
   await expect(back).not.toBeFocused();
+  await back.press('Enter');
+  for (const name of ['Rules', 'Raft']) await page.getByRole('button', { name, exact: true }).click();
+  await page.getByTestId('rule-vote-on-disk').getByRole('button').click();
+  await expect(page.getByTestId('play-found')).toBeVisible({ timeout: 60_000 });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.keyboard.press('PageDown');
+  const tops = await page
+    .locator('.run-list li')
+    .evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().top));
+  expect(Math.min(...tops.map(Math.abs))).toBeLessThan(2);
 });
