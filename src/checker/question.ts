@@ -20,6 +20,7 @@ export const noFaults: Bounds = {
 
 /** The search ignores how long things take. With fixed times, its runs need the fewest acts: a process is done before the next message. */
 const timing = { latency: [duration(2000), duration(2000)], disk: [duration(1000), duration(1000)] } as const;
+const slowDisks = { ...timing, disk: [duration(3000), duration(3000)] } as const;
 
 /** A question about a cluster. What the plan leaves out is as usual: the requests of the model, and no faults. */
 export function questionFor(
@@ -30,7 +31,7 @@ export function questionFor(
 ): Question {
   // With `start: none`, each process starts at any moment.
   const start = plan.isSettled === true || (plan.opening ?? []).length > 0 ? 'all' : setup.start;
-  let trace: Trace<Any> = begin(model.protocol, { ...setup, timing, start });
+  let trace: Trace<Any> = begin(model.protocol, { ...setup, timing: plan.hasSlowDisks ? slowDisks : timing, start });
   if (start === 'all') trace = runTo(trace, setup.processes.length);
   for (const next of plan.opening ?? [])
     trace = typeof next === 'object' ? after(trace, next) : until(trace, next === 'settled' ? dialect.isSettled : next);

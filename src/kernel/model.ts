@@ -103,6 +103,8 @@ export interface Plan<P extends ProtocolTypes> {
   readonly goal?: string | null;
   /** In the trial of a rule: the goals whose own plans may miss its harm, and the changes with which this plan reaches them. */
   readonly reaches?: Readonly<Record<string, Plan<P>>>;
+  /** Whether a disk write of the opening takes longer than a message. */
+  readonly hasSlowDisks?: true;
   requests?(setup: Setup<P>): readonly Asked<P>[];
   readonly bounds?: Partial<Bounds>;
   /** What happens first, if the whole story is too long for a search: acts, and moments to wait for. The bounds do not count it. */

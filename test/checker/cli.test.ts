@@ -82,7 +82,7 @@ describe('ensemble check', () => {
   it('counts the crashes in the opening of a trial too', async () => {
     const text = '---\nservers: 3\nrules: {log-before-ack: off}\n---\n';
     const { output, errors } = await ensemble('check', text, '--goal', 'lost-write', '--seconds', '0');
-    expect(output + errors).toContain('at most 2 crashes, 2 restarts');
+    expect(output + errors).toContain('at most 3 crashes, 2 restarts');
   });
 
   it('allows a second leader if a rule needs one, and names the option for more', async () => {

@@ -221,7 +221,11 @@ function Found({
           known={rulesText(entry, run.setup.rulesOff, t)}
         />
       )}
-      {danger !== '' && <p>{promise}</p>}
+      {danger !== '' && (
+        <p>
+          {promise} {ownCheckText(entry, `after.${what}`, t)}
+        </p>
+      )}
       {run !== null && (
         <footer>
           {count > 0 && (

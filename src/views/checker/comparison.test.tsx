@@ -123,18 +123,15 @@ it('a comparison begins before the missing rule, and its alarm names the cause',
   expect(t(alarm?.because ?? '')).toMatch(/^C has no record/);
 });
 
-it('a comparison goes on until the committed write is gone', () =>
-  expect(claimIn(pressed(compare('zookeeper', 'log-before-ack')).at(-1)?.[0])).toBe('Now no server has 2.1.'));
-
 it('shows blocked participants next to those that have committed with the rule', () => {
   const stops = pressed(compare('three-phase-commit', 'timeout-commits'));
   expect(claimIn(stops.find(([run]) => claimIn(run).includes('blocked'))?.[1])).toBe('All three have committed.');
 });
 
-it.each(['S3 tells the client that its write is done.', 'S3 has a newer log, but it thinks it still leads.'])(
-  'before a write is lost, a reason says “%s”',
-  (reason) => {
-    const stops = pressed(compare('zookeeper', 'log-before-ack'));
-    expect(stops.map(([run]) => t(currentScene(run)?.claim.because ?? '')).join()).toContain(reason);
-  },
-);
+it.each([
+  ['log-before-ack', 'S3 tells the client that its write is done.'],
+  ['resign-before-rollover', 'S3 has a newer log. But it thinks it still leads'],
+])('ZooKeeper without %s gives the reason “%s”', (rule, reason) => {
+  const stops = pressed(compare('zookeeper', rule));
+  expect(stops.map(([run]) => t(currentScene(run)?.claim.because ?? '')).join()).toContain(reason);
+});

@@ -1,8 +1,11 @@
 import type { Finding } from '../../checker/check';
 import type { Translate } from '../../i18n/translator';
+import { toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import { type Fault, faultPhrase, reachedSentence } from '../../player/check-words';
 import type { AnyTrace } from '../../player/contract';
+import type { StepNote } from '../../scenario/write-acts';
+import { tell } from '../../story/telling';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
 import { foundName, ownText } from './words';
@@ -23,10 +26,19 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
 }
 
 /** A stale read or a lost write is only a harm because a client had its answer. */
-export function confirmationIn({ model }: Planned, trace: AnyTrace) {
+function confirmationIn({ model }: Planned, trace: AnyTrace) {
   const [write] = model.goals.flatMap((goal) => goal.confirmedIn?.(trace.head.world) ?? []);
   if (!write?.outcome) return [];
   return [{ step: write.outcome.step, says: { id: 'check.confirms', values: { name: nameIn(trace, write.target) } } }];
+}
+
+/** The story tells a commit, but not that a client now relies on it. */
+export function confirmationNotes(plan: Planned, trace: AnyTrace, t: Translate): readonly StepNote[] {
+  const scenes = toArray(tell(trace, plan.entry.story).scenes);
+  return confirmationIn(plan, trace).flatMap(({ step, says }) => {
+    const claim = scenes.find((scene) => scene.step === step)?.claim;
+    return claim && claim.tone !== 'broken' ? [{ step, text: `${t(claim.says)} ${t(says)}` }] : [];
+  });
 }
 
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */

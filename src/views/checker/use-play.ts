@@ -18,10 +18,10 @@ import { toldRun } from '../../player/told-run';
 import { usePlayerStore } from '../../player/use-player';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
-import { aftermathOf } from './aftermath';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
+import { confirmationNotes } from './row-words';
 import { dangerText, foundName, ownText, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
@@ -37,7 +37,7 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   const name = foundName(plan, what, t);
   if (blamesRule(plan, run))
     return [
-      { ...found, crux: cruxOf(plan, run, t), notes: aftermathOf(plan, run, t) },
+      { ...found, crux: cruxOf(plan, run, t), notes: confirmationNotes(plan, repeat(plan.entry.protocol, run), t) },
       rulesTitle(found, 'without', t),
     ];
   return goal === null

@@ -66,9 +66,8 @@ export const arrowText = (entry: ProtocolEntry, rows: readonly Row[], t: Transla
     : '';
 
 /** What a protocol or its family adds to a text of the checker, if anything. */
-export const ownCheckText = ({ portrait, protocol }: ProtocolEntry, id: string, t: Translate, values?: Facts): string =>
-  ownText(`${portrait.catalogue}.check.${protocol.id}.${id}`, t, values) ||
-  ownText(`${portrait.catalogue}.check.${id}`, t, values);
+export const ownCheckText = ({ portrait, protocol }: ProtocolEntry, id: string, t: Translate): string =>
+  ownText(`${portrait.catalogue}.check.${protocol.id}.${id}`, t) || ownText(`${portrait.catalogue}.check.${id}`, t);
 
 /** A text that a protocol need not have. */
 export const ownText = (id: string, t: Translate, values: Facts = {}): string =>

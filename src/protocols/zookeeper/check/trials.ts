@@ -78,7 +78,13 @@ export const trials: Model<ZooKeeper>['trials'] = {
     bounds: { ...returns, restarts: 2 },
   },
   'truncate-divergent': { ...without(1), fields: logs('1.1 1.2', '1.1', '1.1'), bounds: { restarts: 1 } },
-  'log-before-ack': { ...missedWrite, reaches: { 'lost-write': {} } },
+  // The write can also get lost while S3 lives, but that election is hard to follow.
+  'log-before-ack': {
+    ...missedWrite,
+    opening: [...missedWrite.opening, receives(3, 'ACK'), crash(3)],
+    hasSlowDisks: true,
+    reaches: { 'lost-write': {} },
+  },
   'majority-commits': { isSettled: true, requests: write, bounds: { cuts: 1 } },
   'commit-before-apply': {
     opening: ['settled', writeAt(3), receives(1, 'PROPOSAL'), isolate(3)],

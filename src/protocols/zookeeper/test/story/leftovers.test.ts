@@ -38,3 +38,18 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
     expect(said).toContain('S2 has the best vote so far, so others vote for it.');
   });
 });
+
+it('a leader whose last follower has crashed can still commit with its ACK', () => {
+  const acts = [
+    'run 3us',
+    'crash S1',
+    'run settled',
+    'S3 create /a',
+    'start S1',
+    'run until S2 sends ACK',
+    'crash S2',
+    'run 20ms',
+  ];
+  const said = toldIn('---', 'servers: 3', 'timing: {latency: 2ms, disk: 1ms}', '---', ...acts);
+  expect(said.join(' ')).toMatch(/too few followers left.*(?<!can commit nothing new.*)1.1 is committed/);
+});
