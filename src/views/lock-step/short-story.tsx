@@ -30,7 +30,9 @@ export function ShortStory({ page, height, time, hasCards = false, children }: S
   const claim = scene?.claim;
   const summary = usePlayer((state) => headingIn(state.scenario, state.language).summary);
   const isAboutRule = usePair((pair) => pair !== null && momentsIn(pair).length > 0);
-  const isSummed = useIsOver() && isAboutRule && claim?.tone === 'plain' && summary !== '';
+  // A note says why the run is safe, and there is no room for both.
+  const isSummed =
+    useIsOver() && isAboutRule && claim?.says.id !== 'story.plain' && claim?.tone === 'plain' && summary !== '';
   const measures = useMemo(() => (hasCards ? stageOf : timeOf)(page, height, count), [page, height, count, hasCards]);
   return (
     <div className="short" data-cards={hasCards || undefined}>

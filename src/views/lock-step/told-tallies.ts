@@ -23,7 +23,9 @@ export function toldTallies(state: PlayerState): readonly Tally[] {
   // A disk write can add to the count of anybody.
   const isOpen = told.occurrence.type !== 'event' || told.occurrence.event.kind === 'synced';
   const others = isOpen ? all : all.filter(({ by }) => by === 'nobody');
-  return [ended, ...ofEach].find(({ length }) => length > 0) ?? others;
+  // A candidate can vote for its rival, so its own tally would not show that vote.
+  const joint = ofEach[0]?.length ? all.filter(({ by }) => by === 'nobody') : [];
+  return [ended, joint, ...ofEach].find(({ length }) => length > 0) ?? others;
 }
 
 const keyOf = ({ of, by, slot }: Tally): string => JSON.stringify([of, by, slot]);
