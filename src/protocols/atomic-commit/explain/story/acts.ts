@@ -124,12 +124,13 @@ function coordinatorDies(past: CommitPast, course: Course): Claim | null {
     ...{ name, decision: isCommit ? 'commit' : 'abort' },
     ...{ ...namesFor(past, 'to', to), ...namesFor(past, 'rest', rest) },
   };
+  const lost = variant === 'skeen' ? 'unsent' : 'because';
   if (first === undefined)
     return isDecided
       ? claimOf('dies.decided', { ...values, ...witnessesOf(past, course) }, more)
       : claimOf('dies.undecided', values, {
           ...more,
-          why: `dies.undecided.${hasGotVote(past, course) ? 'because' : 'early'}`,
+          why: `dies.undecided.${hasGotVote(past, course) ? lost : 'early'}`,
         });
   const why = isDecided ? 'dies.telling.because' : `dies.telling.${variant}`;
   return claimOf('dies.telling', values, { ...more, why });

@@ -7,7 +7,7 @@ import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { isTwoPhase } from '../../model/commit/participant';
 import type { Value } from '../../model/commit/state';
-import { needed } from '../../model/quorums';
+import { doMeet, needed } from '../../model/quorums';
 import { inVain } from '../in-vain';
 import { whyAgain } from '../story/claims';
 import { brokenClaims, claimOf, delaysOf, latestClaim, type Milestone, say } from '../story/parts';
@@ -117,6 +117,7 @@ function fixed(past: CommitPast, process: ProcessId): Claim {
   const isDespiteNo = decision === 'commit' && chosen.some((vote) => vote !== 'prepared');
   return claimOf(`fixed.${decision}`, process, values, {
     about: about(...by),
+    ...(!doMeet(quorums, acceptors) && { because: say('because.tooFew') }),
     ...(isDespiteNo && { because: say('because.ruleOff', { rule: 'needs-all-prepared' }) }),
   });
 }

@@ -94,6 +94,7 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Sentence | 
 /** The blocks of a server that starts again turn white, so the page says why. */
 function forgetsCommits(world: World<Raft>, id: ProcessId): Sentence | null {
   const server = processOf(world, id);
+  if (world.setup.rulesOff.includes('entries-on-disk')) return null;
   return server?.earlier && lastIndex(server.disk.stable.log) > 0 ? say('because.start') : null;
 }
 

@@ -113,10 +113,12 @@ function keepFailing(event: Event, candidate: ProcessId): Claim | null {
 
 /** Whether the user has just ended the election timeout. The page may have said how long the servers wait for a dead leader. */
 function isHurried({ past, step, actor }: Event): boolean {
-  const act = toArray(past.interventions).findLast((each) => each.step < step.index);
+  const act = toArray(past.interventions).findLast(
+    (each) => each.step < step.index && each.act.type === 'timer' && each.act.process === actor,
+  );
   const hasLed = toArray(past.milestones).some((each) => each.milestone === 'leaderElected' && each.step < step.index);
   const since = step.at - (at(past.steps, act?.step ?? 0)?.at ?? 0);
-  return hasLed && act?.act.type === 'timer' && act.act.process === actor && since < shortestTimer;
+  return hasLed && act !== undefined && since < shortestTimer;
 }
 
 const lastActBefore = ({ past, step }: Event): number =>

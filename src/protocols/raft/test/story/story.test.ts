@@ -346,7 +346,7 @@ describe('the story of a Raft run', () => {
 
   it('says that the user has ended an election timeout, if the page has said how long it takes', () => {
     const trace = runOf(
-      '---\nprotocol: raft\n---\nrun settled\ncrash leader\ntimer S1 electionTimeout in 0ms\nrun 1ms',
+      '---\nprotocol: raft\n---\nrun settled\ncrash leader\ntimer S1 electionTimeout in 500us\nheal\nrun 1ms',
     );
     expect(story.claims(trace)[0]?.because?.id).toBe('raft.story.because.hurried');
     const reasons = shipped.flatMap(({ id }) => toldIn(id)).map(({ because }) => because?.id);

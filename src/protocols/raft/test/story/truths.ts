@@ -267,8 +267,8 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     return server !== undefined && stoppedAt(past.head.world, server) === term;
   },
   'because.hurried': ({ past }, { name }) => {
-    const act = last(past.interventions)?.act;
-    return act?.type === 'timer' && act.process === named(past.head.world, name)?.id;
+    const { id } = named(past.head.world, name) ?? {};
+    return toArray(past.interventions).some(({ act }) => act.type === 'timer' && act.process === id);
   },
   'because.asked': (moment, { leader, term }) =>
     milestones(moment, 'leaderElected').some(
