@@ -18,6 +18,8 @@ interface Shown<P extends ProtocolTypes> {
 interface Origin extends Partial<Pick<PlayerState, 'scenario' | 'dialog'>> {
   /** The run that the dialog was about, if it needs that run again. */
   readonly about?: PlayerState['scenario'];
+  /** Whether the dialog has led to the deciding step. */
+  readonly isAtDecision?: true;
 }
 
 /** The last run that was shown alone, and the dialog that opened it. */

@@ -46,13 +46,7 @@ export function Answer({ plan, checker, ask, children }: PropsWithChildren<Answe
   const rows = useMemo(() => linesOf(plan, finding, t), [plan, finding, t]);
   const toggle = (id: string): JSX.Element => (
     <footer>
-      <button
-        type="button"
-        className={isOn ? 'checker-link' : 'checker-primary'}
-        onClick={() => choose({ question, isOn: !isOn })}
-      >
-        {t(`check.${id}`)}
-      </button>
+      <Link id={`check.${id}`} act={() => choose({ question, isOn: !isOn })} isMain={!isOn} />
     </footer>
   );
   const shown = (): readonly [state: string, headline: string, rest: ReactNode] => {
@@ -228,11 +222,7 @@ function Found({
       )}
       {run !== null && (
         <footer>
-          {count > 0 && (
-            <button type="button" className="checker-link" onClick={() => play(...toPlay(plan, what, run, t), 'alone')}>
-              {t('check.playAlone')}
-            </button>
-          )}
+          {count > 0 && <Link id="check.playAlone" act={() => play(...toPlay(plan, what, run, t), 'alone')} />}
           <button
             type="button"
             className="checker-primary"

@@ -186,10 +186,17 @@ function Opening({ plan: { entry, question } }: Pick<BoundsProps, 'plan'>): JSX.
   );
 }
 
-export function Link({ id, act }: { readonly id: string; act(): void }): JSX.Element {
+interface LinkProps {
+  readonly id: string;
+  /** The main button of a view is filled. */
+  readonly isMain?: boolean;
+  act(): void;
+}
+
+export function Link({ id, act, isMain = false }: LinkProps): JSX.Element {
   const t = useWords();
   return (
-    <button type="button" className="checker-link" onClick={act}>
+    <button type="button" className={isMain ? 'checker-primary' : 'checker-link'} onClick={act}>
       {t(id)}
     </button>
   );

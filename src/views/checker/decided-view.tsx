@@ -92,9 +92,7 @@ function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
         </p>
         {state !== 'running' && subject?.model.stake && (
           <p className="checker-example">
-            <button type="button" className="checker-primary" onClick={() => openExample(trace.setup.protocol)}>
-              {t('check.decided.example')}
-            </button>
+            <Link id="check.decided.example" act={() => openExample(trace.setup.protocol)} isMain />
           </p>
         )}
         {state === 'running' && seen > 0 && <p>{t('check.decided.soFar', { count: seen })}</p>}
@@ -131,9 +129,10 @@ interface OtherwiseProps extends Pick<Subject, 'entry'>, Pick<MomentProps, 'chec
   readonly other: Decision['other'];
   /** The last step that it shares with the current run. */
   readonly shared?: number;
+  readonly isMain?: boolean;
 }
 
-function Otherwise({ entry, other, shared = -1, checker }: OtherwiseProps): ReactNode {
+function Otherwise({ entry, other, shared = -1, isMain = false, checker }: OtherwiseProps): ReactNode {
   const t = useWords();
   const player = usePlayerStore();
   const play = usePlay(checker);
@@ -152,7 +151,7 @@ function Otherwise({ entry, other, shared = -1, checker }: OtherwiseProps): Reac
     open();
     origin.setState({ about });
   };
-  return <Link {...{ id, act }} />;
+  return <Link {...{ id, act, isMain }} />;
 }
 
 /** Opens a run of a protocol that has an outcome, and asks again. */
@@ -199,8 +198,11 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const rows = useMemo(() => decidedRows(entry, trace, decision, t), [entry, trace, decision, t]);
   const asked = useMemo(() => at(trace.head.world.requests, model.stake?.(trace)?.request ?? -1), [model, trace]);
   const assumptions = useMemo(() => assumptionsOf(decision, trace, model), [decision, trace, model]);
+  // A clicker presses the main button: first that of the step, and then that of the other run.
+  const { scenario, isAtDecision } = origin.getState();
+  const wasThere = isAtDecision === true && scenario === player.getState().scenario && other?.run != null;
   const goThere = (): void => {
-    origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided }, true);
+    origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, isAtDecision: true }, true);
     player.getState().openDialog(null);
     const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
     // A speaker goes back from there, to show the difference.
@@ -225,10 +227,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         <small>{assumptions.map((each) => t(each)).join(' ')}</small>
       </p>
       <footer>
-        <Otherwise {...{ entry, checker }} other={other} shared={step - 1} />
-        <button type="button" className="checker-primary" onClick={goThere}>
-          {t('check.decided.go')}
-        </button>
+        <Otherwise {...{ entry, checker }} other={other} shared={step - 1} isMain={wasThere} />
+        <Link id="check.decided.go" act={goThere} isMain={!wasThere} />
       </footer>
     </>
   );

@@ -95,7 +95,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
   await page.keyboard.press('ArrowRight');
   await page.getByTestId('decided-line').click();
-  await page.getByRole('button', { name: 'How it could have gone otherwise' }).click();
+  await page.locator('.checker-primary', { hasText: 'How it could have gone otherwise' }).click();
   await expect(page.getByTestId('claim')).toHaveText('This is the same run, just before the deciding step.');
   await expect(page).toHaveTitle(/otherwise/);
   await expect(page.getByText('commit is certain')).toHaveCount(0);
