@@ -3,10 +3,10 @@ import { runnerImport } from 'vite';
 
 /**
  * The first picture needs these texts of a protocol. `en.json?first` contains only them, and `en.json?later` the others. The first run obeys
- * all rules, so it needs no text about a broken one, a lost disk, a cut, groups, or a server that fails to join.
+ * all rules, so it needs no text about a broken one, a lost disk, a cut, groups, an old leader, or a server that fails to join.
  */
 const firstTexts =
-  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join|cut|cutOff|noSide|groups|committedByGroups|noWeight|noCandidate)\b))\./;
+  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join|cut|cutOff|noSide|groups|committedByGroups|noWeight|noCandidate|oldLeader|lateAcks)\b))\./;
 const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later|all))?$/;
 
 /**
