@@ -22,7 +22,12 @@ export function Disk(props: CardProps): JSX.Element {
   // The leader spells out what a bare label means. On the other cards, it looks like the message that has brought it.
   const nameOf = ({ called, writes, label }: Cell): string =>
     called && (writes !== undefined || place.role === 'leads') ? words(called.id, called.values) : label;
-  const named = place.cells.map((cell) => (isPointed(cell) ? { ...cell, label: nameOf(cell), isRinged: true } : cell));
+  // While it is open, the first write keeps its name. Otherwise it would look like the entry before it.
+  const keepsName = ({ slot, era, writes, committed }: Cell): boolean =>
+    !isNumbered && !committed && writes !== undefined && slot === 1 && place.cells.every((cell) => cell.era === era);
+  const named = place.cells.map((cell) =>
+    isPointed(cell) || keepsName(cell) ? { ...cell, label: nameOf(cell), isRinged: isPointed(cell) } : cell,
+  );
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';
   const hasTwoLines = bottom - line > 70;

@@ -1,8 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
+import { entries } from '../../../cli/entries';
 import { instant, processId } from '../../../kernel/ids';
 import { installPlayer } from '../../../player/player';
-import { playerOf } from '../../../player/player-fixture';
+import { playerOf, stillClock } from '../../../player/player-fixture';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { compactMeasures, type Measures, measure } from '../measures';
 import { MeasuresContext } from '../use-story';
@@ -92,4 +93,21 @@ describe('the stage', () => {
     expect(markup.match(/>1\.2</g)).toHaveLength(7);
     expect(markup.match(/>…</g)).toHaveLength(7);
   });
+});
+
+it('an open write keeps its name while nobody counts for it', () => {
+  const acts = [
+    'run 1ms',
+    'timer S1 electionTimeout in 0ms',
+    'run settled',
+    'crash S2 S3',
+    'S1 set x 1',
+    'run 9ms',
+    'crash S1',
+  ];
+  const raft = entries.find(({ protocol }) => protocol.id === 'raft');
+  const player = playerOf(`---\nprotocol: raft\nservers: 3\n---\n${acts.join('\n')}`, stillClock(), raft);
+  player.getState().toEnd();
+  installPlayer(player);
+  expect(renderToStaticMarkup(<StoryStage />)).toMatch(/>x.=.1</);
 });
