@@ -1,3 +1,4 @@
+import type { JSX } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
@@ -11,9 +12,14 @@ import { playerOf, stillClock } from '../../player/player-fixture';
 import { worldAtPlayhead } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
+import { PlayerContext } from '../../player/use-player';
 import { walkOver } from '../../player/walk';
 import { RuleTitle } from '../lock-step/half';
 import { toldTallies } from '../lock-step/told-tallies';
+import { NewBars } from '../story/time/new-bars';
+import { timeScale } from '../story/time/time-scale';
+import { useLanes, useTimeLayout } from '../story/time/use-lanes';
+import { useStoryMeasures, useToldRun } from '../story/use-story';
 import { searched } from './search-fixture';
 import { playIn, toPlay } from './use-play';
 
@@ -136,3 +142,24 @@ it.each([
   const stops = pressed(compare('zookeeper', rule));
   expect(stops.map(([run]) => t(currentScene(run)?.claim.because ?? '')).join()).toContain(reason);
 });
+
+/** A view of the first run at a sentence. */
+function drawn(rule: string, claim: string, view: JSX.Element): string {
+  const pair = compare('raft', rule);
+  const [state] = pressed(pair).find(([run]) => claimIn(run).includes(claim)) ?? [];
+  assert(state !== undefined, 'the run has this sentence');
+  const player = { ...pair.runs[0], getState: () => state, getInitialState: () => state };
+  return renderToStaticMarkup(<PlayerContext value={player}>{view}</PlayerContext>);
+}
+
+function Bars(): JSX.Element {
+  const layout = useTimeLayout(useStoryMeasures(), undefined);
+  return <NewBars {...useLanes(timeScale(useToldRun().reading, [0, 100], layout), layout)} />;
+}
+
+it('the bar of a second leader is visible at its alarm', () =>
+  expect(
+    ['votes again', 'were both elected'].map(
+      (claim) => drawn('one-vote-a-term', claim, <Bars />).split('<path').length - 1,
+    ),
+  ).toEqual([0, 3]));
