@@ -28,19 +28,18 @@ describe('the search for the checker', () => {
   it('offers rules if nothing else answers, and one after the best run if the query asks why', () => {
     const rules = { ids: ['a', 'b', 'c', 'd'], isAnswer: true };
     const idsFor = (query: string, isAnswer: boolean) =>
-      withRules({ ids: ['run', 'next'], isAnswer }, rules, query).ids.join();
+      withRules({ ids: ['run', 'next', 'last'], isAnswer }, rules, query).ids.join();
     expect([idsFor('leader dies', true), idsFor('Why disk', true), idsFor('disk', false)]).toEqual([
-      'run,next',
-      'run,a,next',
+      'run,next,last',
+      'run,a,next,last',
       'a,b,c',
     ]);
   });
 
-  it('offers a rule after a single answer', () =>
-    expect(withRules({ ids: ['run'], isAnswer: true }, { ids: ['a'], isAnswer: true }, 'vote twice').ids).toEqual([
-      'run',
-      'a',
-    ]));
+  it('offers a rule after the first of two answers', () =>
+    expect(
+      withRules({ ids: ['run', 'next'], isAnswer: true }, { ids: ['a'], isAnswer: true }, 'vote twice').ids,
+    ).toEqual(['run', 'a', 'next']));
 
   it.each(languages)('has texts in %s for each rule', (language) => {
     const ids = overviews.flatMap(({ labelId, aboutId, isRule }) => (isRule ? [labelId, aboutId] : []));

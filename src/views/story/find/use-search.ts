@@ -98,10 +98,10 @@ export function withSecond(first: Found, second: Found): Found {
 
 const mostRules = 3;
 
-/** The best rules if nothing else answers the query. If it asks why or has only one answer, the best rule follows that. */
+/** The best rules if nothing else answers the query. If it asks why or has few answers, the best rule follows the first. */
 export function withRules(found: Found, rules: Found, query: string): Found {
   if (!found.isAnswer) return rules.isAnswer ? { ...rules, ids: rules.ids.slice(0, mostRules) } : found;
-  return found.ids.length === 1 || /\bwhy\b|为什么|为何/i.test(query) ? withSecond(found, rules) : found;
+  return found.ids.length < 3 || /\bwhy\b|为什么|为何/i.test(query) ? withSecond(found, rules) : found;
 }
 
 /** Adds the actions, the runs and the overviews, one part after another. */
@@ -120,11 +120,12 @@ export function* fill(
 
 /** An overview can be found by its texts in the language of the page. */
 const findableIn = (
-  { id, group, labelId, aboutId, nameIds = [] }: Omit<Overview, 'component'>,
+  { id, group, labelId, aboutId, nameIds = [], isRule }: Omit<Overview, 'component'>,
   t: Translate,
 ): Findable => ({
   id,
   names: [t(labelId)],
+  ...(isRule && { protocol: t(nameIds[0] ?? '') }),
   texts: [[t(labelId)], [t(aboutId)], [...(group === null ? [] : [group]), ...nameIds].map((each) => t(each))],
 });
 
