@@ -72,7 +72,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
         <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
       {(isWhole || !isAnyOrder) && (
-        <p className={isWhole ? undefined : 'checker-caveat'}>
+        <p>
           {isAnyOrder ? (
             t(orderSentence(bounds))
           ) : (

@@ -77,7 +77,12 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       {entry && (plan !== null || asked.length > 0) && (
         <p className="checker-reason" data-testid="rules-off">
           {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}
-          {goal !== null && rule !== null && off.length > 0 && `${t('check.ownBounds')} `}
+          {goal !== null &&
+            rule !== null &&
+            off.length > 0 &&
+            !inquiry.sizes &&
+            Object.keys(inquiry.bounds ?? {}).length === 0 &&
+            `${t('check.ownBounds')} `}
           {plan !== null && asked.length > 0 && (
             <button type="button" className="checker-link" onClick={() => change({ hasAllRules: off.length > 0 })}>
               {t(off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', { count: asked.length })}

@@ -109,14 +109,17 @@ export function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
 
 const isSize = (field: readonly [string, unknown]): field is [string, number] => typeof field[1] === 'number';
 
-function usualPlan({ entry, model }: Subject, { goal, rule, own }: Inquiry): Plan<Any> {
+function usualPlan({ entry, model }: Subject, { goal, rule, own, sizes }: Inquiry): Plan<Any> {
   const { goals, trials, counters, usual } = model;
   const asked = goals.find(({ id }) => id === goal);
   const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
   if (asked !== undefined) {
     const [ofRule] = trialsOf(model, rule === null ? [] : [rule]);
     const changes = ofRule?.reaches?.[asked.id];
-    if (changes !== undefined) return { ...ofRule, ...changes };
+    const usualSizes = { ...model.small, ...ofRule?.fields };
+    // Another size has no opening, and without its write there would be nothing to lose.
+    const isResized = Object.entries(sizes ?? {}).some(([kind, count]) => usualSizes[kind] !== count);
+    if (changes !== undefined && !(isResized && (changes.opening ?? ofRule?.opening))) return { ...ofRule, ...changes };
     // Some rules only forbid a setting, such as small quorums. Without that setting, turning them off would change nothing.
     const { fields } = trialsOf(model, rulesOff).find((trial) => !smallSetup(entry, model, trial, []).ok) ?? {};
     return { ...asked, ...(fields && { fields }), bounds: widened(model, asked.bounds ?? {}, rulesOff) };

@@ -54,7 +54,9 @@ const missedWrite = {
   bounds: { ...returns, restarts: 2 },
 };
 /** No client was told about a write that a disk has from the start. */
-const lostInSync = { 'lost-write': { ...missedWrite, opening: [...missedWrite.opening, ...nextEpoch] } };
+const lostAfter = (then: Plan<ZooKeeper>['opening'] = []) => ({
+  'lost-write': { ...missedWrite, opening: [...missedWrite.opening, ...then] },
+});
 
 export const trials: Model<ZooKeeper>['trials'] = {
   'most-recent-leads': {
@@ -70,9 +72,13 @@ export const trials: Model<ZooKeeper>['trials'] = {
     bounds: { ...returns, restarts: 2 },
   },
   'new-leader-quorum': { fields: ahead, bounds: { cuts: 1 } },
-  'sync-on-disk-first': { reaches: lostInSync, fields: ahead, bounds: { cuts: 1 } },
+  'sync-on-disk-first': {
+    reaches: lostAfter(['settled', crash(3), start(1), receives(2, 'ACK'), crash(1), crash(2)]),
+    fields: ahead,
+    bounds: { cuts: 1 },
+  },
   'current-epoch-last': {
-    reaches: lostInSync,
+    reaches: lostAfter(nextEpoch),
     fields: logs('1.1', '1.1 1.2', '1.1 1.2'),
     opening: [crash(1), ...nextEpoch],
     bounds: { ...returns, restarts: 2 },

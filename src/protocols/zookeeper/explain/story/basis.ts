@@ -29,6 +29,7 @@ const lasting: readonly Switch[] = [
   'most-recent-leads',
   'epoch-promise',
   'accepted-epoch-on-disk',
+  'sync-on-disk-first',
   'current-epoch-last',
   'vote-last-logged',
   ...gapless,
