@@ -117,7 +117,7 @@ function fixed(past: CommitPast, process: ProcessId): Claim {
   const isDespiteNo = decision === 'commit' && chosen.some((vote) => vote !== 'prepared');
   return claimOf(`fixed.${decision}`, process, values, {
     about: about(...by),
-    ...(!doMeet(quorums, acceptors) && { because: say('because.tooFew') }),
+    ...(!doMeet(quorums, acceptors) && { because: say('because.smallQuorum') }),
     ...(isDespiteNo && { because: say('because.ruleOff', { rule: 'needs-all-prepared' }) }),
   });
 }

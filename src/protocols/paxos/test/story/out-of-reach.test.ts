@@ -75,3 +75,8 @@ it('counts the promises of a rival if all Accepts of a proposal were lost', () =
   const { trace, story } = told('protocol: paxos', ...lost, 'start A1 A2 A3', 'P2 propose y');
   expect(story.tallies(trace.head.world).map(({ of }) => translate(of))).toContain('Promises to P2');
 });
+
+it('says how few acceptors of Fast Paxos are left, and blames no rule', () => {
+  const { said } = told('protocol: fast-paxos\nacceptors: 4', 'run 1ms', 'crash A1 A2 A3', 'run 1ms');
+  expect(said.join(' ')).toContain('Only one acceptor is left, and each ballot needs');
+});
