@@ -12,6 +12,7 @@ import { stopwatch } from '../stopwatch';
 export function measureCount({ index }: { readonly index: number }) {
   const lap = stopwatch();
   const { states = 0, transitions = 0 } = counts[index]?.run() ?? {};
+  assert(states === counts[index]?.states, 'the count is that of TLC');
   return { seconds: lap().ownMs / 1000, states, transitions };
 }
 

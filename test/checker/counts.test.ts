@@ -6,7 +6,7 @@ import { paxosLab } from './labs/paxos-lab';
 describe('the counts of TLC', () => {
   // The benchmark has the larger ones.
   it.each(counts.filter(({ states }) => states < 300_000))('$name', ({ run, states, depth }) => {
-    expect(run()).toMatchObject({ states, depth: depth - 1, stoppedBy: null });
+    expect(run()).toMatchObject({ states, ...(depth !== null && { depth: depth - 1 }), stoppedBy: null });
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7])('TwoPhase with %i managers stands for 4^n + 2^n + 6^n states', (n) => {

@@ -1,6 +1,7 @@
 import { check } from '../../../src/checker/check';
 import { questionFor } from '../../../src/checker/question';
 import { finished, type Progress, search } from '../../../src/checker/search';
+import { ongaroLab } from './ongaro-lab';
 import { paxosLab } from './paxos-lab';
 import { raftLab } from './raft-lab';
 import { twoPhaseModel, twoPhaseSetup } from './two-phase';
@@ -11,7 +12,8 @@ export const noLimits = { states: Number.POSITIVE_INFINITY, bytes: Number.POSITI
 export interface Count {
   readonly name: string;
   readonly states: number;
-  readonly depth: number;
+  /** Null: not recorded. */
+  readonly depth: number | null;
   /** Null: not measured, or mostly the start of Java. */
   readonly seconds: number | null;
   run(): Progress;
@@ -26,9 +28,13 @@ const paxos = (acceptors: number, quorums: readonly [number, number] | 'grid', l
   name: `PaxosLab: ${acceptors} acceptors, quorums ${quorums}, ballots 0..${lastBallot}`,
   run: () => finished(search(paxosLab({ acceptors, quorums, lastBallot }), noLimits)),
 });
-const raft = (servers: number, lastTerm: number, longestLog: number, restarts = false) => ({
-  name: `RaftLab: ${servers} servers, terms to ${lastTerm}, logs to ${longestLog}${restarts ? ', restarts' : ''}`,
-  run: () => finished(search(raftLab({ servers, lastTerm, longestLog, restarts }), noLimits)),
+const raft = (servers: number, lastTerm: number, longestLog: number, extra?: 'restarts' | 'symmetry') => ({
+  name: `RaftLab: ${servers} servers, terms to ${lastTerm}, logs to ${longestLog}${extra ? `, ${extra}` : ''}`,
+  run: () => finished(search(raftLab({ servers, lastTerm, longestLog, ...(extra && { [extra]: true }) }), noLimits)),
+});
+const ongaro = (servers: number, longestLog: 0 | 1, messages: number, faults = false) => ({
+  name: `Ongaro's Raft: ${servers} servers, logs to ${longestLog}, messages to ${messages}${faults ? ', faults' : ''}`,
+  run: () => finished(search(ongaroLab({ servers, longestLog, messages, faults }), noLimits)),
 });
 
 export const counts: readonly Count[] = [
@@ -41,9 +47,16 @@ export const counts: readonly Count[] = [
   { ...paxos(4, [3, 2], 1), states: 20_609, depth: 21, seconds: 5.3 },
   { ...paxos(4, 'grid', 1), states: 39_937, depth: 21, seconds: null },
   { ...raft(2, 2, 1), states: 1957, depth: 20, seconds: null },
-  { ...raft(2, 2, 1, true), states: 9137, depth: 23, seconds: null },
+  { ...raft(2, 2, 1, 'restarts'), states: 9137, depth: 23, seconds: null },
   { ...raft(2, 2, 2), states: 243_061, depth: 31, seconds: 15 },
   { ...raft(3, 1, 1), states: 5402, depth: 17, seconds: null },
   { ...raft(3, 1, 2), states: 752_690, depth: 27, seconds: 81.9 },
   { ...raft(3, 2, 1), states: 836_817, depth: 26, seconds: 99 },
+  { ...raft(3, 2, 1, 'symmetry'), states: 139_642, depth: 26, seconds: 25.6 },
+  { ...ongaro(2, 1, 2), states: 4328, depth: null, seconds: null },
+  { ...ongaro(2, 1, 2, true), states: 15_254, depth: 32, seconds: 6.4 },
+  { ...ongaro(2, 1, 3), states: 24_330, depth: 34, seconds: 9.2 },
+  { ...ongaro(2, 1, 3, true), states: 75_466, depth: null, seconds: null },
+  { ...ongaro(3, 1, 1), states: 511_055, depth: 48, seconds: 59.8 },
+  { ...ongaro(3, 0, 2), states: 1_362_716, depth: 42, seconds: 136.6 },
 ];

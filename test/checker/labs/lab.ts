@@ -1,7 +1,7 @@
 import { Row } from '../../../src/checker/row';
 import type { Space } from '../../../src/checker/search';
 
-/** What a specification needs besides its variables: a set of everything ever sent, or ever true. It is a bit for each member. */
+/** What a specification needs besides its variables: a set of messages or facts. It is a bit for each member. */
 export class Bits<T> {
   readonly #row: Row;
   readonly #first: number;
@@ -22,6 +22,22 @@ export class Bits<T> {
     }
     const column = this.#first + (number >>> 5);
     this.#row.set(column, this.#row.get(column) | (1 << number));
+  }
+
+  has(key: number): boolean {
+    const number = this.#numbers.get(key);
+    return number !== undefined && (this.#row.get(this.#first + (number >>> 5)) & (1 << number)) !== 0;
+  }
+
+  delete(key: number): void {
+    const number = this.#numbers.get(key);
+    if (number === undefined) return;
+    const column = this.#first + (number >>> 5);
+    this.#row.set(column, this.#row.get(column) & ~(1 << number));
+  }
+
+  clear(): void {
+    for (let column = this.#first; column < this.#row.width; column++) this.#row.set(column, 0);
   }
 
   all(): readonly T[] {

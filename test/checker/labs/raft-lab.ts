@@ -5,7 +5,8 @@ export interface RaftLab {
   readonly servers: number;
   readonly lastTerm: number;
   readonly longestLog: number;
-  readonly restarts: boolean;
+  readonly restarts?: boolean;
+  readonly symmetry?: boolean;
 }
 
 /** A message, or a fact of the history. `index` and `entry` are the last entry of a candidate, or the one before the new one. */
@@ -33,12 +34,22 @@ const withEntry = (entries: number, index: number, entry: number): number =>
 /** Raft with the set of all messages ever sent, and the history of leaders and commits. TLC has counted its states. */
 export function raftLab(lab: RaftLab): Space {
   const spec = new Specification(lab);
-  return labOf(
+  const space = labOf(
     spec.row,
     (add) => spec.enabled(add),
     () => spec.found(),
   );
+  const orders = ordersOf([...Array(lab.servers).keys()]);
+  return lab.symmetry ? { ...space, fold: () => spec.fold(orders) } : space;
 }
+
+/** The new name of each server. */
+type Order = readonly number[];
+
+const ordersOf = (names: Order): readonly Order[] =>
+  names.length === 0
+    ? [[]]
+    : names.flatMap((name, i) => ordersOf(names.toSpliced(i, 1)).map((rest) => [name, ...rest]));
 
 class Specification {
   readonly row = newRow();
@@ -78,6 +89,45 @@ class Specification {
           return 'two entries are committed';
       }
     return null;
+  }
+
+  /** Of the orders that sort the servers, takes the one with the smallest fingerprint. Returns how many rows that stands for. */
+  fold(orders: readonly Order[]): number {
+    const [old, facts] = [this.row.cells.slice(0, this.#lab.servers * cells), this.#facts.all()];
+    const rankOf = (server: number): number =>
+      this.#get(server, log) * 32 + this.#get(server, term) * 4 + this.#get(server, role);
+    const sorting = orders.filter((to) =>
+      to.every((name, server) => name === 0 || rankOf(to.indexOf(name - 1)) <= rankOf(server)),
+    );
+    const prints = sorting.map((to) => {
+      this.#rename(old, facts, to);
+      return (this.row.high >> 11) * 2 ** 32 + this.row.low;
+    });
+    const least = Math.min(...prints);
+    if (prints.at(-1) !== least) this.#rename(old, facts, sorting[prints.indexOf(least)] ?? []);
+    return orders.length / prints.filter((print) => print === least).length;
+  }
+
+  #rename(old: Int32Array, facts: readonly Fact[], order: Order): void {
+    const name = (server: number): number => order[server] ?? server;
+    old.forEach((value, column) => {
+      const cell = column % cells;
+      this.#set(name(Math.floor(column / cells)), cell, cell === vote && value > 0 ? name(value - 1) + 1 : value);
+    });
+    this.#facts.clear();
+    for (const { type, term: own, from, to, index, entry, next, commit: committed } of facts) {
+      const isAnswer = type === types.vote || type === types.appended;
+      this.#note(
+        type,
+        own,
+        type === types.committed ? 0 : name(from),
+        isAnswer ? name(to) : 0,
+        index,
+        entry,
+        next,
+        committed,
+      );
+    }
   }
 
   #leading(server: number, facts: readonly Fact[], add: (action: Action) => void): void {
