@@ -59,6 +59,12 @@ it.each([
   expect(claimIn(first)).toContain(ours);
 });
 
+it('tells a second vote that leaves together with the first', () => {
+  const [run] =
+    pressed(compare('raft', 'one-vote-a-term')).find(([each]) => claimIn(each).includes('S2 votes again')) ?? [];
+  expect(t((run && currentScene(run)?.claim.because) ?? '')).toContain('voted for S1. With the rule off');
+});
+
 it('a talk ends with the alarm of run 1, and the end of run 2', () =>
   expect(
     pressed(compare('raft', 'one-vote-a-term'))

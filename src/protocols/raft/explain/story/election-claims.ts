@@ -138,10 +138,13 @@ export function toldSecondVote({ past, step, world, actor }: Event, candidate: P
   const remembered = kept?.term === term ? kept.votedFor : null;
   const first = remembered ?? firstVoteOf({ past, step, actor }, term);
   if (first === null || first === candidate) return null;
+  // Two votes can also wait for the same write, and leave together.
+  const hasForgotten = remembered === null && world.setup.rulesOff.includes('vote-on-disk');
   return claim(say('claim.votesAgain', { voter: nameIn(world, actor), name: nameIn(world, candidate), term }), news, {
-    because: say(remembered === null ? 'because.forgotVote' : 'because.votesAgain', {
+    because: say(hasForgotten ? 'because.forgotVote' : 'because.votesAgain', {
       first: first === actor ? 'self' : nameIn(world, first),
     }),
+    isKey: true,
     about: about(actor, candidate),
   });
 }
@@ -158,7 +161,7 @@ export function toldBadVote({ world, actor }: Event, candidate: ProcessId, term:
 
 /** Who has got a vote of this server in a term, even if the server no longer knows. */
 function firstVoteOf({ past, step, actor }: Omit<Event, 'world'>, term: number): ProcessId | null {
-  for (const each of slice(past.steps, 0, step.index))
+  for (const each of slice(past.steps, 0, step.index + 1))
     for (const effect of actorOf(each) === actor ? each.effects : [])
       if (
         effect.type === 'send' &&
