@@ -267,8 +267,8 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     return server !== undefined && stoppedAt(past.head.world, server) === term;
   },
   'because.hurried': ({ past }, { name }) => {
-    const { id } = named(past.head.world, name) ?? {};
-    return toArray(past.interventions).some(({ act }) => act.type === 'timer' && act.process === id);
+    const recent = toArray(past.interventions).filter(({ at }) => past.head.world.now - at < 10_000);
+    return recent.some(({ act }) => act.type === 'timer' && act.process === named(past.head.world, name)?.id);
   },
   'because.asked': (moment, { leader, term }) =>
     milestones(moment, 'leaderElected').some(
