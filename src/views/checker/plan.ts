@@ -65,8 +65,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const isSettled = inquiry.isSettled ?? usual.isSettled ?? false;
   const growth = { ...usual.bounds?.growth, ...inquiry.bounds?.growth };
   // An opening names processes and waits for their messages, so it fits only its own cluster.
-  const isUsual =
-    !isOwn && config === undefined && numbers.every(([key, count]) => (inquiry.sizes?.[key] ?? count) === count);
+  const isUsual = !isOwn && config === undefined && hasSizesOf(usual, model, inquiry);
   const opening = isUsual ? (usual.opening ?? []) : [];
   const plan = {
     ...usual,
@@ -109,16 +108,19 @@ export function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
 
 const isSize = (field: readonly [string, unknown]): field is [string, number] => typeof field[1] === 'number';
 
-function usualPlan({ entry, model }: Subject, { goal, rule, own, sizes }: Inquiry): Plan<Any> {
+const hasSizesOf = ({ fields }: Plan<Any>, { small }: Model, { sizes = {} }: Inquiry): boolean =>
+  Object.entries(sizes).every(([kind, count]) => (fields?.[kind] ?? small[kind]) === count);
+
+function usualPlan({ entry, model }: Subject, inquiry: Inquiry): Plan<Any> {
+  const { goal, rule, own } = inquiry;
   const { goals, trials, counters, usual } = model;
   const asked = goals.find(({ id }) => id === goal);
   const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
   if (asked !== undefined) {
     const [ofRule] = trialsOf(model, rule === null ? [] : [rule]);
     const changes = ofRule?.reaches?.[asked.id];
-    const usualSizes = { ...model.small, ...ofRule?.fields };
     // Another size has no opening, and without its write there would be nothing to lose.
-    const isResized = Object.entries(sizes ?? {}).some(([kind, count]) => usualSizes[kind] !== count);
+    const isResized = !hasSizesOf(ofRule ?? {}, model, inquiry);
     if (changes !== undefined && !(isResized && (changes.opening ?? ofRule?.opening))) return { ...ofRule, ...changes };
     // Some rules only forbid a setting, such as small quorums. Without that setting, turning them off would change nothing.
     const { fields } = trialsOf(model, rulesOff).find((trial) => !smallSetup(entry, model, trial, []).ok) ?? {};
