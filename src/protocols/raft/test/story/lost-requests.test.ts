@@ -25,5 +25,5 @@ it.each([
   ['S5 set x 1\nS5 set y 2', 'The clients learn that two requests are lost.'],
 ])('counts the requests that an old leader loses: %s', (requests, expected) => {
   const said = reasons(`isolate S5\n${requests}\nrun until leaderElected\nrun settled\nheal\nrun settled`);
-  expect(said).toContain(`Only committed entries are safe. ${expected}`);
+  expect(said).toContain(`That part was never committed. ${expected}`);
 });

@@ -94,7 +94,7 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
     'It has not counted the votes yet. It needs any three, and waits for no more.',
   ]);
   expect(all.at(-1)).toBe(
-    'S4 drops two entries that its leader lacks. Only committed entries are safe. The clients learn that two requests are lost.',
+    'S4 drops two entries that its leader lacks. That part was never committed. The clients learn that two requests are lost.',
   );
 });
 
