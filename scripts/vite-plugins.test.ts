@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { cutScenario } from '../src/scenario/front-matter';
 import { compiled, joined } from './vite-catalogues.mjs';
 import { moduleOf, studyModule } from './vite-scenarios.mjs';
-import { withoutCitations } from './vite-uncited.mjs';
+import { withoutCitations, withoutSources } from './vite-uncited.mjs';
 
 describe('a scenario as a module', () => {
   it('contains its front matter as text, and its lines without comments', () => {
@@ -63,3 +63,8 @@ it('the worker loses plain citations, and no other code', () => {
   const others = "{ resource: 'row', source: 'section ' + number }, { source: sender }";
   expect(withoutCitations(`{ source: 'BHG 7.4' }, ${others}`)).toBe(`{ source: '' }, ${others}`);
 });
+
+it('the worker keeps the ids of the rules, and loses their sources', () =>
+  expect(withoutSources("  'a-b': 'BHG 7.4',\n  votes:\n    'GL',\n  ...safety,")).toBe(
+    "  'a-b': '',\n  votes: '',\n  ...safety,",
+  ));

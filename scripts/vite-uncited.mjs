@@ -4,6 +4,12 @@ const citation = /\bsource:\s*'[^'\\\n]*'(?=\s*[,}])/g;
 /** @type {(code: string) => string} */
 export const withoutCitations = (code) => code.replaceAll(citation, "source: ''");
 
+/** A line of a table in `rules.ts`: the id of a rule, and its source. */
+const rule = /^( {2}'?[a-z-]+'?:)\s*'[^'\\\n]*',$/gm;
+
+/** @type {(code: string) => string} */
+export const withoutSources = (code) => code.replaceAll(rule, "$1 '',");
+
 /**
  * Empties the citations in the models. The checker's worker has its own copy of them, and never shows one.
  * @type {() => import('vite').Plugin}
@@ -12,5 +18,7 @@ export const uncited = () => ({
   name: 'uncited',
   enforce: 'pre',
   transform: (code, id) =>
-    /[/\\]protocols[/\\][^/\\]+[/\\]model[/\\]/.test(id) ? { code: withoutCitations(code), map: null } : null,
+    /[/\\]protocols[/\\][^/\\]+[/\\]model[/\\]/.test(id)
+      ? { code: (/[/\\]rules\.ts$/.test(id) ? withoutSources : withoutCitations)(code), map: null }
+      : null,
 });
