@@ -90,6 +90,14 @@ it.each([
   ]);
 });
 
+it('with the rule, the second candidate stays at one vote', () => {
+  const [, run] =
+    pressed(compare('raft', 'vote-on-disk')).find(([, each]) => claimIn(each).includes('does not vote')) ?? [];
+  expect(run && toldTallies(run).map(({ of, quorums }) => [t(of), quorums[0]?.have.length])).toEqual([
+    ['Votes for S3', 1],
+  ]);
+});
+
 it('the titles tell the quorums of the two runs', () => {
   const pair = compare('paxos', 'quorums-meet');
   // Without a browser, React reads the initial state of a store.

@@ -100,7 +100,7 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
     const context = contextOf(server);
     if (context?.role.type !== 'candidate') return [];
     const hasLost = stateOf(server) === 'candidate' && winner !== undefined && termOf(winner) >= context.stable.term;
-    if (hasLost && isOneLeaderATerm(world)) return [];
+    if (hasLost && isOneLeaderATerm(world) && !isLatecomer(server, winner)) return [];
     const { role, stable } = context;
     const have = world.processes.map(({ id }) => id).filter((id) => role.votes[id] === true);
     const isFirst = asksFirst(server);
@@ -134,6 +134,13 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
     ];
   });
 });
+
+/** It has asked for votes although the term had its leader. The page has just said so, and must show why it does not win. */
+const isLatecomer = (candidate: Server, leader: Server): boolean =>
+  isRunning(candidate) &&
+  isRunning(leader) &&
+  termOf(candidate) === termOf(leader) &&
+  Number(candidate.timers.electionTimeout?.startedAt) > Number(leader.timers.heartbeat?.startedAt);
 
 /** A late vote of an older term is worth nothing. */
 const willCount = ({ stable, rulesOff }: RaftContext, message: RaftMessage): boolean =>

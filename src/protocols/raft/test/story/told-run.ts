@@ -83,8 +83,14 @@ function wrongCards({ past, run }: Moment, known: number): readonly string[] {
     });
   });
   const newest = newestLed(world);
+  // Only a candidate that has begun after the election still gets its tally.
+  const last = (name: string, by?: Tally['by']): number =>
+    [...slice(past.milestones)].findLastIndex(
+      ({ milestone, process, facts }) => milestone === name && facts.term === newest && process === (by ?? process),
+    );
   const isVoid = ({ of, by }: Tally): boolean =>
     of.id === 'raft.story.tally.votes' &&
+    last('campaigned', by) < last('leaderElected') &&
     world.processes.some(
       (each) =>
         each.id === by &&
