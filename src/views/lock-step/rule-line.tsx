@@ -13,7 +13,7 @@ const KeyList = lateExtra((parts) => parts.KeyList);
 
 /** Narrow cards have no room to name their lower half. */
 const diskMark: KeyMark = {
-  id: 'story.key.disk',
+  id: 'lock-step.disk',
   mark: <path d="M4 1h17v19h-17zM4 10h17M4 13h17M4 17h17" fill="none" stroke="var(--ink-2)" strokeWidth={1.5} />,
 };
 
@@ -30,23 +30,14 @@ export function RuleLine({ runs: [first, second] }: Pick<Pair, 'runs'>): JSX.Ele
       <p title={rules}>
         <strong>{name}</strong> “{rules}”
       </p>
-      <KeyList marks={[...blockIn(cells, false), ...blockIn(cells, true), diskMark]} />
+      <KeyList marks={[diskMark, ...blockIn(cells, true), ...blockIn(cells, false)]} />
     </div>
   );
 }
 
-/** A plain swatch looks like a card of the same colour. So the key repeats a block that the cards have. */
+/** A plain swatch looks like a card of the same colour, and a numbered one like news about that entry. So the text says what it is. */
 function blockIn(cells: readonly Cell[], isCommitted: boolean): readonly KeyMark[] {
   const cell = cells.findLast(({ committed }) => committed === isCommitted);
   const key = cell && keyMarks(cell.era)[Number(isCommitted)];
-  if (!key) return [];
-  const mark = (
-    <>
-      {key.mark}
-      <text x={12.5} y={15} fontSize={12} textAnchor="middle" fill="var(--ink)">
-        {cell.label}
-      </text>
-    </>
-  );
-  return [{ id: key.id, mark }];
+  return key ? [{ ...key, id: isCommitted ? 'lock-step.filled' : 'lock-step.hollow' }] : [];
 }

@@ -41,7 +41,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByRole('button', { name: 'Next: what goes wrong' }).click();
   await expect(page.getByTestId('verdict')).toHaveText('Only run 1 has gone wrong.');
   await expect(page.getByTestId('claim').last()).toHaveText('With the rule, this is safe.');
-  await expect(page.getByTestId('pair-rule').getByRole('listitem').last()).toContainText('disk');
+  await expect(page.getByTestId('pair-rule').getByRole('listitem').first()).toContainText('disk');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('[data-short] [data-process=P3]').last()).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 1440, height: 900 });
