@@ -232,6 +232,7 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
       whyUnanswered(world, candidate) ??
       noWeight(world, votes, winner) ??
       (isTie ? null : stillLeads(world, winner)) ??
+      byEpoch(world, votes, winner) ??
       say(isSlow ? 'because.slowVotes' : !countsLog(world) ? 'because.byId' : isTie ? 'because.tie' : 'because.vote'),
     chapter: say('chapter.whoLeads'),
     about: about(candidate),
@@ -247,6 +248,14 @@ function stillLeads(world: World<ZooKeeper>, winner: Vote): Sentence | null {
     ({ id }) => lastZxidOf((processOf(world, id) as Server).disk.stable) > winner.zxid,
   );
   return old ? say('because.noCandidate', { name: nameIn(world, old.id) }) : null;
+}
+
+/** The cards show a longer log that loses, so the general order of the criteria is not enough. */
+function byEpoch(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Sentence | null {
+  const loser = losers(world, votes, winner).find(
+    ({ zxid, peerEpoch }) => zxid > winner.zxid && peerEpoch < winner.peerEpoch,
+  );
+  return loser && countsLog(world) ? say('because.byEpoch', { loser: nameIn(world, loser.leader) }) : null;
 }
 
 /** A server with weight 0 never wins, so its vote can look better than the best one. */
