@@ -207,7 +207,9 @@ describe('a counterexample', () => {
     expect(opened.notes).toMatchObject([
       { step: played.crux?.step, text: { en: 'P2 says Yes before that is on its disk. Here the rule is missing.' } },
       {
-        text: { en: 'P2 crashes just after it sends VOTE. Its last change was not on its disk yet, so that is lost.' },
+        text: {
+          en: 'P2 crashes just after it sends VOTE. “undo 100, redo 110, prepared” was not on its disk yet, so that is lost.',
+        },
       },
     ]);
     expect(opened.trace.violations).toEqual(off.violations);

@@ -2,13 +2,13 @@ import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
 import { worldAt } from '../../kernel/run';
-import type { Cell, Place } from '../../kernel/story';
+import type { Cell } from '../../kernel/story';
 import { at, toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { tell } from '../../story/telling';
-import { describeDisk } from '../story/stage/describe-card';
 import { type Decision, knownSentence, said } from './decision';
+import { addedTo, diskOf, type ShownDisk } from './disk-change';
 import { actSentence, keyOf, type Line, type Row, withPlaces } from './written-run';
 
 type Told = Pick<Line, 'says' | 'because'>;
@@ -46,26 +46,17 @@ function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Deci
   return { says: told.says, because: { id: 'story.plain', values: { text: `${t(saved)} ${t(told.because ?? '')}` } } };
 }
 
-type Disks = ReadonlyMap<string, Pick<Place, 'kept' | 'cells'>>;
+type Disks = ReadonlyMap<string, ShownDisk>;
 
 /** What the cards show on the disks, by the names of the processes. */
 function disksAt({ story }: ProtocolEntry, trace: AnyTrace, step: number): Disks {
   const world = worldAt(trace, step);
-  return new Map(
-    world.processes.map((process) => {
-      const { kept = [], cells } = story.place(process, world);
-      return [nameIn(trace, process.id), { kept, cells: cells.filter(({ where }) => where === 'disk') }];
-    }),
-  );
+  return new Map(world.processes.map((process) => [nameIn(trace, process.id), diskOf(story.place(process, world))]));
 }
 
-/** What this step has added to a disk. For example, an epoch or an accepted value. */
+/** What this step has added to a disk. */
 function savedIn(before: Disks, after: Disks, name: string, t: Translate): Sentence | null {
-  const keptIn = (disks: Disks) => {
-    const { kept = [], cells = [] } = disks.get(name) ?? {};
-    return [...describeDisk({ kept, cells: [] }, t), ...cells.map(({ label }) => label)];
-  };
-  const parts = keptIn(after).filter((part) => !keptIn(before).includes(part));
+  const parts = addedTo(before.get(name), after.get(name), t);
   return parts.length === 0 ? null : said('saved', { name, parts });
 }
 

@@ -16,10 +16,11 @@ import type { Moment } from '../../player/pair';
 import { instantOf } from '../../player/timeline';
 import type { StepNote } from '../../scenario/write-acts';
 import { type Scene, tell } from '../../story/telling';
+import { lostWrite } from './disk-change';
 import { type Crux, eventsIn, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
 import type { Planned } from './plan';
 import { ownText, ruleOffText, ruleText } from './words';
-import { actSentence, lostWrite } from './written-run';
+import { actSentence } from './written-run';
 
 interface Missed extends ProcessStep {
   readonly says: Sentence;
@@ -70,7 +71,7 @@ function toldIn({ entry, model }: Subject, trace: AnyTrace): Crux | null {
 /** A note for each crash that loses a write. The story tells what a crash means for the others, and not what it loses. */
 export const lossNotes = (entry: ProtocolEntry, trace: AnyTrace, t: Translate): readonly StepNote[] =>
   toArray(trace.interventions).flatMap((done) => {
-    const because = lostWrite(trace, done);
+    const because = lostWrite(entry, trace, done, t);
     const says = because && actSentence(entry, trace, done);
     return says && because ? [{ step: done.step, text: `${t(says)} ${t(because)}` }] : [];
   });
@@ -99,17 +100,20 @@ function obedienceIn({ entry, run, crux }: FoundRun, [trace, twin]: Two<AnyTrace
   // If the story tells that step, it says more.
   if (obeyed === null || toArray(tell(twin, entry.story).scenes).some(({ step }) => step === obeyed.step)) return [];
   const [lost, crash] = [crux && crashAfter(crux, trace), crashAfter(obeyed, twin)];
+  const [name, rule] = [nameIn(twin, obeyed.process), rulesText(entry, run.setup.rulesOff, t)];
   const crashNote = (): readonly StepNote[] => {
     if (!crux || !lost || !crash || !crux.notes.some(({ step }) => step === lost.step)) return [];
-    const says = actSentence(entry, twin, crash);
-    const note = (because: string) => (says ? [{ step: crash.step, text: `${t(says)} ${because}` }] : []);
-    if (lostWrite(twin, crash) === null) return note(t('check.act.keptWrite'));
+    const note = (because: string, says = actSentence(entry, twin, crash)) =>
+      says ? [{ step: crash.step, text: `${t(says)} ${because}` }] : [];
+    const loss = lostWrite(entry, twin, crash, t);
+    if (loss === null) return note(t('check.act.keptWrite'));
     // Both runs lose the write, so only the answer tells them apart.
     const answered = receiversOf(twin, obeyed, crash.step);
     const to = receiversOf(trace, crux, lost.step).find((each) => !answered.includes(each));
-    return note(to === undefined ? t('check.act.lostWrite') : t('check.act.unanswered', { to: nameIn(twin, to) }));
+    if (to === undefined) return note(t(loss));
+    // Its last message went to another process, and would be taken for that answer.
+    return note(t('check.act.unanswered', { to: nameIn(twin, to) }), { id: 'check.act.crash', values: { name } });
   };
-  const [name, rule] = [nameIn(twin, obeyed.process), rulesText(entry, run.setup.rulesOff, t)];
   const does = ruleOffText({ entry, run }, 'obeyed', t, { name }) || t('check.obeys', { name });
   return [{ step: obeyed.step, text: `${does} ${rule}` }, ...crashNote()];
 }

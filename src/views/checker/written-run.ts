@@ -1,3 +1,4 @@
+import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Facts } from '../../kernel/protocol';
@@ -8,10 +9,10 @@ import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { messageAct } from '../../player/message-act';
 import { type Scene, tell } from '../../story/telling';
+import { type Done, lostWrite } from './disk-change';
 import type { FoundRun } from './found-run';
 
 type Run = Pick<FoundRun, 'entry' | 'run'>;
-type Done = Pick<FoundRun['run']['acts'][number], 'act' | 'step'>;
 
 /** One line of a run that is written out. */
 export interface Line {
@@ -42,6 +43,7 @@ export function writtenRun(
   { entry, run }: Run,
   answer: Sentence | null,
   { missedIn, newsIn, settled }: Extras,
+  t: Translate,
 ): readonly Row[] {
   const trace = repeat(entry.protocol, run);
   const told = toArray(tell(trace, entry.story).scenes);
@@ -57,7 +59,7 @@ export function writtenRun(
     return done?.type === 'event' && done.event.kind === 'timer';
   };
   const lines = [
-    ...actLines(entry, trace, scenes),
+    ...actLines(entry, trace, scenes, t),
     // In one step, a timeout is the cause of what a process does wrong, and other news is its result.
     ...news.filter(isTimeout).map(lineOf),
     ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
@@ -143,27 +145,23 @@ function drownedBy(alarm: Scene, { story }: ProtocolEntry, trace: AnyTrace): rea
 }
 
 /** A protocol can say more about an act: “C tells only P1, and dies.” Acts on the messages of one broadcast share a line. */
-function actLines(entry: ProtocolEntry, trace: AnyTrace, scenes: readonly Scene[]): readonly Line[] {
+function actLines(entry: ProtocolEntry, trace: AnyTrace, scenes: readonly Scene[], t: Translate): readonly Line[] {
   const own = (sentence?: Sentence | null) => (sentence?.id.startsWith(entry.portrait.catalogue) ? sentence : null);
   const lines: Line[] = [];
   for (const done of slice(trace.interventions)) {
     const { step, act } = done;
-    const claim = 'message' in act ? undefined : scenes.find((scene) => scene.step === step)?.claim;
+    // The story has no sentence for these acts, so its claim is about something else.
+    const isUntold = 'message' in act || (act.type === 'timer' && act.after === 0);
+    const claim = isUntold ? undefined : scenes.find((scene) => scene.step === step)?.claim;
     const says = own(claim?.says) ?? actSentence(entry, trace, done);
     if (says === null) continue;
     const last = lines.at(-1);
     const joined = last?.step === step - 1 ? joinedWith(last.says, says) : null;
     if (joined !== null) lines.pop();
-    const lost = own(claim?.says) ? null : lostWrite(trace, done);
+    const lost = own(claim?.says) ? null : lostWrite(entry, trace, done, t);
     lines.push({ step, kind: 'act', says: joined ?? says, because: lost ?? own(claim?.because) });
   }
   return lines;
-}
-
-/** Rules about the disk matter only if a crash comes before a write is done. */
-export function lostWrite(trace: AnyTrace, { act, step }: Done): Sentence | null {
-  const isLost = act.type === 'crash' && processOf(worldAt(trace, step - 1), act.process)?.disk.writing;
-  return isLost ? { id: 'check.act.lostWrite', values: {} } : null;
 }
 
 function joinedWith(first: Sentence, { id, values }: Sentence): Sentence | null {

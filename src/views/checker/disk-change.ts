@@ -1,0 +1,50 @@
+import type { Translate } from '../../i18n/translator';
+import type { Sentence } from '../../kernel/describe';
+import type { ProtocolEntry } from '../../kernel/entry';
+import { worldAt } from '../../kernel/run';
+import type { Place } from '../../kernel/story';
+import { processOf } from '../../kernel/world';
+import type { AnyTrace } from '../../player/contract';
+import { describeDisk } from '../story/stage/describe-card';
+import type { FoundRun } from './found-run';
+
+export type Done = Pick<FoundRun['run']['acts'][number], 'act' | 'step'>;
+export type ShownDisk = Pick<Place, 'kept' | 'cells'>;
+
+/** What a card shows on its disk. */
+export const diskOf = ({ kept = [], cells }: Place): ShownDisk => ({
+  kept,
+  cells: cells.filter(({ where }) => where === 'disk'),
+});
+
+/** What only the second disk has, in the words of the card. For example, an epoch or an accepted value. */
+export function addedTo(before: ShownDisk | undefined, after: ShownDisk | undefined, t: Translate): readonly string[] {
+  const partsOf = ({ kept = [], cells = [] }: Partial<ShownDisk> = {}) => [
+    ...describeDisk({ kept, cells: [] }, t).map((text) => ({ text, key: text })),
+    ...cells.map(({ slot, label, called }) => ({ text: called ? t(called) : label, key: `${slot} ${label}` })),
+  ];
+  const old = partsOf(before).map(({ key }) => key);
+  return partsOf(after).flatMap(({ key, text }) => (old.includes(key) ? [] : text));
+}
+
+/** Rules about the disk matter only if a crash comes before a write is done. Says what that write would have added. */
+export function lostWrite(
+  { story }: ProtocolEntry,
+  trace: AnyTrace,
+  { act, step }: Done,
+  t: Translate,
+): Sentence | null {
+  if (act.type !== 'crash') return null;
+  const [earlier, world] = [worldAt(trace, step - 1), worldAt(trace, step)];
+  const [alive, dead] = [earlier, world].map((each) => processOf(each, act.process));
+  if (!alive || !dead) return null;
+  const write = alive.disk.next ?? alive.disk.writing;
+  // Without a rule, a process can keep entries that it has not even begun to write.
+  const unsaved = { kept: [], cells: story.place(alive, earlier).cells.filter(({ where }) => where === 'memory') };
+  if (!write && unsaved.cells.length === 0) return null;
+  const [before, after] = [dead.disk, write ?? dead.disk].map(({ stable }) =>
+    diskOf(story.place({ ...dead, disk: { ...dead.disk, stable } }, world)),
+  );
+  const parts = addedTo(before, write ? after : unsaved, t);
+  return { id: 'check.act.lostWrite', values: { parts, count: parts.length } };
+}
