@@ -11,6 +11,7 @@ import { limitsSentence } from '../../player/check-words';
 import { canBeDecided, checkDialogs } from '../../player/checking';
 import type { AnyTrace } from '../../player/contract';
 import type { PlayerStore } from '../../player/player';
+import { usePresenting } from '../../player/presenting';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
 import { instantOf } from '../../player/timeline';
@@ -193,6 +194,7 @@ interface MomentProps {
 function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
+  const isPresenting = usePresenting(({ isOn }) => isOn);
   const { entry, model } = subject;
   const { step, other, bounds } = decision;
   const rows = useMemo(() => decidedRows(entry, trace, decision, t), [entry, trace, decision, t]);
@@ -205,9 +207,11 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, isAtDecision: true }, true);
     player.getState().openDialog(null);
     const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
-    // A speaker goes back from there, to show the difference.
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
     stopWithNote(player, step, told.map((each) => t(each)).join(' '));
+    // A clicker only goes forward, so a talk begins one step earlier.
+    if (isPresenting && other !== null && step <= sharedSteps(player.getState()))
+      player.getState().stopAt(instantOf(trace, stepIndex(step - 1)));
   };
   return (
     <>
@@ -217,16 +221,18 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       <small>
         {cardsText(entry, rows, t)} {arrowText(entry, rows, t)}
       </small>
-      <h3>{t('check.decided.bounds', { count: bounds.length })}</h3>
-      <ul className="checker-small">
-        {bounds.map((each) => (
-          <li key={JSON.stringify(each)}>{t(limitsSentence({ model, bounds: each }, t))}</li>
-        ))}
-      </ul>
-      <p>
-        <small>{assumptions.map((each) => t(each)).join(' ')}</small>
-      </p>
-      <footer>
+      <details className="checker-checked" open={!isPresenting}>
+        <summary>{t('check.decided.bounds', { count: bounds.length })}</summary>
+        <ul className="checker-small">
+          {bounds.map((each) => (
+            <li key={JSON.stringify(each)}>{t(limitsSentence({ model, bounds: each }, t))}</li>
+          ))}
+        </ul>
+        <p>
+          <small>{assumptions.map((each) => t(each)).join(' ')}</small>
+        </p>
+      </details>
+      <footer data-seen={wasThere || undefined}>
         <Otherwise {...{ entry, checker }} other={other} shared={step - 1} isMain={wasThere} />
         <Link id="check.decided.go" act={goThere} isMain={!wasThere} />
       </footer>

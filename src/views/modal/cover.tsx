@@ -83,7 +83,8 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, player: PlayerS
   if (main !== undefined && presenting.get().isOn) {
     event.preventDefault();
     const { scrollTop } = cover;
-    cover.scrollTop += pageOf(cover, way);
+    // The audience has already seen such a page to its end.
+    if (way < 0 || !cover.querySelector('[data-seen]')) cover.scrollTop += pageOf(cover, way);
     if (cover.scrollTop !== scrollTop) return;
     if (way > 0) cover.querySelector<HTMLElement>(main)?.click();
     // The speaker may have pressed once too often.

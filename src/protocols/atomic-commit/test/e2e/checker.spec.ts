@@ -95,7 +95,10 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
   await page.keyboard.press('ArrowRight');
   await page.getByTestId('decided-line').click();
-  await page.locator('.checker-primary', { hasText: 'How it could have gone otherwise' }).click();
+  // A clicker does not page through the same answer twice.
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(page.locator('.checker-primary')).toHaveText('How it could have gone otherwise');
+  for (const key of ['s', 'PageDown']) await page.keyboard.press(key);
   await expect(page.getByTestId('claim')).toHaveText('This is the same run, just before the deciding step.');
   await expect(page).toHaveTitle(/otherwise/);
   await expect(page.getByText('commit is certain')).toHaveCount(0);
@@ -121,6 +124,9 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
+  await page.keyboard.press('s');
+  await page.getByRole('button', { name: 'Go to that step' }).click();
+  await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
 });
 
 test('a comparison keeps its moments after a reload, and its presentation leads back to the checker', async ({
