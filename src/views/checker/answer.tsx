@@ -12,6 +12,7 @@ import {
   uncheckedSentences,
   verdictSentences,
 } from '../../player/check-words';
+import { usePlayerStore } from '../../player/use-player';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
@@ -176,6 +177,7 @@ function Found({
   readonly rows: readonly Row[];
 }): JSX.Element {
   const t = useWords();
+  const player = usePlayerStore();
   const play = usePlay(checker);
   const { entry, question } = plan;
   const { run, what } = finding;
@@ -183,6 +185,11 @@ function Found({
   const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
   const count = isBlamed ? off.length : 0;
+  const save = (found: NonNullable<typeof run>): void => {
+    play(...toPlay(plan, what, found, t), 'alone');
+    player.getState().pause();
+    player.getState().openDialog('export');
+  };
   const promise =
     question?.goal === null &&
     t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) });
@@ -218,6 +225,11 @@ function Found({
       {danger !== '' && (
         <p>
           {promise} {ownCheckText(entry, `after.${what}`, t)}
+        </p>
+      )}
+      {run !== null && (
+        <p>
+          <Link id="check.export" act={() => save(run)} />
         </p>
       )}
       {run !== null && (

@@ -116,7 +116,11 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
-  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Export this run' }).click({ timeout: 60_000 });
+  await expect(page.getByRole('dialog')).toContainText('Handout, pictures and files');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Back to the checker' }).click();
+  await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Checker', exact: true }).click();
