@@ -1,5 +1,7 @@
-import { processId } from '../../../kernel/ids';
+import { duration, processId } from '../../../kernel/ids';
+import { inFlight } from '../../../kernel/intervene';
 import type { Asked, Goal, Plan } from '../../../kernel/model';
+import { isRunning } from '../../../kernel/world';
 import { goalsOf } from '../../shared/goals';
 import { isWrite } from '../model/commands';
 import type { SafetyRule } from '../model/rules';
@@ -59,6 +61,25 @@ export const goals: readonly Goal<Raft>[] = [
   { ...shared.lostWrite, ...electionAfterWrite },
 ];
 
+const isolate = (id: number) => ({ type: 'partition', groups: [[processId(id)]] }) as const;
+
+/** Figure 3.7 (a) and (b) with a client: S1 alone has its write, and S3 alone has an entry of term 2. */
+const twoLoneEntries: Plan<Raft> = {
+  fields: { config: { batch: 1 } },
+  opening: [
+    'settled',
+    isolate(1),
+    { type: 'request', process: processId(1), request: set },
+    { type: 'timer', process: processId(3), timer: 'electionTimeout', after: duration(0) },
+    (trace) => trace.head.world.processes.filter(isRunning).at(-1)?.state.value === 'leader',
+    isolate(3),
+    (trace) => inFlight(trace.head.world).length === 0,
+    { type: 'crash', process: processId(3) },
+    { type: 'heal', who: [] },
+  ],
+  bounds: { restarts: 1, cuts: 1, detours: 0, ...growth(2, 1) },
+};
+
 export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
   'one-vote-a-term': { requests: none },
   'vote-on-disk': { requests: none, bounds: returns },
@@ -76,6 +97,7 @@ export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
   'commit-what-was-sent': { fields: leftover, requests: none, bounds: { losses: 1, ...growth(1, 1) } },
   // Figure 3.7 with three servers: S1 and S3 each have an entry that nobody else has.
   'commits-own-term': {
+    reaches: { 'lost-write': twoLoneEntries },
     fields: { disks: { S1: led('S1', 1), S2: { term: 2, votedFor: 'S3' }, S3: led('S3', 2) }, config: { batch: 1 } },
     requests: none,
     bounds: { detours: 2, ...growth(2) },
