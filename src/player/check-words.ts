@@ -95,7 +95,9 @@ export const orderSentence = ({ detours }: Bounds): Sentence =>
 export const startsFreely = ({ start }: Pick<Scope, 'start'>): boolean => start?.setup.start === 'none';
 
 export const beginSentence = (scope: Pick<Scope, 'start' | 'isSettled' | 'hasOpening'>): Sentence =>
-  said(`begin.${scope.hasOpening ? 'opening' : scope.isSettled ? 'settled' : startsFreely(scope) ? 'free' : 'start'}`);
+  said(`begin.${scope.hasOpening ? 'opening' : scope.isSettled ? 'settled' : startsFreely(scope) ? 'free' : 'start'}`, {
+    acts: 'none',
+  });
 
 export function requestsSentence({ entry, requests, start }: Scope, say: Say): Sentence {
   const phrases = requests.map(({ to, request }) =>

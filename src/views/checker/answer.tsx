@@ -109,7 +109,7 @@ function Unchecked({
   return (
     <>
       <p>
-        {plan.isOwnLarge && !plan.isOwn && <strong>{t('check.never.small')} </strong>}
+        {plan.isOwnLarge && !plan.isOwn && !plan.isLarge && <strong>{t('check.never.small')} </strong>}
         {why.map((sentence) => t(sentence)).join(' ')}
       </p>
       {finding.type === 'never' && <p>{argumentText(plan, t)}</p>}

@@ -112,6 +112,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const name = t(variant?.name ?? protocolName(entry));
   const values = {
     name: variant ? t('check.variant', { name, variant: t(variant) }) : name,
+    isLarge: plan.isLarge,
     count: own?.processes.length ?? 0,
   };
   const steppers = Object.entries(sizes).map(([kind, count]) => (
@@ -135,7 +136,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
       ) : (
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
-      {isOwnLarge && !isOwn && rule === null && `${t('check.cluster.tooLarge', values)} `}
+      {isOwnLarge && !isOwn && !plan.isLarge && rule === null && `${t('check.cluster.tooLarge', values)} `}
       {notes.join(' ')}{' '}
       {variants && (
         <LinkChoice
@@ -180,8 +181,7 @@ function Opening({ plan: { entry, question } }: Pick<BoundsProps, 'plan'>): JSX.
   );
   return (
     <p className="checker-opening">
-      {t('check.begin.opening')} {acts.map((act) => t(act).replace(/[.。]$/, '')).join(' → ')}
-      {t('check.stop')}
+      {t('check.begin.opening', { acts: acts.map((act) => t(act).replace(/[.。]$/, '')).join(' → ') })}
     </p>
   );
 }

@@ -332,7 +332,7 @@ describe('the table of rules', () => {
   it.each([
     ['epoch-promise', null],
     ['new-leader-quorum', 'With disks that already have data'],
-    ['resign-before-rollover', 'With a counter in the zxid that is about to overflow'],
+    ['resign-before-rollover', 'With a counter in the zxid that is about to overflow, a hand-written opening'],
   ])('says what the trial of %s takes for granted', (rule, given) => {
     const { subject, inquiry } = clusterOf('zookeeper', {});
     expect(givenText(planned(subject, { ...inquiry, rule }), t)).toBe(given);

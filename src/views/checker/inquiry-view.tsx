@@ -12,8 +12,9 @@ import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol
 import { foundId } from './found-run';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
-import { inquiryAbout, modelsWith, planned, type Subject, subjectOf, whyNot } from './plan';
+import { inquiryAbout, modelsWith, planned, type Subject, subjectOf, suitsRule, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
+import { reportsOf } from './rule-rows';
 import { ruleText, variantText } from './words';
 
 interface InquiryViewProps {
@@ -42,6 +43,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const { entries } = checker.registry;
   const entry = entries.find((each) => each.protocol.id === protocol);
   const plan = useMemo(() => subject && planned(subject, inquiry), [subject, inquiry]);
+  const isSuited = useMemo(() => plan !== null && suitsRule(plan, inquiry), [plan, inquiry]);
   const change = (changes: Partial<Inquiry>): void => setInquiry({ ...inquiry, ...changes });
   const having = modelsWith(goal, checker.models);
   const choose = (id: string): void =>
@@ -77,12 +79,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       {entry && (plan !== null || asked.length > 0) && (
         <p className="checker-reason" data-testid="rules-off">
           {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}
-          {goal !== null &&
-            rule !== null &&
-            off.length > 0 &&
-            !inquiry.sizes &&
-            Object.keys(inquiry.bounds ?? {}).length === 0 &&
-            `${t('check.ownBounds')} `}
+          {isSuited && `${t('check.ownBounds')} `}
           {plan !== null && asked.length > 0 && (
             <button type="button" className="checker-link" onClick={() => change({ hasAllRules: off.length > 0 })}>
               {t(off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', { count: asked.length })}
@@ -127,10 +124,11 @@ interface RuleChoiceProps extends Pick<Inquiry, 'own'> {
 function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Element {
   const t = useWords();
   const { entry, model } = subject;
-  // Another variant may not have this rule.
+  // Another variant may not have this rule. An engineer knows a bug by its number.
   const nameOf = (id: RuleId): string => {
     const [name, trial = {}] = [t(ruleText(entry, id)), model.trials[id]];
-    const variant = model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : '';
+    const reports = entry.protocol.rules.filter((each) => each.id === id).flatMap(reportsOf);
+    const variant = model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : reports.join(', ');
     return variant === '' ? name : t('check.variant', { name, variant });
   };
   const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);

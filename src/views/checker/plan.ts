@@ -95,6 +95,12 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   };
 }
 
+/** Whether a question has other bounds or an opening because the user has turned a rule off. */
+export const suitsRule = (plan: Planned, inquiry: Inquiry): boolean =>
+  inquiry.goal !== null &&
+  !inquiry.hasAllRules &&
+  (plan.hasOpening || JSON.stringify(plan.bounds) !== JSON.stringify(planned(plan, { ...inquiry, rule: null }).bounds));
+
 /** A rule can forbid a setting, such as quorums that do not meet. Then the default replaces it. */
 export function withAllRules({ dialect }: ProtocolEntry, setup: Setup<Any>) {
   const fields = asRead(dialect.writeSetup({ ...setup, rulesOff: [] }));

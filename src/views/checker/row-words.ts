@@ -84,7 +84,7 @@ export function needsText({ model, sizes }: Planned, { run }: Found, t: Translat
 
 /** What the trial of a rule takes for granted. Null if it is an ordinary cluster. */
 export function givenText(plan: Planned, t: Translate): string | null {
-  const givens = preparedIn(plan, t);
+  const givens = [...preparedIn(plan, t), ...(plan.hasOpening ? [t('check.table.opening')] : [])];
   return givens.length === 0 ? null : t('check.table.given', { givens });
 }
 

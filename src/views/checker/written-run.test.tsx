@@ -387,14 +387,3 @@ it('shows the value that an acceptor is still saving', () => {
   const places = tell(on.trace, entry.story).lanes.flatMap(({ spans }) => toArray(spans).map(({ place }) => place));
   expect(places.map((place) => describeStatus(place, t))).toContain('saves 1: x');
 });
-
-it('a larger cluster still has a write to lose', () => {
-  const inquiry = {
-    protocol: 'zookeeper',
-    own: null,
-    goal: 'lost-write',
-    rule: 'log-before-ack',
-    sizes: { servers: 4 },
-  };
-  expect(planned(searched('zookeeper', inquiry.rule)[0], inquiry).requests).toHaveLength(1);
-});

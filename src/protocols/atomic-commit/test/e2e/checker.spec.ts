@@ -80,6 +80,8 @@ test('the checker says what it has not checked, and a long search can be cancell
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(answer).toHaveAttribute('data-state', 'cancelled');
   await expect.poll(() => page.workers().length).toBe(0);
+  await page.getByRole('button', { name: 'ZooKeeper', exact: true }).click();
+  await expect(page.getByTestId('rules-off')).toContainText('(ZOOKEEPER-4643)');
 });
 
 test('the time line marks when the run was decided', async ({ page }) => {

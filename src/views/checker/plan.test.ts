@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { createTranslator } from '../../i18n/translator';
+import { planned, suitsRule } from './plan';
+import { linesOf } from './row-words';
+import { searched } from './search-fixture';
+
+const t = createTranslator('en');
+
+it('a larger cluster still has a write to lose', () => {
+  const inquiry = {
+    protocol: 'zookeeper',
+    own: null,
+    goal: 'lost-write',
+    rule: 'log-before-ack',
+    sizes: { servers: 4 },
+  };
+  expect(planned(searched('zookeeper', inquiry.rule)[0], inquiry).requests).toHaveLength(1);
+});
+
+it.each([
+  ['raft', 'commits-own-term', /tells the client.*x = 1 was committed, but S3 leads without it/],
+  ['raft', 'commits-own-term', /timeout of S3 runs out.*S3 asks for votes in term 2/],
+  ['zookeeper', 'sync-on-disk-first', /S1 crashes. “2.1” was not on its disk/],
+])('%s without %s loses a confirmed write: %s', (protocol, rule, story) => {
+  const rows = linesOf(...searched(protocol, rule, { goal: 'lost-write' }), t);
+  expect(rows.map(({ says, because }) => `${t(says)} ${t(because ?? '')}`).join(' ')).toMatch(story);
+});
+
+it.each([
+  ['vote-on-disk', false],
+  ['votes-of-this-term', true],
+])('says that %s has changed the search only if it has', (rule, hasChanged) => {
+  const inquiry = { protocol: 'raft', own: null, goal: 'two-leaders-one-epoch', rule };
+  expect(suitsRule(planned(searched('raft', rule)[0], inquiry), inquiry)).toBe(hasChanged);
+});
