@@ -45,7 +45,9 @@ export function readCheck(
   }
   const { format = 'text', goal = null } = values;
   if (format !== 'text' && format !== 'json') return ['badCheckFormat', String(format), ''];
-  const bound = Object.keys(checkOptions).find((name) => name in values && name !== 'trial' && name !== 'seconds');
+  const bound = Object.keys(checkOptions).find(
+    (name) => name in values && !['trial', 'seconds', 'goal'].includes(name),
+  );
   if (values.trial === true && bound !== undefined) return ['boundOfTrial', `--${bound}`, ''];
   const { detours, rounds = null, seconds = 90 } = numbers;
   return {

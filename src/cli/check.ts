@@ -55,7 +55,7 @@ export async function check(request: CheckRequest): Promise<Answer> {
   const idle = idleOption(request, model);
   if (idle !== null) return refuse(language, 'cli.idleOption', { found: idle, protocol: model.protocol.id });
   const search = request.isTrial
-    ? trialOf(model, read.script)
+    ? trialOf(model, read.script, request)
     : { script: read.script, plan: planOf(request, model, read.script) };
   if (search === null) return refuse(language, 'cli.noTrial', { file });
   const { script, plan } = search;
@@ -83,9 +83,14 @@ function idleOption({ faults, rounds }: CheckRequest, model: Model): string | nu
 }
 
 /** The cluster and the plan that show what the first missing rule is for. Null if all rules are on. */
-function trialOf(model: Model, script: Script<ProtocolTypes>) {
+function trialOf(model: Model, script: Script<ProtocolTypes>, request: CheckRequest) {
   const rulesOff = script.setup.rulesOff.slice(0, 1);
-  const [plan] = trialsOf(model, rulesOff);
+  const [trial] = trialsOf(model, rulesOff);
+  const { goal } = request;
+  const changes = goal === null ? {} : trial?.reaches?.[goal];
+  // The trial may lack what this goal needs, such as a write.
+  if (trial && !changes) return { script, plan: planOf(request, model, script) };
+  const plan = trial && { ...trial, ...changes, ...(goal !== null && { goal }) };
   const setup = plan && smallSetup(script.entry, model, plan, rulesOff);
   return plan && setup?.ok ? { script: { ...script, setup: setup.value }, plan } : null;
 }
@@ -216,7 +221,11 @@ function asText(told: Told): Omit<Answer, 'status'> {
     ...[
       say(askSentence(question.goal)),
       ...verdict,
-      ...doubtSentences(rulesOff, false).flatMap((doubt) => [say(doubt), words('cli.tryTrial')]),
+      ...doubtSentences(rulesOff, false).flatMap((doubt) => [
+        say(doubt),
+        words('cli.tryTrial', { hasGoal: lacksTrial(told) }),
+      ]),
+      ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       ...otherRequests(told),
       ...(finding.exceeded.includes(rounds)
         ? [words('cli.moreRounds', { counter: words(`check.counter.${rounds}`) })]
@@ -230,6 +239,10 @@ function asText(told: Told): Omit<Answer, 'status'> {
   ];
   return { output: lines.map((line) => `${line}\n`), errors: [] };
 }
+
+/** Whether the missing rule has no trial for the goal of this search. */
+const lacksTrial = ({ model, script, question: { goal } }: Told): boolean =>
+  goal !== null && trialsOf(model, script.setup.rulesOff)[0]?.reaches?.[goal] === undefined;
 
 /** The requests of a file can leave nothing to find, such as no write to lose. */
 function otherRequests({ script: { setup }, model, question, words, scope }: Told): readonly string[] {

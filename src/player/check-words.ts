@@ -114,7 +114,8 @@ export function requestsSentence({ entry, requests, start }: Scope, say: Say): S
 /** All bounds in words. */
 export const scopeSentences = (scope: Scope, say: Say): readonly Sentence[] => [
   limitsSentence(scope, say),
-  requestsSentence(scope, say),
+  // An opening can have requests of its own.
+  ...(scope.hasOpening && scope.requests.length === 0 ? [] : [requestsSentence(scope, say)]),
   timersSentence(scope),
   orderSentence(scope.bounds),
   beginSentence(scope),

@@ -42,6 +42,19 @@ describe('ensemble check', () => {
     expect([status, (await ensemble('run', output)).status]).toEqual([1, 0]);
   });
 
+  it('reaches a goal after the opening of a trial, and says that the bounds leave that out', async () =>
+    expect(
+      await ensemble('check', '---\nrules: {current-epoch-last: off}\n---\n', '--trial', '--goal', 'lost-write'),
+    ).toMatchObject({
+      status: 1,
+      errors: expect.stringMatching(/A confirmed write is lost(?!.*no requests).*which the bounds do not count/s),
+    }));
+
+  it('says that it ignores the faults of the file', async () =>
+    expect((await ensemble('check', '---\nservers: 1\n---\nrun settled\ncrash S1\n')).output).toContain(
+      'does not play the commands',
+    ));
+
   it.each([
     [commit(), [], 'has all rules on'],
     [careless, ['--crashes', '2'], 'leave out --crashes'],
