@@ -375,7 +375,7 @@ it.each(reaching)('$id without $rule reaches $goal, in the cluster of that rule'
 
 it.each([
   ['two-phase-commit', /never decides alone/],
-  ['three-phase-commit', /^$/],
+  ['three-phase-commit', /a partition can cause two outcomes/],
 ])('%s says why it has one outcome only if that is true', (protocol, text) =>
   expect(argumentText(searched(protocol, null, { goal: 'two-outcomes', sizes: { participants: 1 } })[0], t)).toMatch(
     text,
