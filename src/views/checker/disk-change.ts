@@ -46,5 +46,5 @@ export function lostWrite(
     diskOf(story.place({ ...dead, disk: { ...dead.disk, stable } }, world)),
   );
   const parts = addedTo(before, write ? after : unsaved, t);
-  return { id: 'check.act.lostWrite', values: { parts, count: parts.length } };
+  return { id: write ? 'check.act.lostWrite' : 'check.act.lostEntries', values: { parts, count: parts.length } };
 }
