@@ -33,3 +33,8 @@ it.each([
   const inquiry = { protocol: 'raft', own: null, goal: 'two-leaders-one-epoch', rule };
   expect(suitsRule(planned(searched('raft', rule)[0], inquiry), inquiry)).toBe(hasChanged);
 });
+
+it('names the vote for a second value that no card shows any more', () =>
+  expect(
+    t(linesOf(...searched('paxos', 'promise-on-disk', { goal: 'two-values' }), t).at(-1)?.because ?? ''),
+  ).toContain('A3 had accepted x'));

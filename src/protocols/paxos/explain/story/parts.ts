@@ -110,10 +110,26 @@ export function brokenClaims<P extends ProtocolTypes>(past: Past<P>): readonly C
   return [
     claim(say(`broken.${found.invariant}`, values), alarm, {
       because:
-        rule === undefined ? reason : others.length > 0 ? say('because.broken') : say('because.ruleOff', { rule }),
+        (found.invariant === 'one-value-chosen' ? replacedVote(past, found) : null) ??
+        (rule === undefined ? reason : others.length > 0 ? say('because.broken') : say('because.ruleOff', { rule })),
       ...{ tone: 'broken', about: about(process) },
     }),
   ];
+}
+
+/** A value can get its last vote after another voter has moved on. Then the cards show too few votes for it. */
+function replacedVote<P extends ProtocolTypes>(
+  past: Past<P>,
+  { step, facts: { ballot, value = '' } }: Pick<Milestone, 'step' | 'facts'>,
+) {
+  const votes = [...slice(past.milestones)].filter((each) => each.milestone === 'accepted' && each.step <= step);
+  const replaced = votes.find(
+    ({ process, facts }) =>
+      facts.ballot === ballot &&
+      facts.value === value &&
+      Number(votes.findLast((each) => each.process === process)?.facts.ballot) > Number(ballot),
+  );
+  return replaced && say('because.stillCounts', { name: nameIn(past, replaced.process), value });
 }
 
 /** An acceptor has accepted a ballot that was too old when it arrived. Only a rule that is off allows it. */
