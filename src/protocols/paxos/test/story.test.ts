@@ -38,7 +38,7 @@ describe('the story of Paxos', () => {
       const { trace, story } = told(setup, ...duel, 'run 8ms');
       const acceptor = trace.head.world.processes.find(({ kind }) => kind === 'acceptor');
       expect(acceptor && story.place(acceptor, trace.head.world)).toMatchObject({
-        stance: [{ id: 'paxos.story.stance.promises', values: { ballot: 2 } }],
+        stance: [{ id: 'paxos.story.stance.saves' }, { id: 'paxos.story.stance.promises', values: { ballot: 2 } }],
         kept: [{ id: 'paxos.story.kept.promising', values: { ballot: 1, newest: 2 } }],
       });
     });

@@ -74,12 +74,12 @@ function placeNow(member: Member, world: World<Paxos>): Place {
   const nothing = accepted === null && world.processes.length < 7 ? [say('kept.nothingAccepted')] : [];
   const context = contextOf(member);
   const newest = context?.stable.promised ?? 0;
-  // The disk is still writing this promise, but the acceptor already refuses older ballots. Few cards have room for the stance.
+  // The disk is still writing this promise, but the acceptor already refuses older ballots. A narrow card shows only the first word.
   const isSaving = newest > promised;
   const vote = context?.stable.accepted;
   // A crash would lose this vote.
   const unsaved = vote && vote.ballot !== accepted?.ballot ? [say('stance.saves'), proposalToken(vote)] : [];
-  const stance = isSaving ? [say('stance.promises', { ballot: newest })] : unsaved;
+  const stance = isSaving ? [say('stance.saves'), say('stance.promises', { ballot: newest })] : unsaved;
   const promise = isSaving ? say('kept.promising', { ballot: promised, newest }) : keptPromise(promised);
   const kept = isAcceptor ? [promise, ...(isSaving ? [] : nothing)] : null;
   const cell = (vote: Proposal): Cell => ({
