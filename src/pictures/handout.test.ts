@@ -185,6 +185,22 @@ describe('a handout', () => {
     expect(original).toMatch(/can get only two\.<\/p>\n<svg /);
   });
 
+  test('shows an alarm at its own instant, before the cluster looks healthy again', () => {
+    const { run, trace, range } = inputOf(
+      'run settled',
+      'S1 create /a',
+      'run settled',
+      'wipe S1',
+      'wipe S2',
+      'crash S3',
+      'start S1',
+      'start S2',
+      'run settled',
+    );
+    const alarm = keyMoments(run, trace, range).findLast(({ scene }) => scene.claim.tone === 'broken');
+    expect(alarm && alarm.now - alarm.scene.at).toBe(0);
+  });
+
   test('of a short run has fewer moments', async () => {
     const html = await made({ ...troubled, range: { from: 0, to: 3 } });
     expect(claimsIn(html)).toHaveLength(1);

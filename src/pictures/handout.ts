@@ -7,7 +7,7 @@ import { toArray } from '../kernel/vector';
 import type { AnyWorld } from '../player/contract';
 import { withFullStop } from '../player/own-acts';
 import { worldOf } from '../player/selectors';
-import { endOf, stepAt } from '../player/timeline';
+import { stepAt } from '../player/timeline';
 import type { StepRange } from '../trace-formats/step-range';
 import { isLocal } from '../views/share/is-local';
 import { PrintedStage } from '../views/story/stage/printed-stage';
@@ -132,7 +132,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
       point === undefined
         ? course(null, lines, other.after, step)
         : `${course(null, lines, other.after, point.step)}${picture}${course('then', lines, point.step, step)}`;
-    parts.push(section(other, endOf(other.trace), claim, told(claim), before), sectionEnd);
+    parts.push(section(other, other.end.at, claim, told(claim), before), sectionEnd);
     await breathe();
   }
   return [...parts, '</body>\n</html>\n'];

@@ -55,8 +55,11 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
     chosen.push(highest(others, weigh));
   }
   const end = instantOf(trace, stepIndex(range.to));
+  // An alarm stays, but the cluster can soon look healthy again.
+  const instantFor = ({ at, claim }: Scene, next?: Scene): Instant =>
+    claim.tone === 'broken' ? at : middleOf(run, at, next?.at ?? end);
   return scenes.flatMap((scene, i) =>
-    chosen.includes(scene) ? [{ scene, now: middleOf(run, scene.at, scenes[i + 1]?.at ?? end) }] : [],
+    chosen.includes(scene) ? [{ scene, now: instantFor(scene, scenes[i + 1]) }] : [],
   );
 }
 
