@@ -137,6 +137,8 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   if (way === 'equal' && (isFirst(lead) || !areEqual(world, lead))) return null;
   // A leader with a hole in its committed log does not send all that is missing.
   if (way === 'missing' && context.uncached.some((zxid) => zxid > lastZxid)) return null;
+  // After ZOOKEEPER-1549, a leader can cut off a write of an older epoch that it has itself. It does not send that again.
+  if (way === 'again' && epochOf(lastZxid) !== role.epoch) return null;
   const { length: count, first } = missing(context, lastZxid);
   const zxid = shortZxid(way === 'missing' ? first : lastZxid);
   const drops = way === 'drop' || way === 'replace';
