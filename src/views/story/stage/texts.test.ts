@@ -31,6 +31,15 @@ it('a stream of writes has one arrow for each receiver, not for each message', (
 });
 
 it.each([
+  [true, 'marks'],
+  [false, 'none'],
+])('beside a late message (%s), a vote that changes nothing has %s', (isSingledOut, text) => {
+  const late: Candidate = { id: 0 as MessageId, from: 0, to: 1, sentAt: 0, at: 100, tokens: [token], weight: meant };
+  const idle = { ...late, id: 1 as MessageId, from: 3, to: 4, weight: 0 };
+  expect(textsFor([{ ...late, isSingledOut }, idle], areaAt)(idle.id)).toBe(text);
+});
+
+it.each([
   ['entry', false],
   ['ballot', true],
 ] as const)('the %s that a sentence is about has an arrow, even if it crosses another', (form, isSingledOut) => {

@@ -9,7 +9,7 @@ export interface Candidate {
   readonly sentAt: number;
   readonly at: number;
   readonly tokens: readonly Token[];
-  /** The greater, the earlier it gets its text. Zero: it never does. */
+  /** The greater, the earlier it gets its text. Zero: only beside one that is singled out. */
   readonly weight: number;
   /** Whether a sentence is about no other message. Then it has an arrow even in an election. */
   readonly isSingledOut?: boolean;
@@ -64,7 +64,9 @@ function burstsOf(candidates: readonly Candidate[]): readonly (readonly Candidat
 
 function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<MessageId, Text> {
   const chosen: Candidate[] = [];
-  for (const candidate of burst.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight)) {
+  // Beside a late message, one that changes nothing can be the point, such as a request that is refused.
+  const least = burst.length <= 4 * mostTexts && burst.some(({ isSingledOut }) => isSingledOut) ? 0 : 1;
+  for (const candidate of burst.filter(({ weight }) => weight >= least).sort((a, b) => b.weight - a.weight)) {
     if (hasRoom(candidate, rivalsOf(candidate, chosen), areaAt)) chosen.push(candidate);
   }
   const texts = new Map(chosen.map(({ id }) => [id, 'marks' as Text]));
