@@ -10,5 +10,5 @@ it('marks a crash even if the process is down for only a moment', () => {
     { lane: 0, from: 100, to: 102, fill: null },
   ] as Bar[];
   const layout = { bar: 20, pitch: 30, firstLane: 0, left: 0, right: 500 } as TimeLayout;
-  expect(renderToStaticMarkup(<Deaths {...{ bars, layout }} />)).toContain('d="M94.4 ');
+  expect(renderToStaticMarkup(<Deaths {...{ bars, layout }} />)).toContain('d="M101.7 ');
 });

@@ -101,10 +101,10 @@ export function Deaths({ bars, layout }: { readonly bars: readonly Bar[]; readon
     if (fill !== null) continue;
     const y = laneTop(layout, lane) + layout.bar / 2;
     const hasDied = bars[i - 1]?.lane === lane;
-    const start = hasDied ? from + size * 4 : from;
-    // A short gap needs its cross too, or the run would seem to have no crash.
+    const start = hasDied ? from + size * 3 : from;
+    // A short gap has its cross at the same distance, or the crashes would seem to have another order.
     if (hasDied)
-      crosses += `M${short(Math.min(from + size, (from + to) / 2 - size))} ${short(y - size)}l${short(2 * size)} ${short(2 * size)}m0 ${short(-2 * size)}l${short(-2 * size)} ${short(2 * size)}`;
+      crosses += `M${short(from + size / 4)} ${short(y - size)}l${short(2 * size)} ${short(2 * size)}m0 ${short(-2 * size)}l${short(-2 * size)} ${short(2 * size)}`;
     // Only the visible part, because in a long run a browser draws dots very slowly.
     const [first, last] = [Math.max(start, layout.left), Math.min(to - 2, layout.right)];
     if (last > first) dots += `M${short(first)} ${short(y)}H${short(last)}`;
