@@ -32,7 +32,7 @@ export function checkerOverviews(models: readonly Model[], entries: readonly Pro
   const rules = ruleRows(models).map(({ id, protocol, rule, reports }): Overview => {
     const catalogue = entries.find((each) => each.protocol.id === protocol)?.portrait.catalogue;
     const text = `${catalogue}.rule.${rule}`;
-    const phrases = [...reports, ...reports.map((report) => report.replace(/\D/g, ''))];
+    const phrases = [...reports, ...reports.map((report) => report.replace(/.*-/, ''))];
     return {
       ...overview(id, text, `${text}.otherwise`),
       nameIds: [`${catalogue}.name.${protocol}`],

@@ -11,8 +11,8 @@ export interface RuleRow {
   readonly reports: readonly string[];
 }
 
-/** The bug reports that the source of a rule cites, such as ZOOKEEPER-4394. */
-export const reportsOf = ({ source }: Rule): readonly string[] => source.match(/\b[A-Z]+-\d{3,}\b/g) ?? [];
+/** The bug reports that the source of a rule cites, such as ZOOKEEPER-4394. Raft's most famous trap has the name of a figure. */
+export const reportsOf = ({ source }: Rule): readonly string[] => source.match(/\b[A-Z]+-\d{3,}\b|Figure 8/g) ?? [];
 
 export const ruleRows = (models: readonly Model[]): readonly RuleRow[] =>
   models.flatMap(({ protocol: { id: protocol, rules } }) =>
