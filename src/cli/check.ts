@@ -223,7 +223,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
       ...verdict,
       ...doubtSentences(rulesOff, false).flatMap((doubt) => [
         say(doubt),
-        words('cli.tryTrial', { hasGoal: lacksTrial(told) }),
+        words('cli.tryTrial', { lacksTrial: lacksTrial(told) }),
       ]),
       ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       ...otherRequests(told),

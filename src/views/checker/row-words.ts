@@ -18,16 +18,12 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   if (finding?.type !== 'found' || finding.run === null) return [];
   const { entry, question } = plan;
   const answer = question?.goal ? reachedSentence(question.goal) : null;
-  return writtenRun(
-    { entry, run: finding.run },
-    answer,
-    {
-      missedIn: (trace) => missedIn(plan, trace, t),
-      newsIn: (trace) => confirmationIn(plan, trace),
-      settled: plan.isSettled ? (question?.start.steps ?? 0) : 0,
-    },
+  return writtenRun({ entry, run: finding.run }, answer, {
+    missedIn: (trace) => missedIn(plan, trace, t),
+    newsIn: (trace) => confirmationIn(plan, trace),
+    settled: plan.isSettled ? (question?.start.steps ?? 0) : 0,
     t,
-  );
+  });
 }
 
 /** A stale read or a lost write is only a harm because a client had its answer. */

@@ -36,14 +36,14 @@ interface Extras {
   readonly newsIn: Remarks;
   /** The steps that the cluster took to settle before the search began. Only their result matters. */
   readonly settled: number;
+  readonly t: Translate;
 }
 
 /** A run with every act, and the news of the story that lead from one to the next. It ends with its alarm, or else with `answer`. */
 export function writtenRun(
   { entry, run }: Run,
   answer: Sentence | null,
-  { missedIn, newsIn, settled }: Extras,
-  t: Translate,
+  { missedIn, newsIn, settled, t }: Extras,
 ): readonly Row[] {
   const trace = repeat(entry.protocol, run);
   const told = toArray(tell(trace, entry.story).scenes);
