@@ -36,9 +36,9 @@ describe('a run that is written out', () => {
 
   it('has the news that its alarm hides on the page', () =>
     expect(textsOf(rowsOf('two-phase-commit', 'in-doubt-waits')).slice(-3)).toEqual([
-      'act: C dies. It has decided, but told no participant.',
-      'news: P1 guesses the outcome: abort.',
-      'alarm: C commits, but P1 aborts.',
+      'news: P1 commits and unlocks its row.',
+      'news: P2 guesses the outcome: abort.',
+      'alarm: P1 commits, but P2 aborts.',
     ]));
 
   it('has one line for the late messages of one broadcast', () =>

@@ -126,7 +126,8 @@ const twoPhase: Commit = {
     'decision-before-ack': { bounds: returns },
     'acks-before-forgetting': { bounds: returns },
     'collecting-before-query': { reaches: { 'two-outcomes': {} }, fields: variant('presumed-commit'), bounds: returns },
-    'in-doubt-waits': { bounds: { crashes: 1 } },
+    // If all participants guessed alike, guessing would look better than waiting.
+    'in-doubt-waits': { goal: 'two-outcomes', reaches: { 'two-outcomes': {} }, bounds: { crashes: 1 } },
   },
 };
 

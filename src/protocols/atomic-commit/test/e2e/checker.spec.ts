@@ -15,7 +15,9 @@ test('a rule that was just turned off shows its counterexample next to the rule 
     .click();
   await page.locator('[name=in-doubt-waits]').uncheck();
   await page.getByRole('button', { name: 'What does this break?' }).click();
-  await expect(page.getByTestId('check-answer')).toContainText(/C dies.*P1 aborts/, { timeout: 60_000 });
+  await expect(page.getByTestId('check-answer')).toContainText(/C tells only P1, and dies.*P2 aborts/, {
+    timeout: 60_000,
+  });
   expect(await violationsIn(page, { part: 'dialog' })).toEqual([]);
   await page.getByTestId('play-found').click();
   await expect(page.getByTestId('run-2')).toContainText('With this rule');
