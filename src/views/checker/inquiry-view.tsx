@@ -34,7 +34,9 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
     // After a visit that has opened no run, the next one asks about the current run again.
     return () => {
       const now = player.getState();
-      if (now.scenario === scenario && now.dialog !== dialog) forget(inquiry);
+      // But the run that it has found earlier still leads back to it.
+      const isAtFinding = now.dialog === null && scenario.id === foundId;
+      if (now.scenario === scenario && now.dialog !== dialog && !isAtFinding) forget(inquiry);
     };
   }, [player, inquiry, dialog]);
   const { protocol, goal, rule, own } = inquiry;

@@ -173,3 +173,16 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
     .evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().top));
   expect(Math.min(...tops.map(Math.abs))).toBeLessThan(2);
 });
+
+test('the way back keeps the rule off, also the second time', async ({ page }) => {
+  await page.goto('/#scenario=main-two-phase');
+  await page.getByRole('button', { name: 'Checker', exact: true }).click();
+  await page.getByRole('button', { name: 'Can a transaction have two outcomes?' }).click();
+  await page.getByRole('combobox', { name: 'Turn a rule off' }).selectOption({ index: 2 });
+  await page.getByTestId('play-found').click({ timeout: 60_000 });
+  for (let time = 0; time < 2; time++) {
+    await page.getByRole('button', { name: 'Back to the checker' }).click();
+    await expect(page.getByTestId('rules-off')).toContainText('This rule is off');
+    await page.keyboard.press('Escape');
+  }
+});
