@@ -20,6 +20,7 @@ it('a larger cluster still has a write to lose', () => {
 it.each([
   ['raft', 'commits-own-term', /tells the client.*x = 1 was committed, but S3 leads without it/],
   ['raft', 'commits-own-term', /timeout of S3 runs out.*S3 asks for votes in term 2/],
+  ['raft', 'commits-own-term', /The network heals. +The opening ends here/],
   ['zookeeper', 'sync-on-disk-first', /S1 crashes. “2.1” was only in its memory/],
 ])('%s without %s loses a confirmed write: %s', (protocol, rule, story) => {
   const rows = linesOf(...searched(protocol, rule, { goal: 'lost-write' }), t);

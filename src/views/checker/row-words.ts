@@ -20,11 +20,14 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   const answer = question?.goal ? reachedSentence(question.goal) : null;
   return writtenRun({ entry, run: finding.run }, answer, {
     missedIn: (trace) => missedIn(plan, trace, t),
-    newsIn: (trace) => confirmationIn(plan, trace),
+    newsIn: (trace) => [...confirmationIn(plan, trace), ...endOfOpening(plan)],
     settled: plan.isSettled ? (question?.start.steps ?? 0) : 0,
     t,
   });
 }
+
+const endOfOpening = ({ hasOpening, start }: Planned) =>
+  hasOpening && start ? [{ step: start.steps - 1, says: { id: 'check.takesOver', values: {} } }] : [];
 
 /** A stale read or a lost write is only a harm because a client had its answer. */
 function confirmationIn({ model }: Planned, trace: AnyTrace) {
