@@ -74,7 +74,9 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const section = (part: StagePart, now: Instant, { tone }: Claim, text: string, before = ''): string => {
     const picture = print(createElement(PrintedStage, { ...part, now }));
     const heading = `<h2${tone === 'broken' ? ' class="broken"' : ''}>${escaped(part.title)}</h2>`;
-    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${count(part.entry, worldOf(part.trace, stepAt(part.trace, now)))}`;
+    // At an alarm, the count that caused it is over, and the next one would seem to contradict it.
+    const tally = tone === 'broken' ? '' : count(part.entry, worldOf(part.trace, stepAt(part.trace, now)));
+    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${tally}`;
   };
   const chapters = chaptersIn(run, range);
   const heads = chapters.map(({ title }) => `<li>${say(title)}</li>`);
@@ -105,10 +107,10 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   const terms = new Set(termsIn.filter(({ id }, i) => termsIn.findIndex((term) => term.id === id) === i).map(say));
   const writes = writesIn(moments.flatMap(cellsAt), cellsIn(worldOf(trace, stepIndex(-1))));
   if (writes.length > 0) terms.add(escaped(t('export.handout.writes', { writes: writes.join(', ') })));
+  terms.add(t('export.handout.cards'));
   if (parts.join().includes('"tally"')) terms.add(t('story.dashed'));
   parts.push('</main>\n');
-  if (terms.size > 0)
-    parts.push(`<h3>${t('export.handout.terms')}</h3>\n<ul><li>${[...terms].join('</li><li>')}</li></ul>\n`);
+  parts.push(`<h3>${t('export.handout.terms')}</h3>\n<ul><li>${[...terms].join('</li><li>')}</li></ul>\n`);
   if (typed !== null) {
     const { address, before } = typed;
     const values = { address, act: before === null ? '' : t(before) };
