@@ -52,7 +52,7 @@ describe('ensemble check', () => {
 
   it('says that it ignores the faults of the file', async () =>
     expect((await ensemble('check', '---\nservers: 1\n---\nrun settled\ncrash S1\n')).output).toContain(
-      'does not play the commands',
+      'at most the setup and the requests',
     ));
 
   it.each([

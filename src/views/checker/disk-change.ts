@@ -45,6 +45,6 @@ export function lostWrite(
   const [before, after] = [dead.disk, write ?? dead.disk].map(({ stable }) =>
     diskOf(story.place({ ...dead, disk: { ...dead.disk, stable } }, world)),
   );
-  const parts = addedTo(before, write ? after : unsaved, t);
+  const parts = [...new Set([after, unsaved].flatMap((each) => addedTo(before, each, t)))];
   return { id: write ? 'check.act.lostWrite' : 'check.act.lostEntries', values: { parts, count: parts.length } };
 }
