@@ -89,9 +89,8 @@ const leadIn = 3;
 const longBeginning = 8;
 
 function startBefore(crux: FoundRun['crux'], state: PlayerState): Instant {
-  const before = toArray(toldRun(state).telling.scenes).filter(({ step }) => crux && step < crux.step);
-  const [usual, lead] = [startOfStory(state), before.at(-leadIn)?.at ?? 0];
-  if (!crux) return usual;
-  // A story opens before its first fault, but the rule can be missing earlier.
-  return instant(Math.max(lastBootOf(state), before.length > longBeginning ? lead : Math.min(usual, lead)));
+  if (!crux) return startOfStory(state);
+  const before = toArray(toldRun(state).telling.scenes).filter(({ step }) => step < crux.step);
+  const first = before.length > longBeginning ? before.at(-leadIn) : undefined;
+  return instant(Math.max(lastBootOf(state), first?.at ?? 0));
 }

@@ -22,7 +22,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByTestId('play-found').click();
   await expect(page.getByTestId('run-2')).toContainText('With this rule');
   await expect(page.getByTestId('pair-rule')).toContainText(/^Two-phase commit “.+”/);
-  await expect(page.getByTestId('claim').first()).not.toContainText('wait for a transfer');
+  await expect(page.getByTestId('claim').first()).toContainText('wait for a transfer');
   await page.keyboard.press('End');
   await expect(page.getByTestId('run-1')).toContainText('One rule is off');
   await expect(page.getByTestId('run-2')).toContainText('blocked');
