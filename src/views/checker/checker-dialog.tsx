@@ -8,7 +8,7 @@ import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Cover } from '../modal/cover';
 import { Chevron } from '../story/talk/chevron';
-import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol';
 import { DecidedView, useExample } from './decided-view';
 import { foundId } from './found-run';
 import { InquiryView } from './inquiry-view';
@@ -71,6 +71,12 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
 /** Every goal of every protocol. */
 function Questions({ checker, show }: { readonly checker: Checker; show(id: OverviewId): void }): JSX.Element {
   const t = useWords();
+  const player = usePlayerStore();
+  // A click on the name of a protocol means that one.
+  const ask = (goal: string, clicked: EventTarget): void => {
+    if (clicked instanceof HTMLDataElement) keepProtocol(player.getState(), clicked.value);
+    show(goalDialog(goal));
+  };
   const goals = new Set(checker.models.flatMap((model) => model.goals.map(({ id }) => id)));
   return (
     <>
@@ -78,16 +84,23 @@ function Questions({ checker, show }: { readonly checker: Checker; show(id: Over
       <p className="checker-reason">{t('check.about.questions')}</p>
       <ul className="checker-questions">
         {[...goals].map((goal) => {
-          const names = modelsWith(goal, checker.models)
-            .flatMap(({ protocol }) => subjectOf(checker, protocol.id) ?? [])
-            .map(({ entry }) => t(protocolName(entry)));
+          const entries = modelsWith(goal, checker.models).flatMap(
+            ({ protocol }) => subjectOf(checker, protocol.id)?.entry ?? [],
+          );
           return (
             <li key={goal}>
-              <button type="button" onClick={() => show(goalDialog(goal))}>
+              <button type="button" onClick={({ target }) => ask(goal, target)}>
                 <span>
                   {t(askSentence(goal))} <Chevron />
                 </span>
-                <small>{names.join(' · ')}</small>
+                <small>
+                  {entries.map((entry, i) => (
+                    <data key={entry.protocol.id} value={entry.protocol.id}>
+                      {i > 0 && ' · '}
+                      {t(protocolName(entry))}
+                    </data>
+                  ))}
+                </small>
               </button>
             </li>
           );

@@ -177,7 +177,9 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
 test('the way back keeps the rule off, also the second time', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
   await page.getByRole('button', { name: 'Checker', exact: true }).click();
-  await page.getByRole('button', { name: 'Can a transaction have two outcomes?' }).click();
+  await page.getByRole('button', { name: 'Can a transaction have two outcomes?' }).getByText('Paxos Commit').click();
+  await expect(page.getByTestId('bounds')).toContainText('Paxos Commit');
+  await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByRole('combobox', { name: 'Turn a rule off' }).selectOption({ index: 2 });
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   for (let time = 0; time < 2; time++) {
