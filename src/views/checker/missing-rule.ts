@@ -188,10 +188,17 @@ function stepsThatDiffer(trace: AnyTrace, model: Model, idOf: (event: string) =>
 /** One step for each text. */
 function decisiveOf(all: readonly Missed[], trace: AnyTrace): readonly Missed[] {
   const isBeforeCrash = (missed: Missed): boolean => crashAfter(missed, trace) !== undefined;
+  const end = last(trace.steps);
+  const causesEnd = ({ step, process }: Missed): boolean => end?.cause === step && actorOf(end) === process;
   return [...new Set(all.map(({ says }) => says.id))].flatMap((id) => {
     const alike = all.filter(({ says }) => says.id === id);
     // A rule about the disk matters to the process that crashes. The last step has its alarm anyway.
-    return alike.findLast(isBeforeCrash) ?? alike.findLast(({ step }) => step < trace.steps.length - 1) ?? alike;
+    return (
+      alike.findLast(isBeforeCrash) ??
+      alike.find(causesEnd) ??
+      alike.findLast(({ step }) => step < trace.steps.length - 1) ??
+      alike
+    );
   });
 }
 
