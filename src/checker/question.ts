@@ -49,6 +49,12 @@ export function questionFor(
 export const trialsOf = ({ trials }: Model, rulesOff: readonly RuleId[]): readonly Plan<Any>[] =>
   rulesOff.flatMap((rule) => trials[rule] ?? []).flatMap((trial) => ('whyNot' in trial ? [] : trial));
 
+/** The trial of the first of these rules, changed to reach a goal. Undefined if it lacks what the goal needs, such as a write. */
+export function trialFor(model: Model, rulesOff: readonly RuleId[], goal: string | null): Plan<Any> | undefined {
+  const [trial] = trialsOf(model, rulesOff.slice(0, 1));
+  return goal === null ? trial : trial?.reaches?.[goal] && { ...trial, ...trial.reaches[goal], goal };
+}
+
 /** A rule that is off can need more faults, terms or ballots to do harm. Otherwise it would look useless. */
 export function widened(model: Model, own: Partial<Bounds>, rulesOff: readonly RuleId[]): Partial<Bounds> {
   const all = [own, ...trialsOf(model, rulesOff).map(withOpening)];

@@ -1,6 +1,6 @@
 import { check as explore, type Finding, type Question } from '../checker/check';
 import { mostOfEach } from '../checker/moves';
-import { questionFor, smallSetup, trialsOf, widened } from '../checker/question';
+import { questionFor, smallSetup, trialFor, trialsOf, widened } from '../checker/question';
 import type { Searching } from '../checker/search';
 import { createTranslator, type Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
@@ -85,12 +85,8 @@ function idleOption({ faults, rounds }: CheckRequest, model: Model): string | nu
 /** The cluster and the plan that show what the first missing rule is for. Null if all rules are on. */
 function trialOf(model: Model, script: Script<ProtocolTypes>, request: CheckRequest) {
   const rulesOff = script.setup.rulesOff.slice(0, 1);
-  const [trial] = trialsOf(model, rulesOff);
-  const { goal } = request;
-  const changes = goal === null ? {} : trial?.reaches?.[goal];
-  // The trial may lack what this goal needs, such as a write.
-  if (trial && !changes) return { script, plan: planOf(request, model, script) };
-  const plan = trial && { ...trial, ...changes, ...(goal !== null && { goal }) };
+  const plan = trialFor(model, rulesOff, request.goal);
+  if (!plan && trialFor(model, rulesOff, null)) return { script, plan: planOf(request, model, script) };
   const setup = plan && smallSetup(script.entry, model, plan, rulesOff);
   return plan && setup?.ok ? { script: { ...script, setup: setup.value }, plan } : null;
 }
@@ -242,7 +238,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
 
 /** Whether the missing rule has no trial for the goal of this search. */
 const lacksTrial = ({ model, script, question: { goal } }: Told): boolean =>
-  goal !== null && trialsOf(model, script.setup.rulesOff)[0]?.reaches?.[goal] === undefined;
+  goal !== null && trialFor(model, script.setup.rulesOff, goal) === undefined;
 
 /** The requests of a file can leave nothing to find, such as no write to lose. */
 function otherRequests({ script: { setup }, model, question, words, scope }: Told): readonly string[] {

@@ -1,3 +1,4 @@
+import { processId } from '../../kernel/ids';
 import type { Goal } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import { toArray } from '../../kernel/vector';
@@ -67,3 +68,6 @@ export function goalsOf<P extends ProtocolTypes>(protocol: Replicated<P>) {
     },
   } satisfies Record<string, Goal<P>>;
 }
+
+/** Cuts a process off, in the opening of a search. */
+export const isolate = (id: number) => ({ type: 'partition', groups: [[processId(id)]] }) as const;

@@ -1,5 +1,5 @@
 import { countsIn } from '../../checker/counters';
-import { noFaults, questionFor, smallSetup, trialsOf, widened } from '../../checker/question';
+import { noFaults, questionFor, smallSetup, trialFor, trialsOf, widened } from '../../checker/question';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model, Plan } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
@@ -123,11 +123,9 @@ function usualPlan({ entry, model }: Subject, inquiry: Inquiry): Plan<Any> {
   const asked = goals.find(({ id }) => id === goal);
   const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
   if (asked !== undefined) {
-    const [ofRule] = trialsOf(model, rule === null ? [] : [rule]);
-    const changes = ofRule?.reaches?.[asked.id];
+    const ofRule = trialFor(model, rule === null ? [] : [rule], goal);
     // Another size has no opening, and without its write there would be nothing to lose.
-    const isResized = !hasSizesOf(ofRule ?? {}, model, inquiry);
-    if (changes !== undefined && !(isResized && (changes.opening ?? ofRule?.opening))) return { ...ofRule, ...changes };
+    if (ofRule && (!ofRule.opening || hasSizesOf(ofRule, model, inquiry))) return ofRule;
     // Some rules only forbid a setting, such as small quorums. Without that setting, turning them off would change nothing.
     const { fields } = trialsOf(model, rulesOff).find((trial) => !smallSetup(entry, model, trial, []).ok) ?? {};
     return { ...asked, ...(fields && { fields }), bounds: widened(model, asked.bounds ?? {}, rulesOff) };

@@ -2,7 +2,7 @@ import { duration, processId } from '../../../kernel/ids';
 import { inFlight } from '../../../kernel/intervene';
 import type { Asked, Goal, Plan } from '../../../kernel/model';
 import { isRunning } from '../../../kernel/world';
-import { goalsOf } from '../../shared/goals';
+import { goalsOf, isolate } from '../../shared/goals';
 import { isWrite } from '../model/commands';
 import type { SafetyRule } from '../model/rules';
 import type { Raft, RaftRequest } from '../model/state';
@@ -60,8 +60,6 @@ export const goals: readonly Goal<Raft>[] = [
   { ...shared.staleRead, ...readAfterWrite },
   { ...shared.lostWrite, ...electionAfterWrite },
 ];
-
-const isolate = (id: number) => ({ type: 'partition', groups: [[processId(id)]] }) as const;
 
 /** Figure 3.7 (a) and (b) with a client: S1 alone has its write, and S3 alone has an entry of term 2. */
 const twoLoneEntries: Plan<Raft> = {

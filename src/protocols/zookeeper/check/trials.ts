@@ -4,6 +4,7 @@ import type { Asked, Model, Plan } from '../../../kernel/model';
 import { actorOf, eventName } from '../../../kernel/run';
 import type { Trace } from '../../../kernel/trace';
 import { last } from '../../../kernel/vector';
+import { isolate } from '../../shared/goals';
 import type { ZooKeeper, ZooKeeperRequest } from '../model/state';
 import { lastCounter } from '../model/zxid';
 
@@ -15,7 +16,6 @@ export const create = (path: string): ZooKeeperRequest => ({ type: 'create', pat
 
 const crash = (sid: number): Act<ZooKeeper> => ({ type: 'crash', process: processId(sid) });
 const start = (sid: number): Act<ZooKeeper> => ({ type: 'start', process: processId(sid) });
-const isolate = (sid: number): Act<ZooKeeper> => ({ type: 'partition', groups: [[processId(sid)]] });
 const writeAt = (sid: number): Act<ZooKeeper> => ({ type: 'request', process: processId(sid), request: create('/b') });
 const receives =
   (sid: number, packet: string) =>
