@@ -283,7 +283,7 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
  */
 export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId | undefined): boolean {
   const server = processes.find((each) => each.id === id);
-  if (server === undefined || setup.rulesOff.length > 0) return false;
+  if (server === undefined || setup.rulesOff.includes('commits-own-term')) return false;
   const { log, term } = server.disk.stable;
   const index = lastIndex(log);
   const isFirst = termAt(log, index) === term && termAt(log, index - 1) !== term;

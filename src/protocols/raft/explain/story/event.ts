@@ -48,6 +48,9 @@ const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
   'reads.atOnce': [],
 };
 
+/** Every election has these reasons. Without their rules, they say less. */
+const withWeakForm = ['campaigns', 'leads'];
+
 export const isOneLeaderATerm = ({ setup }: World<Raft>): boolean =>
   oneLeaderATerm.every((rule) => !setup.rulesOff.includes(rule));
 
@@ -63,7 +66,10 @@ export function unlessOff(
 ): Sentence {
   const needed = reliesOn[id];
   const off = setup.rulesOff.find((rule) => needed?.some((each) => each === rule) ?? !answerRules.includes(rule));
-  return off === undefined ? say(`because.${id}`, values) : say('because.ruleOff', { rule: off });
+  if (off === undefined) return say(`because.${id}`, values);
+  return withWeakForm.includes(id)
+    ? say(`because.${id}`, { ...values, isWeak: true })
+    : say('because.ruleOff', { rule: off });
 }
 
 /** Raft relies on what the disks keep. So if all rules are on and a property is broken, a lost disk is the reason. */

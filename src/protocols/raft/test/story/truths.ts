@@ -118,13 +118,13 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
     const own = named(world, name)?.id;
     return votersIn(world, own).length === count && membersNow(world, own).learners.length === learners;
   }),
-  'because.campaigns': (moment, { first, name, term }) => {
+  'because.campaigns': (moment, { first, name, term, isWeak }) => {
     const all = milestones(moment, 'campaigned');
     const id = named(moment.past.head.world, name)?.id;
     const own = all.findLast(({ process, facts }) => process === id && facts.term === term)?.step ?? 0;
     const led = milestones(moment, 'leaderElected').findLast(({ step }) => step < own)?.step ?? -1;
     const isFirst = !all.some(({ step }) => step > led && step < own);
-    return areOn(moment, 'one-vote-a-term', 'newer-log-wins') && (first !== 'yes' || isFirst);
+    return (isWeak === true || areOn(moment, 'one-vote-a-term', 'newer-log-wins')) && (first !== 'yes' || isFirst);
   },
   'because.committed': (moment, { need }) =>
     areOn(moment, 'newer-log-wins', 'entries-on-disk') && need === majorityIn(moment.past.head.world),
@@ -313,9 +313,9 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
       ? stateOf(world, name) === 'leader'
       : contextOf(world, name)?.hearsLeader === true && contextOf(world, name)?.leader === named(world, leader)?.id,
   ),
-  'because.leads': (moment, { name, term, need, count }) =>
-    areOn(moment, 'one-vote-a-term', 'votes-of-this-term') &&
-    milestones(moment, 'leaderElected').filter(({ facts }) => facts.term === term).length === 1 &&
+  'because.leads': (moment, { name, term, need, count, isWeak }) =>
+    (isWeak === true || areOn(moment, 'one-vote-a-term', 'votes-of-this-term')) &&
+    (isWeak === true || milestones(moment, 'leaderElected').filter(({ facts }) => facts.term === term).length === 1) &&
     votersIn(moment.past.head.world, named(moment.past.head.world, name)?.id).length === count &&
     need === majorityIn(moment.past.head.world, named(moment.past.head.world, name)?.id),
   'because.unprotected': inWorld(
