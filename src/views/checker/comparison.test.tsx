@@ -68,7 +68,7 @@ it('tells a second vote that leaves together with the first', () => {
 it('a talk stops at the guess, while the other run asks', () =>
   expect(
     pressed(compare('two-phase-commit', 'in-doubt-waits')).map((runs) => runs.map(claimIn).join(' ')),
-  ).toContainEqual(expect.stringMatching(/and guesses.*and asks C/)));
+  ).toContainEqual(expect.stringMatching(/decides alone.*and asks C/)));
 
 it('a talk ends with the alarm of run 1, and the end of run 2', () =>
   expect(

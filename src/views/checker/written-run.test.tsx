@@ -36,7 +36,7 @@ describe('a run that is written out', () => {
 
   it('has the news that its alarm hides on the page', () =>
     expect(textsOf(rowsOf('two-phase-commit', 'in-doubt-waits')).slice(-3)).toEqual([
-      'missing: P2 has waited long enough, and guesses.',
+      'missing: P2 stops waiting, and decides alone.',
       'news: P2 guesses the outcome: abort.',
       'alarm: P1 commits, but P2 aborts.',
     ]));
