@@ -20,6 +20,8 @@ export interface Offer {
 export interface Moment {
   readonly kind: 'rule' | 'crash' | 'harm';
   readonly at: readonly [Instant, Instant];
+  /** The id of the process that has crashed, if it has more on its disk in the second run. */
+  readonly otherDisk?: number;
 }
 
 /** The moments that show a rule that only the second run has. */

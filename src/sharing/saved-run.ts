@@ -109,7 +109,11 @@ const single = {
 };
 const kinds = ['rule', 'crash', 'harm'] as const;
 const when = v.pipe(time, v.transform(instant));
-const moment = v.strictObject({ kind: v.picklist(kinds), at: v.tuple([when, when]) });
+const moment = v.strictObject({
+  kind: v.picklist(kinds),
+  at: v.tuple([when, when]),
+  otherDisk: v.exactOptional(v.number()),
+});
 /** Older links also name a process. */
 const crux = v.object({ moments: v.pipe(v.array(moment), v.maxLength(kinds.length)) });
 const savedRun: v.GenericSchema<unknown, SavedRun> = v.strictObject({

@@ -1,10 +1,11 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
+import type { ProcessId } from '../../kernel/ids';
 import { worldAt } from '../../kernel/run';
 import type { Place } from '../../kernel/story';
 import { processOf } from '../../kernel/world';
-import type { AnyTrace } from '../../player/contract';
+import type { AnyTrace, AnyWorld } from '../../player/contract';
 import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
 
@@ -47,4 +48,18 @@ export function lostWrite(
   );
   const parts = [...new Set([after, unsaved].flatMap((each) => addedTo(before, each, t)))];
   return { id: write ? 'check.act.lostWrite' : 'check.act.lostEntries', values: { parts, count: parts.length } };
+}
+
+/** What a process has on its disk only in the second of two worlds. */
+export function keptBy(
+  { story }: ProtocolEntry,
+  id: ProcessId,
+  worlds: readonly AnyWorld[],
+  t: Translate,
+): readonly string[] {
+  const [ours, theirs] = worlds.map((world) => {
+    const process = processOf(world, id);
+    return process && diskOf(story.place(process, world));
+  });
+  return addedTo(ours, theirs, t);
 }

@@ -16,7 +16,7 @@ import type { Moment } from '../../player/pair';
 import { instantOf } from '../../player/timeline';
 import type { StepNote } from '../../scenario/write-acts';
 import { type Scene, tell } from '../../story/telling';
-import { lostWrite } from './disk-change';
+import { keptBy, lostWrite } from './disk-change';
 import { type Crux, eventsIn, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
 import type { Planned } from './plan';
 import { ownText, ruleOffText, ruleText } from './words';
@@ -106,7 +106,8 @@ function obedienceIn({ entry, run, crux }: FoundRun, [trace, twin]: Two<AnyTrace
     const note = (because: string, says = actSentence(entry, twin, crash)) =>
       says ? [{ step: crash.step, text: `${t(says)} ${because}` }] : [];
     const loss = lostWrite(entry, twin, crash, t);
-    if (loss === null) return note(t('check.act.keptWrite'));
+    const parts = keptBy(entry, crux.process, [worldAt(trace, lost.step), worldAt(twin, crash.step)], t);
+    if (loss === null) return note(t('check.act.keptWrite', { parts, count: parts.length }));
     // Both runs lose the write, so only the answer tells them apart.
     const answered = receiversOf(twin, obeyed, crash.step);
     const to = receiversOf(trace, crux, lost.step).find((each) => !answered.includes(each));
@@ -138,9 +139,14 @@ function harmOf({ entry, run }: FoundRun, [trace, twin]: Two<AnyTrace>): Two<Ins
  * What a reader must see side by side: the missing rule, the crash of that process, and what goes wrong. `notes` are those of
  * the twin. None of them may come before its moment, or it would answer what the first run has not done yet.
  */
-export function momentsOf(found: FoundRun, [trace, twin]: Two<AnyTrace>, notes: readonly Note[]): readonly Moment[] {
+export function momentsOf(
+  found: FoundRun,
+  [trace, twin]: Two<AnyTrace>,
+  notes: readonly Note[],
+  t: Translate,
+): readonly Moment[] {
   const [harm, safe] = harmOf(found, [trace, twin]);
-  const causes = causesOf(found, [trace, twin]).filter(({ kind, at }) => kind === 'rule' || at[0] < harm);
+  const causes = causesOf(found, [trace, twin], t).filter(({ kind, at }) => kind === 'rule' || at[0] < harm);
   const [here = -1, there = -1] = causes.at(-1)?.at ?? [];
   const noted = notes.findLast(({ at }) => at > there)?.at;
   // The step that lacks the rule can be the harm itself.
@@ -149,7 +155,7 @@ export function momentsOf(found: FoundRun, [trace, twin]: Two<AnyTrace>, notes: 
   return [...causes, { kind: 'harm', at: [harm, noted ?? instant(Math.max(safe, there))] }];
 }
 
-function causesOf({ crux }: FoundRun, [trace, twin]: Two<AnyTrace>): readonly Moment[] {
+function causesOf({ entry, crux }: FoundRun, [trace, twin]: Two<AnyTrace>, t: Translate): readonly Moment[] {
   // No single step skips a rule about the sizes of quorums.
   if (!crux) return [];
   const moment = (kind: Moment['kind'], ours: StepIndex, theirs?: StepIndex): Moment => ({
@@ -158,7 +164,10 @@ function causesOf({ crux }: FoundRun, [trace, twin]: Two<AnyTrace>): readonly Mo
   });
   const obeyed = obeyedIn(twin, trace, crux);
   const [crash, same] = [crashAfter(crux, trace), crashAfter(obeyed ?? crux, twin)];
-  return [moment('rule', crux.step, obeyed?.step), ...(crash && same ? [moment('crash', crash.step, same.step)] : [])];
+  const rule = moment('rule', crux.step, obeyed?.step);
+  if (!crash || !same) return [rule];
+  const kept = keptBy(entry, crux.process, [worldAt(trace, crash.step), worldAt(twin, same.step)], t);
+  return [rule, { ...moment('crash', crash.step, same.step), ...(kept.length > 0 && { otherDisk: crux.process }) }];
 }
 
 const crashAfter = ({ step, process }: ProcessStep, { interventions }: AnyTrace) =>

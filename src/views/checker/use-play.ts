@@ -75,7 +75,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
         putBeside(player, made.run, workshop);
         const second = made.run.getState();
         const traces = [currentTrace(player.getState()), currentTrace(second)] as const;
-        const moments = momentsOf(found, traces, second.notes);
+        const moments = momentsOf(found, traces, second.notes, t);
         changePair({ crux: { moments } });
       }
     }

@@ -238,7 +238,8 @@ function compared(...inquiry: Parameters<typeof searched>) {
   const [off, on] = [openScenario(source, { entries }), openScenario(twin, { entries })];
   assert(off.ok && on.ok, 'the page can play both');
   const { entry } = plan;
-  return { entry, off, on, moments: momentsOf(found, [foresee(off.trace, entry), foresee(on.trace, entry)], on.notes) };
+  const moments = momentsOf(found, [foresee(off.trace, entry), foresee(on.trace, entry)], on.notes, t);
+  return { entry, off, on, moments };
 }
 
 it.each([
@@ -268,7 +269,7 @@ it('shows the missing rule, the crash and the harm next to the same moments with
     [expect.stringMatching(/^S2 answers S1 before/), expect.stringMatching(/^S2 first writes its vote/)],
     [
       expect.stringMatching(/^S2 crashes.* that is lost.$/),
-      'S2 crashes just after it sends Vote. This time its last change is on its disk.',
+      'S2 crashes just after it sends Vote. This time “term 1, voted S1” is on its disk.',
     ],
   ]);
   expect(moments[2]?.at[0]).toBe(toArray(off.trace.violations)[0]?.at);

@@ -1,6 +1,7 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { PlayerState } from '../../player/contract';
+import { momentsIn } from '../../player/lock-step';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../player/use-player';
@@ -30,8 +31,15 @@ interface HalfProps {
 export function Half({ side, pair, page, answer, time, isShort, isSilent }: HalfProps): JSX.Element {
   const t = useWords();
   const hasRule = pair.crux !== undefined;
+  const markedDisk = useRun(
+    pair.runs[side],
+    ({ playhead }) => momentsIn(pair).find(({ at }) => at[side] === playhead)?.otherDisk,
+  );
   // With new measures, the page would draw both time lines again for each sentence.
-  const measures = useMemo(() => (page.kind === 'projector' ? projected : halfOf)(page, hasRule), [page, hasRule]);
+  const measures = useMemo(
+    () => (page.kind === 'projector' ? projected : halfOf)({ ...page, markedDisk }, hasRule),
+    [page, hasRule, markedDisk],
+  );
   return (
     <PlayerContext value={pair.runs[side]}>
       <section
@@ -45,7 +53,8 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
       >
         {isShort ? (
           <ShortStory
-            {...{ page, time }}
+            page={markedDisk === undefined ? page : { ...page, markedDisk }}
+            time={time}
             height={page.kind === 'phone' ? (hasRule ? 196 : 176) : (page.height - (hasRule ? ruleLine : 0)) / 2 - 62}
             hasCards={hasRule}
           >
@@ -143,10 +152,12 @@ const others = 54 + 34 + 52;
 const ruleLine = 32;
 
 /** A claim and its reason can have two lines here, so everything below it is lower than elsewhere. The texts are placed in lock-step.css. */
-function halfOf({ width, height }: Measures, hasRule: boolean) {
+function halfOf({ width, height, markedDisk }: Measures, hasRule: boolean) {
   const half = compactMeasures(width / 2, height - others - (hasRule ? ruleLine : 0));
   const lower = <Part extends { readonly top: number }>(part: Part, by = 20): Part => ({ ...part, top: part.top + by });
-  return { measures: { ...half, sky: lower(half.sky, 40), card: lower(half.card), time: lower(half.time) } };
+  return {
+    measures: { ...half, markedDisk, sky: lower(half.sky, 40), card: lower(half.card), time: lower(half.time) },
+  };
 }
 
 /** The smallest text on a phone is 15 units high, and a projector needs 24. Also in lock-step.css. */
@@ -154,7 +165,7 @@ const magnified = 24 / 15;
 const border = 4;
 
 /** Half a projector is as narrow as a phone for texts of its size. So it shows the pictures of a phone, magnified. */
-function projected({ width, height }: Measures, hasRule: boolean) {
+function projected({ width, height, markedDisk }: Measures, hasRule: boolean) {
   const half = compactMeasures(width / 2, height - border - (hasRule ? ruleLine : 0));
   const card = { top: hasRule ? 148 : 160, memory: 70, disk: 72 };
   const near: Measures = {
@@ -164,7 +175,7 @@ function projected({ width, height }: Measures, hasRule: boolean) {
       height: half.height / magnified,
       margin: half.margin / magnified,
     },
-    ...{ gap: 6, sky: { top: 98, turn: 14 }, card, fullCard: card },
+    ...{ markedDisk, gap: 6, sky: { top: 98, turn: 14 }, card, fullCard: card },
     time: { top: hasRule ? 324 : 338, head: 25, pitch: hasRule ? 16 : 17, bar: 14 },
   };
   return { measures: { ...half, card: { ...half.card, top: card.top * magnified } }, near };

@@ -13,6 +13,8 @@ export type Kind = 'projector' | 'laptop' | 'phone' | 'compact';
 export interface Measures {
   /** Whether logs always show their indexes. A question can name one at any time. */
   readonly isNumbered?: boolean;
+  /** The process whose disk has an outline. */
+  readonly markedDisk?: number | undefined;
   readonly kind: Kind;
   readonly width: number;
   readonly height: number;

@@ -20,6 +20,7 @@ export interface CardProps {
   readonly words: Translate;
   readonly columns?: Columns | null;
   readonly pointed?: Pointed | null;
+  readonly markedDisk?: number | undefined;
 }
 
 /** A process: memory above the line, the disk below it. */
@@ -37,6 +38,7 @@ export const Card = memo(function Card(props: CardProps): JSX.Element {
       <path className="card-memory" d={upperHalf(box, top, row.line, !hasDisk)} />
       {isStale && <path className="card-hatch" d={hatching(box, top, row.line)} />}
       <Memory {...props} {...{ row, sizes, top }} />
+      {box.id === props.markedDisk && <path className="card-outline" d={lowerHalf(box, row)} />}
       {hasDisk && <Disk {...props} sizes={sizes} />}
     </g>
   );

@@ -78,7 +78,11 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
           const before = voteBefore(run.telling.lanes[i], place, world.now);
           return (
             <g key={box.id} {...card(i)}>
-              <Card {...{ box, row, sizes, place, before, words, columns, pointed }} name={nameIn(world, box.id)} />
+              <Card
+                {...{ box, row, sizes, place, before, words, columns, pointed }}
+                markedDisk={measures.markedDisk}
+                name={nameIn(world, box.id)}
+              />
               {box.id === chosen?.id && <Outline box={box} {...edgesOf(place, row, sizes)} />}
             </g>
           );

@@ -27,7 +27,12 @@ export function StillCards({ scenery, lanes, ...props }: StillProps): JSX.Elemen
         const place = places[i] as Place;
         const before = voteBefore(lanes[i], place, now);
         return (
-          <Card key={box.id} {...{ box, row, sizes, place, before, words, columns }} name={nameIn(world, box.id)} />
+          <Card
+            key={box.id}
+            {...{ box, row, sizes, place, before, words, columns }}
+            markedDisk={props.measures.markedDisk}
+            name={nameIn(world, box.id)}
+          />
         );
       })}
       {row.lines.map(({ from, to }) => (

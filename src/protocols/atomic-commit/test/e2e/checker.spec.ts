@@ -39,6 +39,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   for (const name of ['Go to the missing rule', 'Next: the crash']) await page.getByRole('button', { name }).click();
   await expect(page.getByTestId('claim')).toContainText(['P3 crashes just after', 'P3 crashes just after']);
+  await expect(page.locator('[data-process=P3] .card-outline')).toHaveCount(2);
   for (const key of ['ArrowLeft', 'ArrowRight']) await page.keyboard.press(key);
   await page.getByRole('button', { name: 'Next: what goes wrong' }).click();
   await expect(page.getByTestId('verdict')).toHaveText('Only run 1 has gone wrong.');
