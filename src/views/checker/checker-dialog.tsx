@@ -4,6 +4,7 @@ import { askSentence } from '../../player/check-words';
 import { canBeDecided, checkDialogs, goalDialog } from '../../player/checking';
 import type { OverviewId } from '../../player/contract';
 import { isAsScripted } from '../../player/lock-step';
+import { presenting } from '../../player/presenting';
 import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Cover } from '../modal/cover';
@@ -57,9 +58,13 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
         <nav aria-label={t('story.checker')}>
           {tabs.map((tab) => (
             <button key={tab} type="button" aria-pressed={tab === tabOf(view)} onClick={() => show(checkDialogs[tab])}>
+              {tab === tabOf(view) && view !== checkDialogs[tab] && <span aria-hidden="true">‹ </span>}
               {t(`check.tab.${tab}`)}
             </button>
           ))}
+          <button type="button" className="checker-present" onClick={() => presenting.begin(Date.now())}>
+            {t('story.present')}
+          </button>
         </nav>
       }
     >
@@ -74,7 +79,9 @@ function Questions({ checker, show }: { readonly checker: Checker; show(id: Over
   const player = usePlayerStore();
   // A click on the name of a protocol means that one.
   const ask = (goal: string, clicked: EventTarget): void => {
-    if (clicked instanceof HTMLDataElement) keepProtocol(player.getState(), clicked.value);
+    const state = player.getState();
+    if (clicked instanceof HTMLDataElement && clicked.value !== chosenProtocol(state))
+      keepProtocol(state, clicked.value);
     show(goalDialog(goal));
   };
   const goals = new Set(checker.models.flatMap((model) => model.goals.map(({ id }) => id)));

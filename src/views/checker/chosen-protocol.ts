@@ -1,29 +1,40 @@
 import { useEffect } from 'react';
+import type { Inquiry } from '../../player/checking';
 import type { PlayerState, ScenarioSource } from '../../player/contract';
 import { usePlayerStore } from '../../player/use-player';
 import { isChecker } from '../../player/way-back';
 
 /** The protocol that the checker has shown last, and the run in which the user asked. */
-let last: { readonly scenario: ScenarioSource; readonly protocol: string } | null = null;
+let last: {
+  readonly scenario: ScenarioSource;
+  readonly protocol: string;
+  readonly variant: number | undefined;
+} | null = null;
 
 /** The protocol with which a view of the checker opens: that of the view before it, or else that of the run. */
 export const chosenProtocol = ({ scenario, entry }: PlayerState): string =>
   last?.scenario === scenario ? last.protocol : entry.protocol.id;
 
-export function keepProtocol({ scenario }: PlayerState, protocol: string): void {
-  last = { scenario, protocol };
+/** Adds the variant that the user has chosen for the question before. */
+export const withChosenVariant = (inquiry: Inquiry): Inquiry =>
+  last?.protocol === inquiry.protocol && last.variant !== undefined
+    ? { ...inquiry, variant: last.variant, isOwn: false }
+    : inquiry;
+
+export function keepProtocol({ scenario }: PlayerState, protocol: string, variant?: number): void {
+  last = { scenario, protocol, variant };
 }
 
 /** Keeps the protocol of this view for the next one, and for the way back from a run that it opens. */
-export function useKeptProtocol(protocol: string | null = null): void {
+export function useKeptProtocol(protocol: string | null = null, variant?: number): void {
   const player = usePlayerStore();
   useEffect(() => {
     const { scenario } = player.getState();
-    if (protocol !== null) keepProtocol(player.getState(), protocol);
+    if (protocol !== null) keepProtocol(player.getState(), protocol, variant);
     return () => {
       const now = player.getState();
       // The user has left the checker. The next visit is about the current run again.
       if (!isChecker(now.dialog) && now.scenario === scenario) last = null;
     };
-  }, [player, protocol]);
+  }, [player, protocol, variant]);
 }

@@ -8,7 +8,7 @@ import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
 import { BoundsText, commonBounds, Link, LinkChoice } from './bounds-text';
-import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol';
+import { chosenProtocol, keepProtocol, useKeptProtocol, withChosenVariant } from './chosen-protocol';
 import { foundId } from './found-run';
 import type { Checker } from './job';
 import { NoModel } from './no-model';
@@ -40,7 +40,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
     };
   }, [player, inquiry, dialog]);
   const { protocol, goal, rule, own } = inquiry;
-  useKeptProtocol(protocol);
+  useKeptProtocol(protocol, inquiry.variant);
   const subject = useMemo(() => subjectOf(checker, protocol), [checker, protocol]);
   const { entries } = checker.registry;
   const entry = entries.find((each) => each.protocol.id === protocol);
@@ -156,7 +156,7 @@ function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerStat
   // Without a model, the page explains why it cannot check the user's cluster.
   if (goal === undefined && chosen === own.protocol)
     return { protocol: chosen, own: usersCluster(state), goal: null, rule: null };
-  return inquiryAbout(goal?.id ?? null, usersCluster(state), models, chosen);
+  return withChosenVariant(inquiryAbout(goal?.id ?? null, usersCluster(state), models, chosen));
 }
 
 /** Null in a run that the checker has opened. Its missing rule must not creep into the next question. */

@@ -85,6 +85,11 @@ test('the checker says what it has not checked, and a long search can be cancell
   await expect.poll(() => page.workers().length).toBe(0);
   await page.getByRole('button', { name: 'ZooKeeper', exact: true }).click();
   await expect(page.getByTestId('rules-off')).toContainText('(ZOOKEEPER-4643)');
+  await page.getByRole('button', { name: 'Three-phase commit' }).click();
+  await page.getByRole('combobox', { name: 'Another variant' }).selectOption({ index: 2 });
+  for (const name of ['Questions', 'two outcomes?'])
+    await page.getByRole('dialog').getByRole('button', { name }).press('Enter');
+  await expect(page.getByTestId('bounds')).toContainText(/commit \(Skeen/);
 });
 
 test('the time line marks when the run was decided', async ({ page }) => {
@@ -133,7 +138,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
-  await page.keyboard.press('s');
+  await page.getByRole('dialog').getByRole('button', { name: 'Present' }).click();
   await page.getByRole('button', { name: 'Go to that step' }).click();
   await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
 });
