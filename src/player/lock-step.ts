@@ -117,12 +117,15 @@ function rejoining(runs: Pair['runs'], seek: Player['seek'], actions: Partial<Pl
   return { ...actions, ...Object.fromEntries(names.map((name) => [name, joined(name)])) };
 }
 
-function alignedStop(pair: Pair, way: 1 | -1): Moment['at'] | undefined {
+/** Where a talk stops in two runs that differ only in a rule. */
+export function stopsOfPair(pair: Pair): readonly Moment['at'][] {
   const [ours, theirs] = [pair.runs[0].getState(), pair.runs[1].getState()];
   const end = endOf(foresee(currentTrace(theirs), theirs.entry));
-  const stops = alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair), end);
-  return stopBeside(stops, [ours.playhead, theirs.playhead], way);
+  return alignedStops([stopsOf(ours), stopsOf(theirs)], momentsIn(pair), end);
 }
+
+export const alignedStop = (pair: Pair, way: 1 | -1): Moment['at'] | undefined =>
+  stopBeside(stopsOfPair(pair), [pair.runs[0].getState().playhead, pair.runs[1].getState().playhead], way);
 
 const isAtEnd = (state: Player): boolean => !state.isPlaying && state.step === lastStep(currentTrace(state));
 
@@ -144,6 +147,8 @@ function scenesOfAll(runs: Pair['runs']): Pick<Player, 'nextScene' | 'previousSc
     const { pair } = lockStep.getState();
     if (pair?.crux === undefined) return false;
     const stop = alignedStop(pair, way);
+    // The offer covers the rule, and a clicker cannot close it.
+    if (pair.offer !== null) declineOffer();
     if (stop !== undefined) pair.stopApart(...stop);
     return true;
   };

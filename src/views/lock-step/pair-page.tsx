@@ -2,6 +2,7 @@ import type { ComponentProps, JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { type Side, usePair } from '../../player/pair';
 import { usePresenting } from '../../player/presenting';
+import { useRun } from '../../player/use-player';
 import { useMeasures } from '../story/measures';
 import { StoryHead } from '../story/talk/story-head';
 import type { AnswerType } from '../story/talk/story-talk';
@@ -9,8 +10,8 @@ import { MeasuresContext } from '../story/use-story';
 import { Half } from './half';
 import { PairBar, PairSigns } from './pair-bar';
 import { RuleLine } from './rule-line';
+import { silentSide } from './silent-side';
 import { useSharedTime } from './use-shared-time';
-import { useSilentSide } from './use-silent-side';
 import './lock-step.css';
 
 interface PairPageProps {
@@ -46,7 +47,8 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
 
 function Halves(props: Omit<ComponentProps<typeof Half>, 'side' | 'time' | 'isSilent'>): JSX.Element {
   const time = useSharedTime(props.pair);
-  const silent = useSilentSide(props.pair);
+  // The second run is the last to move.
+  const silent = useRun(props.pair.runs[1], () => silentSide(props.pair));
   return (
     <>
       {sides.map((side) => (

@@ -9,16 +9,17 @@ import { useRun } from '../../player/use-player';
 import { lengthOf } from '../../story/reading';
 import type { SharedTime } from '../story/time/story-time';
 
-/** One scale for both time lines. A counterexample, or else the longer story, decides which part is readable. */
+/** One scale for both time lines. The longer story decides which part is readable. */
 export function useSharedTime({ runs: [first, second], crux }: Pair): SharedTime {
   const [ours, theirs] = [useRun(first, toldRun), useRun(second, toldRun)];
   const scenes = [useRun(first, currentScene), useRun(second, currentScene)];
-  const leading = crux || lengthOf(ours.reading) >= lengthOf(theirs.reading) ? 0 : 1;
+  const leading = lengthOf(ours.reading) >= lengthOf(theirs.reading) ? 0 : 1;
   const { chapters } = [ours, theirs][leading] ?? ours;
   const isAbout = ({ scenario }: PlayerState): boolean => isAboutBoth(scenario);
   const isComparison = [useRun(first, isAbout), useRun(second, isAbout)].includes(true);
   const latency = useRun(first, (state) => currentTrace(state).setup.timing.latency[1]);
   const joint = jointReading(ours, theirs);
   const reading = useMemo(() => (isComparison && evenReading(joint, latency)) || joint, [isComparison, joint, latency]);
-  return { reading, chapters, scene: scenes[leading] ?? null };
+  // Without chapters, the scale never changes. A playhead that jumps would look like a difference between the runs.
+  return { reading, chapters: crux ? [] : chapters, scene: scenes[leading] ?? null };
 }
