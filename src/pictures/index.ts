@@ -5,6 +5,7 @@ export { openEasel } from './easel';
 export { handout } from './handout';
 export { onPaper, otherBranches, runBeside, typedLink } from './handout-texts';
 export { rasterOf } from './raster';
+export { ruleHandout } from './rule-handout';
 export { stagePainter } from './stage-svg';
 export { timeFile } from './time-svg';
 export { gathered } from './work';

@@ -186,7 +186,7 @@ function Found({
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
   const count = isBlamed ? off.length : 0;
   const save = (found: NonNullable<typeof run>): void => {
-    play(...toPlay(plan, what, found, t), 'alone');
+    play(...toPlay(plan, what, found, t));
     player.getState().pause();
     player.getState().openDialog('export');
   };
@@ -228,12 +228,8 @@ function Found({
         </p>
       )}
       {run !== null && (
-        <p>
-          <Link id="check.export" act={() => save(run)} />
-        </p>
-      )}
-      {run !== null && (
         <footer>
+          <Link id="check.export" act={() => save(run)} />
           {count > 0 && <Link id="check.playAlone" act={() => play(...toPlay(plan, what, run, t), 'alone')} />}
           <button
             type="button"

@@ -3,6 +3,9 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
+import { handout } from '../../pictures/handout';
+import { easel, handoutInput } from '../../pictures/picture-fixture';
+import { ruleHandout } from '../../pictures/rule-handout';
 import { checkDialogs } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
@@ -15,6 +18,7 @@ import { hasEnded } from '../../player/transport';
 import { PlayerContext } from '../../player/use-player';
 import { walkOver } from '../../player/walk';
 import { RuleTitle } from '../lock-step/half';
+import { silentSide } from '../lock-step/silent-side';
 import { toldTallies } from '../lock-step/told-tallies';
 import { NewBars } from '../story/time/new-bars';
 import { timeScale } from '../story/time/time-scale';
@@ -182,3 +186,55 @@ it('the bar of a second leader is visible at its alarm', () =>
       (claim) => drawn('one-vote-a-term', claim, <Bars />).split('<path').length - 1,
     ),
   ).toEqual([0, 3]));
+
+/** The groups of rows in the handout of a rule. */
+function printed(protocol: string, rule: string): readonly string[] {
+  const pair = compare(protocol, rule);
+  return ruleHandout(pair, handoutInput(pair.runs[0]), easel).join('').split('<tbody').slice(1);
+}
+
+it.each([
+  ['the missing rule', /before its vote is on disk.*first writes its vote.*<svg/s],
+  ['the disk that the rule has saved', /This time “term 1, voted S1” is on its disk(.*stroke-width="2.5"){2}/s],
+  ['the votes behind the alarm', /were both elected.*Votes for S3.*Votes for S3/s],
+  ['a shared step once', /colspan.*S2 restarts/],
+  ['the first entry as a shared step', /colspan.*begins with an empty entry/],
+  ['why a candidate wins without the rule', /votes are enough\..*and no server votes twice/],
+  ['different steps next to each other', /votes again.*does not vote/],
+])('a handout shows %s', (_, row) =>
+  expect(printed('raft', 'vote-on-disk').filter((each) => row.test(each))).toHaveLength(1),
+);
+
+it('a handout has a picture of the end if that is worse than the first alarm', () =>
+  expect(
+    printed('paxos', 'promise-on-disk')
+      .filter((row) => row.includes('is chosen too'))
+      .map((row) => row.includes('<svg')),
+  ).toEqual([true]));
+
+it('the handout of a single run has no tally below its alarm', async () => {
+  const [run] = compare('raft', 'vote-on-disk').runs;
+  const parts = await handout(handoutInput(run), easel, { report: () => {}, signal: new AbortController().signal });
+  expect(parts.find((part) => part.includes('class="broken"'))?.includes('"tally"')).toBe(false);
+});
+
+it('a stop has the same silent side on the way back', () => {
+  const pair = compare('raft', 'vote-on-disk');
+  const sides = (way: 'nextScene' | 'previousScene') =>
+    Array.from({ length: 5 }, () => {
+      pair.runs[0].getState()[way]();
+      return silentSide(pair);
+    });
+  expect([sides('nextScene'), sides('previousScene')]).toEqual([
+    [-1, -1, -1, 0, -1],
+    [0, -1, -1, -1, -1],
+  ]);
+});
+
+it('the next press declines an offer', () => {
+  const [run] = compare('raft', 'vote-on-disk').runs;
+  run.getState().command('crash S3');
+  const offered = lockStep.getState().pair?.offer?.text;
+  run.getState().nextScene();
+  expect([offered, lockStep.getState().pair?.offer]).toEqual(['crash S3', null]);
+});

@@ -1,6 +1,7 @@
 import { stepIndex } from '../../kernel/ids';
 import type { StagePart } from '../../pictures/stage-svg';
 import type { Work } from '../../pictures/work';
+import { momentsIn } from '../../player/lock-step';
 import { lockStep, otherSide } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { instantOf } from '../../player/timeline';
@@ -67,7 +68,12 @@ export async function makePicture(kind: PictureKind, wish: PictureWish, work: Wo
       }
       case 'handout': {
         const input = { ...(await aboutHandout(source, pictures)), font: look.font, range };
-        return fileOf(`${stem}.handout.html`, await pictures.handout(input, easel, work), 'text/html');
+        const { pair } = lockStep.getState();
+        const parts =
+          pair && momentsIn(pair).length > 0 && settings.range === 'whole'
+            ? pictures.ruleHandout(pair, input, easel)
+            : await pictures.handout(input, easel, work);
+        return fileOf(`${stem}.handout.html`, parts, 'text/html');
       }
     }
   } finally {

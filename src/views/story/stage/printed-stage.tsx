@@ -10,7 +10,7 @@ import { worldOf } from '../../../player/selectors';
 import { stepAt } from '../../../player/timeline';
 import { sceneAt, type ToldRun } from '../../../player/told-run';
 import type { Scene } from '../../../story/telling';
-import { measure } from '../measures';
+import { type Measures, measure } from '../measures';
 import { shownTally } from '../talk/places-of';
 import { QuorumMarks } from '../talk/quorum-marks';
 import { sayingSizes } from '../talk/saying';
@@ -36,11 +36,12 @@ export interface PrintedStageProps {
   readonly title: string;
   /** Writes the claim and its reason above the stage. */
   readonly hasClaim?: boolean;
+  /** Only for a picture without a claim. */
+  readonly measures?: Measures;
 }
 
 /** A projector has the largest letters. */
-const measures = measure({ width: 1280, height: 720 }, true);
-const sizes = allSizes[measures.kind];
+const projector = measure({ width: 1280, height: 720 }, true);
 /** A picture with a claim has its quorum below the cards. */
 const foot = 72;
 /** Half of a dashed border is outside its card. */
@@ -55,24 +56,29 @@ export function PrintedStage({
   now,
   title,
   hasClaim = false,
+  measures = projector,
 }: PrintedStageProps): JSX.Element {
+  const sizes = allSizes[measures.kind];
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = world.processes.map((process) => story.place(process, world));
   const scenery = sceneries.get(story);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
   const heights = places.map((place) => stepOf(place, sizes));
-  const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats]);
+  const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
   const wayOf = waysOver(row, measures, heights);
   const sky = { world, run, row, story, wayOf, textOf, measures, size: sizes.message };
-  const { named, crowd, losses } = flightsIn(sky, now);
+  const { named: all, crowd, losses } = flightsIn(sky, now);
+  // On paper, a message that sinks behind its card would stay half hidden.
+  const named = all.filter((flight) => hasClaim || now <= flight.at);
   // In a handout nothing moves, so a faint message without its way or a cross would be a stray dot.
   const faint =
     hasClaim || losses.length > 0 ? crowd : crowd.filter(({ id }) => named.some((flight) => flight.id === id));
   const held = heldIn(sky);
   const { width, margin } = measures;
-  // An empty sky would only cost paper.
-  const top = named.length === 0 && !hasCutLink(world) ? row.top - 2 * sizes.step : measures.sky.top - 6;
+  // An empty sky would only cost paper. But pictures side by side must have the same height.
+  const isLow = measures === projector && named.length === 0 && !hasCutLink(world);
+  const top = isLow ? row.top - 2 * sizes.step : measures.sky.top - 6;
   return (
     <svg
       className="story-stage"
@@ -105,11 +111,11 @@ function Counted({ tally, world, top }: CountedProps): JSX.Element | null {
   if (tally === null) return null;
   const [size, height] = [28, 52];
   const after = (x: number, text: string): number => x + (text === '' ? 0 : textWidth(text, size, true) + 16);
-  const left = after(measures.margin, words(tally.of));
-  const room = (measures.width - measures.margin - left) / tally.quorums.length;
+  const left = after(projector.margin, words(tally.of));
+  const room = (projector.width - projector.margin - left) / tally.quorums.length;
   return (
     <g fill="var(--ink)" fontSize={size} fontWeight="650">
-      <text x={measures.margin} y={top + 36}>
+      <text x={projector.margin} y={top + 36}>
         {words(tally.of)}
       </text>
       {tally.quorums.map((quorum, i) => {
@@ -138,7 +144,7 @@ interface ClaimedProps {
 
 function Claimed({ scene, height }: ClaimedProps): JSX.Element {
   const words = useWords();
-  const { width, margin } = measures;
+  const { width, margin } = projector;
   // A program that ignores the font of the file takes a wider one.
   const room = (width - 2 * margin) / 1.08;
   const [says, because] = [scene?.claim.says, scene?.claim.because].map((part) =>

@@ -1,5 +1,7 @@
 import type { JSX } from 'react';
+import type { Translate } from '../../../i18n/translator';
 import type { Era } from '../../../kernel/story';
+import { ownName, type Speaker } from '../../own-name';
 import { eraColour, eraInk } from '../era-colour';
 
 export interface KeyMark {
@@ -15,6 +17,10 @@ export function keyMarks(era: Era, committed = era): readonly KeyMark[] {
     { id: 'story.key.committed', mark: <rect {...box} stroke={mid} fill={mid} /> },
   ];
 }
+
+/** A protocol can have its own word for a mark. */
+export const keyName = (t: Translate, speaker: Speaker, id: string): string =>
+  ownName(t, speaker, id.replace('story.', ''), t(id));
 
 /** The dark foot of a lane in the time line. */
 export const writeMark: KeyMark = {

@@ -5,12 +5,11 @@ import { lowerBound, toArray } from '../../../kernel/vector';
 import { worldAtPlayhead } from '../../../player/selectors';
 import { usePlayer } from '../../../player/use-player';
 import type { Lane } from '../../../story/telling';
-import { ownName } from '../../own-name';
 import { textWidth } from '../text-width';
 import { writesOf } from '../time/writes';
 import { useStoryMeasures, useToldRun } from '../use-story';
 import { chapterAt, usePresentChapter } from './chapters';
-import { type KeyMark, keyMarks, markView, writeMark } from './key-marks';
+import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';
 import { smallSizes } from './saying';
 import './marks-key.css';
 
@@ -43,11 +42,10 @@ export function MarksKey({ room }: { readonly room: number }): JSX.Element | nul
   return shown === undefined || shown.length === 0 ? null : <KeyList marks={shown} />;
 }
 
-/** A protocol can have its own word for a mark. */
 function useKeyName(): (id: string) => string {
   const t = useWords();
   const { portrait } = usePlayer((state) => state.entry);
-  return (id) => ownName(t, portrait, id.replace('story.', ''), t(id));
+  return (id) => keyName(t, portrait, id);
 }
 
 export function KeyList({ marks }: { readonly marks: readonly KeyMark[] }): JSX.Element {

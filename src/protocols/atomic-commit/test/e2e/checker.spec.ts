@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
 
@@ -126,8 +127,14 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
-  await page.getByRole('button', { name: 'Export this run' }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Handout and files' }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Handout, pictures and files');
+  const saved = page.waitForEvent('download');
+  await page
+    .getByRole('button', { name: /Download/ })
+    .first()
+    .click();
+  expect(readFileSync(await (await saved).path(), 'utf8').includes('<td>With this rule</td>')).toBe(true);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Back to the checker' }).click();
   await page.getByTestId('play-found').click();

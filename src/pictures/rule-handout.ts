@@ -1,0 +1,94 @@
+import { createElement } from 'react';
+import type { Instant } from '../kernel/ids';
+import type { Claim } from '../kernel/story';
+import { placeAt } from '../player/advance';
+import { rulesText } from '../player/check-words';
+import type { PlayerState } from '../player/contract';
+import { momentsIn, stopsOfPair } from '../player/lock-step';
+import type { Moment, Pair } from '../player/pair';
+import { currentTrace, worldAtPlayhead } from '../player/selectors';
+import { currentScene, toldRun } from '../player/told-run';
+import { moved } from '../player/transport';
+import { toldTallies } from '../views/lock-step/told-tallies';
+import { measure } from '../views/story/measures';
+import { PrintedStage } from '../views/story/stage/printed-stage';
+import type { Easel } from './easel';
+import { type Sheet, sheetOf } from './handout-sheet';
+import { escaped } from './svg-node';
+
+/** Half a sheet is about as wide as a phone. */
+const half = measure({ width: 390, height: 844 }, false);
+
+/** The handout of two runs that differ only in a rule: the stops of a talk in two columns, with pictures of the key moments. */
+export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly string[] {
+  const { t, entry } = sheet;
+  const runs = pair.runs.map((run) => run.getState());
+  const { rulesOff } = currentTrace(pair.runs[0].getState()).setup;
+  const { say, print, head, tallyOf, keyOf, termsOf, foot } = sheetOf(sheet, easel);
+  const stops = stopsOfPair(pair).map((stop) => ({
+    moment: momentsIn(pair).find(({ at }) => at === stop),
+    states: runs.map((state, side) => stateAt(state, stop[side] ?? state.playhead)),
+  }));
+  const claims = stops.map(({ states }) => states.flatMap((state) => currentScene(state)?.claim ?? []));
+  const told = ({ says, because, tone }: Claim): string =>
+    `<div><b class="${tone}">${say(says)}</b> ${say(because)}</div>`;
+  const texts = claims.map((both) => both.map(told));
+  const picture = (state: PlayerState, moment?: Moment): string => {
+    const measures = { ...half, markedDisk: moment?.otherDisk };
+    const part = { run: toldRun(state), trace: currentTrace(state), entry, title: state.title };
+    const stage = print(createElement(PrintedStage, { ...part, measures, now: state.playhead }));
+    return stage + tallyOf(toldTallies(state), worldAtPlayhead(state));
+  };
+  const harm = stops.findLastIndex(({ moment }) => moment);
+  const rows = stops.map(({ moment, states }, i): Row => {
+    const both = texts[i] ?? [];
+    // If more goes wrong after the first alarm, the end needs a picture too.
+    const endsWorse = i > harm && texts.at(-1)?.[0] !== texts[harm]?.[0];
+    if (moment || (endsWorse && i === stops.length - 1))
+      return { cells: both, pictures: states.map((state) => picture(state, moment)) };
+    const isTold = (text: string, side: number): boolean =>
+      text === texts[i - 1]?.[side] || (endsWorse && text === texts.at(-1)?.[side]);
+    return { cells: both.map((text, side) => (isTold(text, side) ? '' : text)) };
+  });
+  const titles = ['without', 'with'].map((id) => t(`lock-step.${id}`, { count: rulesOff.length }));
+  const body = [...rows.reduce(joined, []), { cells: runs.map(({ summary }) => `<b>${escaped(summary)}</b>`) }]
+    .map(markupOf)
+    .join('');
+  const worlds = stops.flatMap(({ states }) => states.map(worldAtPlayhead));
+  return [
+    head(`“${rulesText(entry, rulesOff, t)}”`),
+    `<p>${t('export.handout.rule')}</p>\n${keyOf(worlds)}`,
+    `<table>\n<thead>${sideBySide(titles)}</thead>\n${body}</table>\n`,
+    termsOf(claims.flat(), worlds, body),
+    foot,
+  ];
+}
+
+const stateAt = (state: PlayerState, when: Instant): PlayerState => ({
+  ...state,
+  ...moved(state, placeAt(currentTrace(state), when)),
+});
+
+interface Row {
+  readonly cells: readonly string[];
+  readonly pictures?: readonly string[];
+}
+
+const isApart = ({ cells: [ours, theirs], pictures }: Row): boolean => !pictures && ours !== theirs;
+
+/** While the runs say different things, each continues in its own cell. */
+function joined(rows: readonly Row[], row: Row): readonly Row[] {
+  const last = rows.at(-1);
+  if (!row.cells.some(Boolean)) return rows;
+  if (!last || !isApart(last) || !isApart(row)) return [...rows, row];
+  return rows.with(-1, { cells: last.cells.map((cell, side) => cell + row.cells[side]) });
+}
+
+/** What both runs say is printed once. */
+function markupOf(row: Row): string {
+  const { cells, pictures } = row;
+  if (pictures) return `<tbody class="moment">${sideBySide(cells)}${sideBySide(pictures)}</tbody>\n`;
+  return `<tbody>${isApart(row) ? sideBySide(cells) : `<tr><td colspan="2">${cells[0]}</td></tr>`}</tbody>\n`;
+}
+
+const sideBySide = (cells: readonly string[]): string => `<tr><td>${cells.join('</td><td>')}</td></tr>`;
