@@ -93,8 +93,8 @@ export default defineConfig({
             // An embedded page and the notes window must not wait for the later parts, with which they share these.
             { name: 'story-part', test: /[/\\](?:story-part|short-story|command-line)\.tsx$/ },
             { name: 'presenter', test: /[/\\](?:presenter|late-controls)\.css$/ },
-            // Also the views that the panels of protocols use. Panels load only after these parts.
-            { name: 'later-parts', test: /[/\\](?:app[/\\]later-parts\.ts|modal[/\\]cover\.tsx)$/ },
+            // Also the views that panels and pictures use. They load only after these parts.
+            { name: 'later-parts', test: /[/\\](?:app[/\\]later-parts\.ts|(?:cover|printed-stage)\.tsx)$/ },
             // A package that builds on another comes last, so that the other one does not load it.
             ...[false, true].map((isLast) => ({
               name: (module: string) => `${protocolOf(module)}-words`,
