@@ -109,7 +109,8 @@ function hasRoom(candidate: Candidate, rivals: readonly Candidate[], areaAt: Are
 
 function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {
   const [from, to] = [Math.max(a.sentAt, b.sentAt), Math.min(a.at, b.at)];
-  const isLenient = a.sentAt === b.sentAt && areAlike(a, b);
+  // Some protocols send a broadcast one message after the other.
+  const isLenient = Math.abs(a.sentAt - b.sentAt) < (to - from) / 8 && areAlike(a, b);
   for (let i = 0; i <= samples; i++) {
     const instant = from + ((to - from) * i) / samples;
     if (areTouching(areaAt(a, instant, false), areaAt(b, instant, false), isLenient)) return true;
@@ -122,5 +123,6 @@ const areAlike = (a: Candidate, b: Candidate): boolean => a.from === b.from && a
 /** The messages of a broadcast say the same, so they may overlap a little where they start. */
 export function areTouching(a: Area, b: Area, isLenient = false): boolean {
   const height = ((a.height + b.height) / 2) * (isLenient ? 0.65 : 0.97);
-  return Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 2 && Math.abs(a.y - b.y) < height;
+  const width = ((a.width + b.width) / 2) * (isLenient ? 0.8 : 1) + 2;
+  return Math.abs(a.x - b.x) < width && Math.abs(a.y - b.y) < height;
 }
