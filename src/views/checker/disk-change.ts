@@ -3,11 +3,12 @@ import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { ProcessId } from '../../kernel/ids';
 import { worldAt } from '../../kernel/run';
-import type { Place } from '../../kernel/story';
+import { isToken, type Place, type Token } from '../../kernel/story';
 import { processOf } from '../../kernel/world';
 import type { AnyTrace, AnyWorld } from '../../player/contract';
 import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
+import { ownText } from './words';
 
 export type Done = Pick<FoundRun['run']['acts'][number], 'act' | 'step'>;
 export type ShownDisk = Pick<Place, 'kept' | 'cells'>;
@@ -18,10 +19,16 @@ export const diskOf = ({ kept = [], cells }: Place): ShownDisk => ({
   cells: cells.filter(({ where }) => where === 'disk'),
 });
 
+/** A sentence has room for the name that a card shortens. Empty if there is none. */
+const longName = (part: Sentence | Token, t: Translate): string =>
+  isToken(part) ? '' : ownText(part.id.replace('.story.', '.check.'), t, part.values);
+
 /** What only the second disk has, in the words of the card. For example, an epoch or an accepted value. */
 export function addedTo(before: ShownDisk | undefined, after: ShownDisk | undefined, t: Translate): readonly string[] {
-  const partsOf = ({ kept = [], cells = [] }: Partial<ShownDisk> = {}) => [
-    ...describeDisk({ kept, cells: [] }, t).map((text) => ({ text, key: text })),
+  const partsOf = ({ kept, cells = [] }: Partial<ShownDisk> = {}) => [
+    ...(kept ?? []).flatMap((part) =>
+      describeDisk({ kept: [part], cells: [] }, t).map((key) => ({ key, text: longName(part, t) || key })),
+    ),
     ...cells.map(({ slot, label, called }) => ({ text: called ? t(called) : label, key: `${slot} ${label}` })),
   ];
   const old = partsOf(before).map(({ key }) => key);

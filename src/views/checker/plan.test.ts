@@ -22,6 +22,7 @@ it.each([
   ['raft', 'commits-own-term', /timeout of S3 runs out.*S3 asks for votes in term 2/],
   ['raft', 'commits-own-term', /The network heals. +The opening ends here/],
   ['zookeeper', 'sync-on-disk-first', /S1 crashes. “2.1” was only in its memory/],
+  ['zookeeper', 'current-epoch-last', /“currentEpoch \d” was not on its disk/],
 ])('%s without %s loses a confirmed write: %s', (protocol, rule, story) => {
   const rows = linesOf(...searched(protocol, rule, { goal: 'lost-write' }), t);
   expect(rows.map(({ says, because }) => `${t(says)} ${t(because ?? '')}`).join(' ')).toMatch(story);
