@@ -217,7 +217,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
     ...[
       say(askSentence(question.goal)),
       ...verdict,
-      ...doubtSentences(rulesOff, false).flatMap((doubt) => [
+      ...doubtSentences(rulesOff).flatMap((doubt) => [
         say(doubt),
         words('cli.tryTrial', { lacksTrial: lacksTrial(told) }),
       ]),

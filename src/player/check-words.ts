@@ -49,8 +49,8 @@ export const meaningSentences = (goal: string | null, rulesOff: readonly RuleId[
 export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count: number): Sentence =>
   said(`bound.${fault === 'losses' && hasStreams(model) ? 'breaks' : fault}`, { count });
 /** Nothing was found, although a rule is off. `isRule`: the search has used the plan for that rule. */
-export const doubtSentences = (rulesOff: readonly RuleId[], isRule: boolean): readonly Sentence[] =>
-  rulesOff.length > 0 && !isRule ? [said('never.ruleOff')] : [];
+export const doubtSentences = (rulesOff: readonly RuleId[]): readonly Sentence[] =>
+  rulesOff.length > 0 ? [said('never.ruleOff')] : [];
 /** The bound of a counter. It is the highest number if `first` says where the search begins. */
 export const growthPhrase = (counter: string, count: number, first?: Scope['first']): Sentence =>
   first?.[counter] === undefined

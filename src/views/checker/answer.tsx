@@ -67,7 +67,7 @@ export function Answer({ plan, checker, ask, children }: PropsWithChildren<Answe
     const about = (text: ReactNode, button: string): JSX.Element => (
       <>
         <p>{text}</p>
-        {(progress?.states ?? 0) > manyStates && <Doubt plan={plan}>{children}</Doubt>}
+        {(progress?.states ?? 0) > manyStates && !plan.isRule && <Doubt plan={plan}>{children}</Doubt>}
         {button === 'again' && <Gaps plan={plan} />}
         {toggle(button)}
       </>
@@ -130,10 +130,10 @@ function Unchecked({
 }
 
 /** Until a search finds something, a rule that is off looks useless. The children lead to its own counterexample. */
-function Doubt({ plan: { entry, setup, isRule }, children }: PropsWithChildren<Pick<AnswerProps, 'plan'>>): ReactNode {
+function Doubt({ plan: { entry, setup }, children }: PropsWithChildren<Pick<AnswerProps, 'plan'>>): ReactNode {
   const t = useWords();
   const danger = setup === null ? '' : dangerText({ entry, run: { setup } }, t);
-  return doubtSentences(setup?.rulesOff ?? [], isRule).map((each) => (
+  return doubtSentences(setup?.rulesOff ?? []).map((each) => (
     <p key={each.id}>
       {t(each)} <strong>{danger !== '' && t('check.danger', { danger })}</strong> {children}
     </p>

@@ -126,6 +126,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const variants = plan.model.variants?.map((config) => variantText(plan, { config }, t));
   const notes = [
     ...(givens.length > 0 ? [t('check.cluster.prepared', { givens })] : []),
+    ...(plan.lacksOpening ? [t('check.cluster.noOpening')] : []),
     // An opening can have requests of its own.
     ...(setup === null || (plan.hasOpening && plan.requests.length === 0) ? [] : [t(requestsSentence(plan, t))]),
   ];

@@ -40,3 +40,12 @@ it('names the vote for a second value that no card shows any more', () =>
   expect(
     t(linesOf(...searched('paxos', 'promise-on-disk', { goal: 'two-values' }), t).at(-1)?.because ?? ''),
   ).toContain('A3 had accepted x'));
+
+it('says that a larger cluster lacks the opening of its rule', () => {
+  const inquiry = { protocol: 'zookeeper', own: null, goal: null, rule: 'log-before-ack' };
+  const [subject] = searched(inquiry.protocol, inquiry.rule);
+  expect([3, 4].map((servers) => planned(subject, { ...inquiry, sizes: { servers } }).lacksOpening)).toEqual([
+    false,
+    true,
+  ]);
+});

@@ -84,6 +84,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     rulesAsked: asked?.rulesOff ?? [],
     isRule: rule !== null && goal === null && !inquiry.hasAllRules,
     hasOpening: opening.length > 0,
+    lacksOpening: !isUsual && usual.opening !== undefined,
     isLarge: setup !== null && setup.processes.length > reach,
     /** The settings and disks that were chosen for this rule. */
     prepared: Object.fromEntries(
