@@ -13,6 +13,7 @@ import {
   verdictSentences,
 } from '../../player/check-words';
 import { usePlayerStore } from '../../player/use-player';
+import { returnToOpener } from '../../player/way-back';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
@@ -189,6 +190,10 @@ function Found({
     play(...toPlay(plan, what, found, t));
     player.getState().pause();
     player.getState().openDialog('export');
+    const stop = player.subscribe(({ dialog }) => {
+      if (dialog !== 'export') stop();
+      if (dialog === null) returnToOpener(player);
+    });
   };
   const promise =
     question?.goal === null &&

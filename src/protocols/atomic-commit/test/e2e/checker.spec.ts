@@ -136,7 +136,6 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
     .click();
   expect(readFileSync(await (await saved).path(), 'utf8').includes('<td>With this rule</td>')).toBe(true);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Back to the checker' }).click();
   await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
   await page.keyboard.press('Escape');
