@@ -26,7 +26,7 @@ import { reachOf, type Subject, subjectOf } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
 import { usePlay } from './use-play';
-import { arrowText, cardsText } from './words';
+import { arrowText, cardsText, ownCheckText } from './words';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
@@ -217,6 +217,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     <>
       <h2>{t(onlySentence(decision, trace))}</h2>
       {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
+      {decision.outcome === 'kept' && <p>{ownCheckText(entry, 'safe', t)}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" />
       <small>
         {cardsText(entry, rows, t)} {arrowText(entry, rows, t)}
