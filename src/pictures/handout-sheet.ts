@@ -37,8 +37,8 @@ export function sheetOf({ entry, trace, link, font, language, t }: Sheet, easel:
     return `${fileHead(title, language, font)}<p class="protocol">${escaped(protocol)}</p>\n<h1>${escaped(title)}</h1>\n`;
   };
   /** Empty if all entries are committed. */
-  const keyOf = (worlds: readonly AnyWorld[]): string => {
-    const open = worlds.flatMap(cellsIn).find(({ committed }) => !committed);
+  const keyOf = (world: AnyWorld): string => {
+    const open = cellsIn(world).find(({ committed }) => !committed);
     if (open === undefined) return '';
     const parts = keyMarks(open.era).map(
       ({ id, mark }) => print(createElement('svg', { viewBox: markView }, mark)) + keyName(t, entry.portrait, id),
@@ -108,7 +108,7 @@ h1 + p { margin: 0 0 3mm; }
 .protocol { margin: 0; font-weight: 600; }
 .broken { color: #c62c0f; }
 p { margin: 0.5mm 0 1mm; color: #565f6e; }
-svg { display: block; width: 100%; height: auto; }
+svg { display: block; width: 100%; height: auto; overflow: visible; }
 .key svg { display: inline; width: 6mm; margin: 0 1.5mm 0 4mm; vertical-align: -0.8mm; }
 .tally svg { display: inline; width: auto; height: 6.5mm; margin: 0 2mm; font-size: 23px; font-weight: 600; vertical-align: -2mm; }
 table { width: 100%; margin-bottom: 3mm; border-collapse: collapse; table-layout: fixed; font-size: 10pt; }

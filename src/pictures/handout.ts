@@ -38,7 +38,7 @@ export async function handout(input: HandoutInput, easel: Easel, work: Work): Pr
   };
   const moments = keyMoments(run, trace, range);
   const worlds = moments.map(({ now }) => worldOf(trace, stepAt(trace, now)));
-  const keys = worlds.map((world) => keyOf([world]));
+  const keys = worlds.map(keyOf);
   const section = (part: StagePart, now: Instant, { tone }: Claim, text: string, before = ''): string => {
     const picture = print(createElement(PrintedStage, { ...part, now }));
     const heading = `<h2${tone === 'broken' ? ' class="broken"' : ''}>${escaped(part.title)}</h2>`;

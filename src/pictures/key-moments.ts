@@ -55,9 +55,13 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
     chosen.push(highest(others, weigh));
   }
   const end = instantOf(trace, stepIndex(range.to));
-  // An alarm stays, but the cluster can soon look healthy again.
-  const instantFor = ({ at, claim }: Scene, next?: Scene): Instant =>
-    claim.tone === 'broken' ? at : middleOf(run, at, next?.at ?? end);
+  const instantFor = ({ at, claim }: Scene, next?: Scene): Instant => {
+    // An alarm stays, but the cluster can soon look healthy again.
+    if (claim.tone === 'broken') return at;
+    // Halfway through a very short sentence, only some processes have started, or only some messages have left.
+    const isShort = next !== undefined && next.at - at < trace.setup.timing.latency[0] / 4;
+    return isShort ? instant(Math.max(at, next.at - 1)) : middleOf(run, at, next?.at ?? end);
+  };
   return scenes.flatMap((scene, i) =>
     chosen.includes(scene) ? [{ scene, now: instantFor(scene, scenes[i + 1]) }] : [],
   );

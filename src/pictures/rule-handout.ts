@@ -10,6 +10,7 @@ import { currentTrace, worldAtPlayhead } from '../player/selectors';
 import { currentScene, toldRun } from '../player/told-run';
 import { moved } from '../player/transport';
 import { toldTallies } from '../views/lock-step/told-tallies';
+import { ownName } from '../views/own-name';
 import { measure } from '../views/story/measures';
 import { PrintedStage } from '../views/story/stage/printed-stage';
 import type { Easel } from './easel';
@@ -24,7 +25,7 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
   const { t, entry } = sheet;
   const runs = pair.runs.map((run) => run.getState());
   const { rulesOff } = currentTrace(pair.runs[0].getState()).setup;
-  const { say, print, head, tallyOf, keyOf, termsOf, foot } = sheetOf(sheet, easel);
+  const { say, print, head, tallyOf, termsOf, foot } = sheetOf(sheet, easel);
   const stops = stopsOfPair(pair).map((stop) => ({
     moment: momentsIn(pair).find(({ at }) => at === stop),
     states: runs.map((state, side) => stateAt(state, stop[side] ?? state.playhead)),
@@ -40,24 +41,25 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
     return stage + tallyOf(toldTallies(state), worldAtPlayhead(state));
   };
   const harm = stops.findLastIndex(({ moment }) => moment);
+  // If more goes wrong after the first alarm, the end needs a picture too.
+  const end = texts.at(-1)?.[0] === texts[harm]?.[0] ? harm : stops.length - 1;
   const rows = stops.map(({ moment, states }, i): Row => {
     const both = texts[i] ?? [];
-    // If more goes wrong after the first alarm, the end needs a picture too.
-    const endsWorse = i > harm && texts.at(-1)?.[0] !== texts[harm]?.[0];
-    if (moment || (endsWorse && i === stops.length - 1))
-      return { cells: both, pictures: states.map((state) => picture(state, moment)) };
-    const isTold = (text: string, side: number): boolean =>
-      text === texts[i - 1]?.[side] || (endsWorse && text === texts.at(-1)?.[side]);
-    return { cells: both.map((text, side) => (isTold(text, side) ? '' : text)) };
+    const pictured = stops.findIndex((stop, k) => k >= i && (stop.moment || k === end));
+    if (pictured === i) return { cells: both, pictures: states.map((state) => picture(state, moment)) };
+    return { cells: both.map((text, side) => ([i - 1, pictured].some((k) => text === texts[k]?.[side]) ? '' : text)) };
   });
   const titles = ['without', 'with'].map((id) => t(`lock-step.${id}`, { count: rulesOff.length }));
   const body = [...rows.reduce(joined, []), { cells: runs.map(({ summary }) => `<b>${escaped(summary)}</b>`) }]
     .map(markupOf)
     .join('');
   const worlds = stops.flatMap(({ states }) => states.map(worldAtPlayhead));
+  const key = ['entries', ...(body.includes('→') ? ['arrow'] : [])].map((id) =>
+    ownName(t, entry.portrait, `check.${id}`, ''),
+  );
   return [
     head(`“${rulesText(entry, rulesOff, t)}”`),
-    `<p>${t('export.handout.rule')}</p>\n${keyOf(worlds)}`,
+    `<p>${t('export.handout.rule')} ${key.join(' ')}</p>\n`,
     `<table>\n<thead>${sideBySide(titles)}</thead>\n${body}</table>\n`,
     termsOf(claims.flat(), worlds, body),
     foot,

@@ -3,11 +3,13 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
+import { inFlight } from '../../kernel/intervene';
 import { handout } from '../../pictures/handout';
 import { easel, handoutInput } from '../../pictures/picture-fixture';
 import { ruleHandout } from '../../pictures/rule-handout';
 import { checkDialogs } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
+import { foundText } from '../../player/found-text';
 import { endLockStep } from '../../player/lock-step';
 import { lockStep, type Pair } from '../../player/pair';
 import { installPlayer } from '../../player/player';
@@ -187,6 +189,8 @@ it('the bar of a second leader is visible at its alarm', () =>
     ),
   ).toEqual([0, 3]));
 
+const idle = { report: () => {}, signal: new AbortController().signal };
+
 /** The groups of rows in the handout of a rule. */
 function printed(protocol: string, rule: string): readonly string[] {
   const pair = compare(protocol, rule);
@@ -200,7 +204,8 @@ it.each([
   ['a shared step once', /colspan.*S2 restarts/],
   ['the first entry as a shared step', /colspan.*begins with an empty entry/],
   ['why a candidate wins without the rule', /votes are enough\..*and no server votes twice/],
-  ['different steps next to each other', /votes again.*does not vote/],
+  ['different steps next to each other', /asks for votes in term 1.*timeout.*asks for votes in term 1/],
+  ['the sentence of a picture once', /does not vote/],
 ])('a handout shows %s', (_, row) =>
   expect(printed('raft', 'vote-on-disk').filter((each) => row.test(each))).toHaveLength(1),
 );
@@ -214,8 +219,24 @@ it('a handout has a picture of the end if that is worse than the first alarm', (
 
 it('the handout of a single run has no tally below its alarm', async () => {
   const [run] = compare('raft', 'vote-on-disk').runs;
-  const parts = await handout(handoutInput(run), easel, { report: () => {}, signal: new AbortController().signal });
+  const parts = await handout(handoutInput(run), easel, idle);
   expect(parts.find((part) => part.includes('class="broken"'))?.includes('"tally"')).toBe(false);
+});
+
+it('the run that asks shows its question', () => {
+  const [, run] =
+    pressed(compare('two-phase-commit', 'in-doubt-waits')).find(([, each]) => claimIn(each).includes('asks C')) ?? [];
+  expect(run && inFlight(worldAtPlayhead(run))).toHaveLength(1);
+});
+
+it('the handout of an answer shows every process started, and each request in full', async () => {
+  const [plan, finding] = searched('two-phase-commit', null, { goal: 'blocked' });
+  assert(finding.type === 'found' && finding.run !== null, 'participants can be blocked');
+  const player = playerOf(foundText(plan.entry, finding.run, 'Blocked', {}, []), stillClock(), plan.entry);
+  const html = (await handout(handoutInput(player), easel, idle)).join('');
+  expect(html.includes('not started')).toBe(false);
+  const sizes = [...html.matchAll(/font-size="([\d.]+)"[^>]*>commit\?/g)].map(([, size]) => size);
+  expect(sizes).toEqual(Array(6).fill(sizes[0]));
 });
 
 it('a stop has the same silent side on the way back', () => {

@@ -3,11 +3,12 @@ import { useWords } from '../../i18n/use-words';
 import { type Instant, instant, stepIndex } from '../../kernel/ids';
 import { repeat } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
-import { lastBootOf, startOfStory } from '../../player/beginning';
+import { stopsOf } from '../../player/aligned-stops';
+import { lastBootOf } from '../../player/beginning';
 import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
-import { changePair } from '../../player/pair';
+import { changePair, type Moment } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { presenting } from '../../player/presenting';
 import { runOfScenario, type Workshop } from '../../player/second-run';
@@ -75,12 +76,20 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
         putBeside(player, made.run, workshop);
         const second = made.run.getState();
         const traces = [currentTrace(player.getState()), currentTrace(second)] as const;
-        const moments = momentsOf(found, traces, second.notes, t);
+        const moments = momentsOf(found, traces, second.notes, t).map((each) => withMessages(each, second));
         changePair({ crux: { moments } });
       }
     }
     if (!isStartByHand()) player.getState().play();
   };
+}
+
+/** If the story tells how the second run obeys the rule, the picture needs the messages of that sentence. A note is about one step. */
+function withMessages(moment: Moment, second: PlayerState): Moment {
+  const [ours, theirs] = moment.at;
+  const isTold = moment.kind === 'rule' && second.notes.every(({ at }) => at !== theirs);
+  const stop = stopsOf(second).find(({ from }) => isTold && from === theirs);
+  return { ...moment, at: [ours, stop?.at ?? theirs] };
 }
 
 /** The sentences that lead to the missing rule. With all of them, both runs would be the same for half a minute. */
@@ -89,8 +98,8 @@ const leadIn = 3;
 const longBeginning = 8;
 
 function startBefore(crux: FoundRun['crux'], state: PlayerState): Instant {
-  if (!crux) return startOfStory(state);
-  const before = toArray(toldRun(state).telling.scenes).filter(({ step }) => step < crux.step);
+  const { telling, opening } = toldRun(state);
+  const before = toArray(telling.scenes).filter(({ step }) => step < ((crux ?? opening)?.step ?? 0));
   const first = before.length > longBeginning ? before.at(-leadIn) : undefined;
   return instant(Math.max(lastBootOf(state), first?.at ?? 0));
 }
