@@ -14,7 +14,7 @@ import { endLockStep } from '../../player/lock-step';
 import { lockStep, type Pair } from '../../player/pair';
 import { installPlayer } from '../../player/player';
 import { playerOf, stillClock } from '../../player/player-fixture';
-import { worldAtPlayhead } from '../../player/selectors';
+import { currentTrace, worldAtPlayhead } from '../../player/selectors';
 import { currentScene } from '../../player/told-run';
 import { hasEnded } from '../../player/transport';
 import { PlayerContext } from '../../player/use-player';
@@ -259,3 +259,8 @@ it('the next press declines an offer', () => {
   run.getState().nextScene();
   expect([offered, lockStep.getState().pair?.offer]).toEqual(['crash S3', null]);
 });
+
+it('delays the same message with the rule, although it has another number there', () =>
+  expect(
+    compare('raft', 'cuts-only-conflicts').runs.map((run) => currentTrace(run.getState()).interventions.length),
+  ).toEqual([4, 4]));

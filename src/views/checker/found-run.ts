@@ -1,9 +1,11 @@
+import type { InFlight } from '../../kernel/agenda';
 import { assert } from '../../kernel/assert';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { ProcessId, StepIndex } from '../../kernel/ids';
+import { inFlight } from '../../kernel/intervene';
 import type { Goal } from '../../kernel/model';
 import type { ProcessEvent, ProtocolTypes } from '../../kernel/protocol';
-import { eventName, repeat, rewind } from '../../kernel/run';
+import { eventName, repeat, rewind, worldAt } from '../../kernel/run';
 import type { Recipe } from '../../kernel/trace';
 import { last, slice, toArray } from '../../kernel/vector';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
@@ -103,11 +105,30 @@ type Open = (lines: readonly string[]) => Attempt;
 function possibleActs(trace: AnyTrace, entry: ProtocolEntry, open: Open): Attempt {
   // A rule can make a commit later. An act that waited for it would come later too, and the timing would seem to be the cure.
   const written = writeActs(trace, entry, [], { milestones: false });
-  const waiting = open(written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1));
-  let attempt = waiting.opened.problem?.place ? open(commandLines(trace, entry)) : waiting;
+  const same: Open = (lines) => open(renumbered(lines, trace, open));
+  const waiting = same(written.slice(0, written.findLastIndex((line) => !line.startsWith('run ')) + 1));
+  let attempt = waiting.opened.problem?.place ? same(commandLines(trace, entry)) : waiting;
   while (attempt.opened.problem?.place && attempt.opened.problem.place.line <= attempt.lines.length)
     attempt = open(attempt.lines.toSpliced(attempt.opened.problem.place.line - 1, 1));
   return attempt;
+}
+
+/** A command can name a message by its number. With the rule, the same message can have another one. */
+function renumbered(lines: readonly string[], trace: AnyTrace, open: Open): readonly string[] {
+  const kindOf = ({ from, to, parcel }: InFlight<ProtocolTypes>) =>
+    [from, to, parcel.type === 'message' && parcel.message.type].join();
+  const numberAfter = (before: readonly string[], id: number): number => {
+    const done = toArray(trace.interventions).find(({ act }) => 'message' in act && act.message === id);
+    const { opened } = open(before);
+    if (!done || !opened.ok) return id;
+    const [ours, theirs] = [inFlight(worldAt(trace, done.step - 1)), inFlight(opened.trace.head.world)];
+    const meant = ours.find((each) => each.id === id);
+    const alike = (all: typeof ours) => all.filter((each) => meant && kindOf(each) === kindOf(meant));
+    return alike(theirs)[alike(ours).findIndex((each) => each.id === id)]?.id ?? id;
+  };
+  const changed: string[] = [];
+  for (const line of lines) changed.push(line.replace(/(?<= #)\d+/, (id) => String(numberAfter(changed, Number(id)))));
+  return changed;
 }
 
 /** The rule can postpone a crash and its restart. A late message must not get lost meanwhile, or that would seem to be the cure. */
