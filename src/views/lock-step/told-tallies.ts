@@ -13,6 +13,11 @@ export function toldTallies(state: PlayerState): readonly Tally[] {
   const told = at(trace.steps, currentScene(state)?.step ?? -1);
   const process = told && actorOf(told);
   if (told === undefined || process == null) return all;
+  // At a crash, any other box of that process would be taken for its last answer.
+  if (told.occurrence.type === 'act' && told.occurrence.act.type === 'crash')
+    return all.filter(({ quorums }) =>
+      quorums.some(({ have }) => have.some(({ id, coming }) => coming && id === process)),
+    );
   const from = arrivalIn(told)?.from ?? process;
   const isFresh = (at(trace.steps, state.step)?.at ?? 0) <= (stopOf(state, sceneAt(toldRun(state), state.step)) ?? 0);
   // The last answer ends a tally, in the very step in which the reader needs it.
