@@ -1,7 +1,7 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { askSentence } from '../../player/check-words';
-import { canBeDecided, checkDialogs, goalDialog } from '../../player/checking';
+import { checkDialogs, goalDialog, lastInquiry } from '../../player/checking';
 import type { OverviewId } from '../../player/contract';
 import { isAsScripted } from '../../player/lock-step';
 import { presenting } from '../../player/presenting';
@@ -10,7 +10,7 @@ import { usePlayerStore } from '../../player/use-player';
 import { Cover } from '../modal/cover';
 import { Chevron } from '../story/talk/chevron';
 import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol';
-import { DecidedView, useExample } from './decided-view';
+import { DecidedView, obstacleIn, useExample } from './decided-view';
 import { foundId } from './found-run';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
@@ -35,9 +35,14 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
   const show = (next: OverviewId): void => {
     const state = player.getState();
     state.openDialog(next);
-    // A counterexample has no single outcome, and it is not the user's work.
-    const isUntouched = state.scenario.id === foundId && isAsScripted(state);
-    if (next === checkDialogs.decided && isUntouched && !canBeDecided(currentTrace(state)))
+    // A counterexample has no single outcome, and the first run is too large. Neither is the user's work.
+    const { id, parts } = state.scenario;
+    const isUntouched = (id === foundId || parts.fields.entrance === '1') && isAsScripted(state);
+    if (
+      next === checkDialogs.decided &&
+      isUntouched &&
+      obstacleIn(currentTrace(state), subjectOf(checker, state.entry.protocol.id))
+    )
       openExample(chosenProtocol(state));
   };
   const sought = ruleRows(checker.models).find((each) => each.id === id);
@@ -82,6 +87,8 @@ function Questions({ checker, show }: { readonly checker: Checker; show(id: Over
     const state = player.getState();
     if (clicked instanceof HTMLDataElement && clicked.value !== chosenProtocol(state))
       keepProtocol(state, clicked.value);
+    // The question as it stands in the list, and not what the user has made of it last time.
+    lastInquiry.setState(null);
     show(goalDialog(goal));
   };
   const goals = new Set(checker.models.flatMap((model) => model.goals.map(({ id }) => id)));

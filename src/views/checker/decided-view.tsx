@@ -171,7 +171,7 @@ export function useExample(checker: Checker): (protocol: string) => void {
 }
 
 /** Why the search does not even start, or null. */
-function obstacleIn(
+export function obstacleIn(
   trace: AnyTrace,
   subject: Subject | null,
 ): 'noModel' | 'unsafe' | 'broken' | 'open' | 'tooMany' | null {

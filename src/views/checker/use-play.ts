@@ -5,6 +5,7 @@ import { repeat } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { stopsOf } from '../../player/aligned-stops';
 import { lastBootOf } from '../../player/beginning';
+import { askSentence } from '../../player/check-words';
 import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { endLockStep } from '../../player/lock-step';
@@ -43,7 +44,7 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
     ];
   return goal === null
     ? [found, t('check.run.broken', { name })]
-    : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, name];
+    : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, t(askSentence(goal.id))];
 }
 
 export const usePlay = (workshop: Workshop): Play => playIn(usePlayerStore(), workshop, useWords());

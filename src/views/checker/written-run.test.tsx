@@ -225,7 +225,7 @@ it('does not blame a missing rule for a stale read that breaks no property', () 
     subject && planned(subject, { protocol: 'zookeeper', own: null, goal: 'stale-read', rule: 'log-before-ack' });
   const finding = plan?.question && finished(check(plan.model, plan.question, { states: 1e6, bytes: 1e9, walks: 0 }));
   assert(plan !== null && finding?.type === 'found' && finding.run !== null, 'a read can be stale');
-  expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('A read misses the confirmed write of another client.');
+  expect(toPlay(plan, finding.what, finding.run, t)[1]).toBe('Can a read return stale data?');
 });
 
 /** A counterexample and the same acts with the rule, as the page plays them. */

@@ -200,3 +200,14 @@ test('the way back keeps the rule off, also the second time', async ({ page }) =
     await page.keyboard.press('Escape');
   }
 });
+
+test('a question from the list is asked afresh', async ({ page }) => {
+  await page.goto('/');
+  const press = (name: string) => page.getByRole('button', { name }).last().press('Enter');
+  for (const name of ['Checker', 'When was it decided?']) await press(name);
+  await expect(page.getByRole('dialog')).toContainText('The run: A usual run');
+  for (const name of ['Questions', 'be blocked?', 'More than: 1 crash', 'Show the run']) await press(name);
+  await expect(page).toHaveTitle(/be blocked\?/);
+  for (const name of ['Back to the checker', 'Decision', 'Questions', 'be blocked?']) await press(name);
+  await expect(page.getByRole('button', { name: 'More than: 1 crash' })).toBeVisible();
+});
