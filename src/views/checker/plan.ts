@@ -57,9 +57,10 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const numbers = Object.entries({ ...model.small, ...usual.fields }).filter(([key]) => model.small[key]);
   const sizes = { ...Object.fromEntries(numbers.filter(isSize)), ...inquiry.sizes };
   const config = model.variants?.[inquiry.variant ?? -1];
-  const asked = isOwn
-    ? own
-    : small({ entry, model }, inquiry, { ...usual.fields, ...sizes, ...(config && { config }) });
+  // In a larger cluster, the prepared disks would hold what no majority has allowed.
+  const { disks, ...settings } = usual.fields ?? {};
+  const fields = hasSizesOf(usual, model, inquiry) ? { ...usual.fields } : settings;
+  const asked = isOwn ? own : small({ entry, model }, inquiry, { ...fields, ...sizes, ...(config && { config }) });
   const { setup, forbidden } =
     asked !== null && inquiry.hasAllRules ? withAllRules(entry, asked) : { setup: asked, forbidden: [] };
   const isSettled = inquiry.isSettled ?? usual.isSettled ?? false;
@@ -84,11 +85,11 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     rulesAsked: asked?.rulesOff ?? [],
     isRule: rule !== null && goal === null && !inquiry.hasAllRules,
     hasOpening: opening.length > 0,
-    lacksOpening: !isUsual && usual.opening !== undefined,
+    lacksOpening: !isUsual && (usual.opening ?? disks) !== undefined,
     isLarge: setup !== null && setup.processes.length > reach,
     /** The settings and disks that were chosen for this rule. */
     prepared: Object.fromEntries(
-      Object.entries(usual.fields ?? {}).filter(
+      Object.entries(fields).filter(
         ([key]) =>
           !isOwn && !(key in sizes) && !(config && key === 'config') && !forbidden.some((each) => each === key),
       ),
