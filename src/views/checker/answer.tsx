@@ -16,8 +16,9 @@ import { usePlayerStore } from '../../player/use-player';
 import { returnToOpener } from '../../player/way-back';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
+import { cruxOf } from './missing-rule';
 import type { Planned } from './plan';
-import { flawText, harmText, linesOf } from './row-words';
+import { flawText, harmText, linesOf, withCruxMarked } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
@@ -185,6 +186,7 @@ function Found({
   const off = plan.setup?.rulesOff ?? [];
   const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
+  const crux = useMemo(() => (run !== null && isBlamed ? cruxOf(plan, run, t) : null), [plan, run, isBlamed, t]);
   const count = isBlamed ? off.length : 0;
   const save = (found: NonNullable<typeof run>): void => {
     play(...toPlay(plan, what, found, t));
@@ -222,7 +224,7 @@ function Found({
         <p>{t('check.notPlayable')}</p>
       ) : (
         <RunList
-          rows={rows}
+          rows={withCruxMarked(rows, crux?.step)}
           names={run.setup.processes.map(({ name }) => name)}
           known={rulesText(entry, run.setup.rulesOff, t)}
         />

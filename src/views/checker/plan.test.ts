@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
+import { cruxOf } from './missing-rule';
 import { planned, suitsRule } from './plan';
-import { linesOf } from './row-words';
+import { linesOf, withCruxMarked } from './row-words';
 import { searched } from './search-fixture';
 
 const t = createTranslator('en');
@@ -48,4 +49,17 @@ it('says that a larger cluster lacks the opening of its rule', () => {
     false,
     true,
   ]);
+});
+
+it('a larger cluster does not get the disks of a smaller one', () => {
+  const inquiry = { protocol: 'zookeeper', own: null, goal: null, rule: 'new-leader-ack-first', sizes: { servers: 7 } };
+  const { entry, setup } = planned(searched(inquiry.protocol, inquiry.rule)[0], inquiry);
+  expect(setup && 'disks' in entry.dialect.writeSetup(setup)).toBe(false);
+});
+
+it('marks the line in which the story tells the missing rule', () => {
+  const [plan, finding] = searched('paxos', 'keeps-promise');
+  const crux = finding.type === 'found' && finding.run ? cruxOf(plan, finding.run, t) : null;
+  const marked = withCruxMarked(linesOf(plan, finding, t), crux?.step).filter(({ kind }) => kind === 'missing');
+  expect(marked.map(({ says }) => t(says))).toEqual(['A2 accepts ballot 1, but has promised 2.']);
 });

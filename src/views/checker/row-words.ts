@@ -26,6 +26,12 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   });
 }
 
+/** If the story itself tells the step that lacks the rule, that line must stand out. */
+export const withCruxMarked = (rows: readonly Row[], crux?: number): readonly Row[] =>
+  rows.some(({ kind }) => kind === 'missing')
+    ? rows
+    : rows.map((row) => (row.step === crux && row.kind === 'news' ? { ...row, kind: 'missing' } : row));
+
 const endOfOpening = ({ hasOpening, start }: Planned) =>
   hasOpening && start ? [{ step: start.steps - 1, says: { id: 'check.takesOver', values: {} } }] : [];
 

@@ -102,7 +102,7 @@ function withCommitsKept(rows: readonly Row[]): readonly Row[] {
   const known = (cell: Cell, process: number): Cell => {
     const key = `${process} ${keyOf(cell)}`;
     if (cell.committed) learnt.add(key);
-    return cell.where === 'disk' && learnt.has(key) ? { ...cell, committed: true } : cell;
+    return cell.where !== 'missing' && learnt.has(key) ? { ...cell, committed: true } : cell;
   };
   return rows.map((row) => ({
     ...row,
