@@ -101,7 +101,7 @@ a, .tally { color: inherit; }
 .course { margin: 2mm 0; }
 h3 { break-after: avoid; }
 section { margin: 0 0 2mm; padding-top: 1mm; break-inside: avoid; }
-section > svg { width: 92%; }
+section > svg { width: 92%; margin-left: 2mm; }
 body > section > svg { width: 66%; }
 h2 { margin: 0; font-size: 17pt; line-height: 1.2; }
 h1 + p { margin: 0 0 3mm; }

@@ -71,9 +71,10 @@ export function PrintedStage({
   const { named: all, crowd, losses } = flightsIn(sky, now);
   // On paper, a message that sinks behind its card would stay half hidden.
   const named = all.filter((flight) => hasClaim || now <= flight.at);
-  // In a handout nothing moves, so a faint message without its way or a cross would be a stray dot.
-  const faint =
-    hasClaim || losses.length > 0 ? crowd : crowd.filter(({ id }) => named.some((flight) => flight.id === id));
+  // In a handout nothing moves, so a faint message without its way or a cross would be a stray dot. One or two may follow an equal one.
+  const isExplained = ({ id, type, to }: Flight): boolean =>
+    named.some((flight) => flight.id === id || (crowd.length < 3 && flight.type === type && flight.to === to));
+  const faint = hasClaim || losses.length > 0 ? crowd : crowd.filter(isExplained);
   const held = heldIn(sky);
   const { width, margin } = measures;
   // An empty sky would only cost paper. But pictures side by side must have the same height.
