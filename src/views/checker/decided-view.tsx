@@ -216,8 +216,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   return (
     <>
       <h2>{t(onlySentence(decision, trace))}</h2>
+      {decision.outcome === 'kept' && <strong>{ownCheckText(entry, 'safe', t)}</strong>}
       {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
-      {decision.outcome === 'kept' && <p>{ownCheckText(entry, 'safe', t)}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" />
       <small>
         {cardsText(entry, rows, t)} {arrowText(entry, rows, t)}
