@@ -159,6 +159,8 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   await page.reload();
   await expect(page.getByTestId('verdict')).toContainText('the same crash in both runs', { timeout: 60_000 });
   await expect(page.getByTestId('parting')).toHaveText('Next: what goes wrong');
+  await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('parting')).toHaveText('Next: the crash');
   await page.getByRole('button', { name: 'Checker', exact: true }).click();
   await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
