@@ -38,11 +38,8 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
     // A counterexample has no single outcome, and the first run is too large. Neither is the user's work.
     const { id, parts } = state.scenario;
     const isUntouched = (id === foundId || parts.fields.entrance === '1') && isAsScripted(state);
-    if (
-      next === checkDialogs.decided &&
-      isUntouched &&
-      obstacleIn(currentTrace(state), subjectOf(checker, state.entry.protocol.id))
-    )
+    const subject = subjectOf(checker, state.entry.protocol.id);
+    if (next === checkDialogs.decided && isUntouched && obstacleIn(currentTrace(state), subject))
       openExample(chosenProtocol(state));
   };
   const sought = ruleRows(checker.models).find((each) => each.id === id);

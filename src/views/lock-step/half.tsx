@@ -36,9 +36,10 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
     ({ playhead }) => momentsIn(pair).find(({ at }) => at[side] === playhead)?.otherDisk,
   );
   // With new measures, the page would draw both time lines again for each sentence.
+  const marked = useMemo(() => ({ ...page, markedDisk }), [page, markedDisk]);
   const measures = useMemo(
-    () => (page.kind === 'projector' ? projected : halfOf)({ ...page, markedDisk }, hasRule),
-    [page, hasRule, markedDisk],
+    () => (marked.kind === 'projector' ? projected : halfOf)(marked, hasRule),
+    [marked, hasRule],
   );
   return (
     <PlayerContext value={pair.runs[side]}>
@@ -53,7 +54,7 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
       >
         {isShort ? (
           <ShortStory
-            page={markedDisk === undefined ? page : { ...page, markedDisk }}
+            page={marked}
             time={time}
             height={page.kind === 'phone' ? (hasRule ? 196 : 176) : (page.height - (hasRule ? ruleLine : 0)) / 2 - 62}
             hasCards={hasRule}
