@@ -114,7 +114,7 @@ function Unchecked({
         {plan.isOwnLarge && !plan.isOwn && !plan.isLarge && <strong>{t('check.never.small')} </strong>}
         {why.map((sentence) => t(sentence)).join(' ')}
       </p>
-      {finding.type === 'never' && <p>{argumentText(plan, t)}</p>}
+      <p>{argumentText(plan, t)}</p>
       <Doubt plan={plan}>{children}</Doubt>
       {goal !== 'blocked' && plan.model.goals.some(({ id }) => id === 'blocked') && (
         <p>

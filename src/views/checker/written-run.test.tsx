@@ -156,7 +156,11 @@ describe('the counterexample of a rule names the step at which the rule is missi
       'sessions-in-snapshot',
       /S2 saves a snapshot.*S2 refuses it, because its snapshot has no sessions. S1 has executed it/,
     ],
-    ['zookeeper', 'new-leader-ack-first', 'S3 awaited the ACK of NEWLEADER, but got that of 1.2'],
+    [
+      'zookeeper',
+      'new-leader-ack-first',
+      /will confirm a proposal.*S3 awaited the ACK of NEWLEADER, but got that of 1.2/,
+    ],
   ])('in %s without %s', (protocol, rule, text) =>
     expect(
       rowsOf(protocol, rule)
