@@ -208,8 +208,13 @@ test('a question from the list is asked afresh', async ({ page }) => {
   const press = (name: string) => page.getByRole('button', { name }).last().press('Enter');
   for (const name of ['Checker', 'When was it decided?']) await press(name);
   await expect(page.getByRole('dialog')).toContainText('The run: A usual run');
-  for (const name of ['Questions', 'be blocked?', 'More than: 1 crash', 'Show the run']) await press(name);
+  for (const name of ['Questions', 'be blocked?', 'Show the run']) await press(name);
   await expect(page).toHaveTitle(/be blocked\?/);
+  await press('Back to the checker');
+  await page
+    .getByRole('combobox', { name: 'Turn a rule off' })
+    .selectOption('A participant in doubt never decides alone. It waits, and keeps its locks.');
+  for (const name of ['Show what it breaks', 'with and without']) await press(name);
   for (const name of ['Back to the checker', 'Decision', 'Questions', 'be blocked?']) await press(name);
-  await expect(page.getByRole('button', { name: 'More than: 1 crash' })).toBeVisible();
+  await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
 });
