@@ -16,7 +16,9 @@ const candidates = fc
     flights.map(
       ({ takes, ...flight }, i): Candidate => ({
         ...flight,
-        ...{ id: i as MessageId, at: flight.sentAt + takes, tokens: [token], weight: (i % 4) + 1 },
+        ...{ id: i as MessageId, at: flight.sentAt + takes, weight: (i % 4) + 1 },
+        // The messages of one broadcast may overlap a little.
+        tokens: [{ ...token, wave: String(i) }],
       }),
     ),
   );
