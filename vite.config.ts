@@ -1,5 +1,4 @@
 import { readdirSync } from 'node:fs';
-import { basename } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
@@ -83,8 +82,8 @@ export default defineConfig({
             // Only the addresses of other files.
             { name: 'files', test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\]files\.ts$/ },
             { name: protocolOf, test: /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\]playable\.ts$/ },
-            // The first scenario of a protocol, with its recording.
-            { name: (module) => basename(module, '.txt?recording'), test: /\.txt\?recording$/ },
+            // The first scenario, with its recording. Those of the other protocols are empty.
+            { name: 'recording', test: /\.txt\?recording$/ },
             // What changes, opens and saves a run.
             {
               name: 'visit',
@@ -117,7 +116,9 @@ export default defineConfig({
       output: {
         minify: true,
         // Every search needs these, and one file compresses better than five.
-        codeSplitting: { groups: [{ name: 'check-shared', test: /[/\\]protocols[/\\]shared[/\\]/ }] },
+        codeSplitting: {
+          groups: [{ name: 'check-shared', test: /[/\\](?:protocols[/\\]shared[/\\]|kernel[/\\]model)/ }],
+        },
       },
     },
   },
