@@ -12,10 +12,20 @@ const gapless = [
   'resign-before-rollover',
 ] as const;
 
+/** Without one of these rules, a leader can serve although no majority has its log on disk. */
+const copied: readonly Switch[] = [
+  'new-leader-quorum',
+  'sync-on-disk-first',
+  'truncate-divergent',
+  'vote-last-logged',
+  ...gapless,
+];
+
+export const isLogCopied = (rulesOff: readonly RuleId[]): boolean => missing(copied, rulesOff) === null;
+
 /** Reasons that only these rules make true. */
 const bases: Readonly<Record<string, readonly Switch[]>> = {
   'because.promised': ['epoch-promise', 'accepted-epoch-on-disk'],
-  'because.serves': ['new-leader-quorum', 'sync-on-disk-first', 'truncate-divergent', 'vote-last-logged', ...gapless],
   'because.sync.hasAll': ['forget-unsaved-snap', 'forget-unsaved-trunc'],
   'because.sync.dropped': ['commit-before-apply'],
   // Without this rule, the zxid that a server reports is older than the end of its log.

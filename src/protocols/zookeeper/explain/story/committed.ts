@@ -9,6 +9,7 @@ import { epochOf, noZxid, type Zxid, zxidOf } from '../../model/zxid';
 import { contextOf, type Server } from '../ensemble';
 
 type Log = Vector<Transaction>;
+type Stored = Pick<Server, 'id'> & { readonly disk: Pick<Server['disk'], 'stable'> };
 
 /** A log that starts with all committed transactions, and their number. */
 export interface Committed {
@@ -40,7 +41,11 @@ export function committedBefore(world: World<ZooKeeper>): Committed {
 
 /** The last zxid up to which a leader must have counted the disks: the run began so, or there is another proof. */
 function lastCounted({ setup, processes, requests, agenda }: World<ZooKeeper>): Zxid {
-  const proofs = setup.processes.map(({ stable }) => last(stable.history)?.zxid ?? noZxid);
+  const first = sharedByWinners(
+    setup.processes.map((disk) => ({ id: disk.id, disk })),
+    setup.config,
+  );
+  const proofs = [at(first.log, first.length - 1)?.zxid ?? noZxid];
   for (const { outcome } of slice(requests)) if (outcome?.type === 'answered') proofs.push(outcome.result.zxid);
   for (const item of unordered(agenda)) {
     if (item.type !== 'arrive' || item.parcel.type !== 'message') continue;
@@ -72,7 +77,7 @@ export function survivors({ processes, setup }: World<ZooKeeper>, committed: Com
   return [...slice(log, committed.length, Math.max(committed.length, length))];
 }
 
-function sharedByWinners(processes: readonly Server[], config: ZooKeeperConfig): Committed {
+function sharedByWinners(processes: readonly Stored[], config: ZooKeeperConfig): Committed {
   const voters = processes.filter(({ id }) => config.voters.includes(id)).sort(compareLogs);
   // A server wins if a quorum has no better log.
   const beaten: ProcessId[] = [];
@@ -85,9 +90,9 @@ function sharedByWinners(processes: readonly Server[], config: ZooKeeperConfig):
   return { log, length: Math.min(...winners.map((winner) => sharedLength(log, logOnDisk(winner)))) };
 }
 
-const logOnDisk = (server: Server | undefined): Log => (server as Server).disk.stable.history;
+const logOnDisk = (server: Stored | undefined): Log => (server as Stored).disk.stable.history;
 
-function compareLogs({ disk: { stable: a } }: Server, { disk: { stable: b } }: Server): number {
+function compareLogs({ disk: { stable: a } }: Stored, { disk: { stable: b } }: Stored): number {
   return a.currentEpoch - b.currentEpoch || (last(a.history)?.zxid ?? noZxid) - (last(b.history)?.zxid ?? noZxid);
 }
 

@@ -10,6 +10,7 @@ import { about, claim, ifDies, news } from '../../../shared/story';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { contextOf, leaderKnownTo, logOf, type Server, voteOf } from '../ensemble';
+import { isLogCopied } from './basis';
 import { seeking } from './chapter';
 import { best, hasCounted, votersUp } from './election-claims';
 import { fateOfWrites } from './fate';
@@ -181,7 +182,7 @@ function serving({ past, step, world, actor }: Event): Claim | null {
   const isLate = id !== actor;
   const first = !isLate && isFirst(leader);
   const fate = first || isLate ? null : fateOfWrites(worldAt(past, step.index - 1), leader);
-  const because = isLate ? 'oldLeader' : first ? 'orders' : 'serves';
+  const because = isLate ? 'oldLeader' : first ? 'orders' : isLogCopied(world.setup.rulesOff) ? 'serves' : 'trustsLog';
   return claim(fate?.says ?? say('claim.serves', { name, epoch: role.epoch }), news, {
     isKey: fate !== null,
     because: fate?.because ?? say(`because.${because}`, isLate ? { name: nameIn(world, actor) } : {}),

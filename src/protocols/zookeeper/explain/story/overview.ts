@@ -142,7 +142,9 @@ export function isKnownTo(server: Server, slot: number, zxid: Zxid, world: World
   const then = contextOf(server) === null ? (server.earlier ?? server) : server;
   const context = contextOf(then);
   const phase = placeOf(then)?.phase;
-  if (phase === 'synchronization') return isSure;
+  // Without this rule, a new proposal is in its log before the COMMIT arrives (ZOOKEEPER-4394).
+  if (phase === 'synchronization')
+    return isSure && (!world.setup.rulesOff.includes('open-proposals-wait') || slot < Number(context?.applied));
   if (context !== null && (phase === 'broadcast' || context.committed > 0))
     return slot < context.committed && (isSure || world.setup.rulesOff.length > 0 || wasAnswered(world, zxid));
   return then.earlier === null && isSure && slot < (context?.loaded ?? length);

@@ -136,7 +136,9 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   if (way === 'equal' && role.serves) return hasAll(lead, { name, learner }, sid);
   if (way === 'equal' && (isFirst(lead) || !areEqual(world, lead))) return null;
   // A leader with a hole in its committed log does not send all that is missing.
-  if (way === 'missing' && context.uncached.some((zxid) => zxid > lastZxid)) return null;
+  const hole = context.uncached.find((zxid) => zxid > lastZxid);
+  if (way === 'missing' && hole)
+    return claimOf('hole', { name, zxid: shortZxid(hole) }, { about: about(lead.id, sid) });
   // After ZOOKEEPER-1549, a leader can cut off a write of an older epoch that it has itself. It does not send that again.
   if (way === 'again' && epochOf(lastZxid) !== role.epoch) return null;
   const { length: count, first } = missing(context, lastZxid);

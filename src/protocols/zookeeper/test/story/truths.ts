@@ -265,6 +265,8 @@ export const firstTruths: Readonly<Record<string, Truth>> = {
     const first = writes.indexOf(String(zxid));
     return first >= 0 && first + Number(count) <= writes.length;
   },
+  'zookeeper.story.claim.hole': (world, { name, zxid }) =>
+    world.setup.rulesOff.includes('committed-log-complete') && zxids(world, name).includes(String(zxid)),
   'zookeeper.story.claim.sync.again': (world, { name, zxid }) => zxids(world, name).includes(String(zxid)),
   'zookeeper.story.claim.sync.snapshot': (world, { learner, name }) =>
     isBegun(zxids(world, learner), zxids(world, name)),
