@@ -15,6 +15,15 @@ export const checkDialogs = {
   decided: 'overview-check-decided',
 } as const satisfies Record<string, OverviewId>;
 
+/** The id of the scenario of a run that the checker has found. */
+export const foundId = 'found';
+
+/** All runs of the checker have one id, but their files must not replace each other. */
+export function fileNameOf(state: PlayerState): string {
+  const { protocol, rulesOff } = currentTrace(state).setup;
+  return state.scenario.id === foundId ? [protocol, ...rulesOff.slice(0, 1)].join('-without-') : state.scenario.id;
+}
+
 export const goalDialog = (goal: string): OverviewId => `overview-check-goal-${goal}`;
 
 /** What the user asks the checker. The optional fields are the user's changes to the usual plan. */

@@ -16,7 +16,6 @@ import { usePlayerStore } from '../../player/use-player';
 import { returnToOpener } from '../../player/way-back';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
-import { cruxOf } from './missing-rule';
 import type { Planned } from './plan';
 import { flawText, harmText, linesOf, withCruxMarked } from './row-words';
 import { RunList } from './run-list';
@@ -106,6 +105,8 @@ function Unchecked({
   const t = useWords();
   const [, ...counts] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
+  // A commit protocol that avoids one of these two risks may have the other.
+  const price = goal === 'blocked' ? 'two-outcomes' : 'blocked';
   const why = [...counts.slice(0, 1), ...idleSentences(plan, goal)];
   const checked = [...counts.slice(1), ...checkedSentences(plan, goal, t)];
   return (
@@ -116,9 +117,9 @@ function Unchecked({
       </p>
       <p>{argumentText(plan, t)}</p>
       <Doubt plan={plan}>{children}</Doubt>
-      {goal !== 'blocked' && plan.model.goals.some(({ id }) => id === 'blocked') && (
+      {plan.model.goals.some(({ id }) => id === price) && (
         <p>
-          {t('check.never.blocking')} <Link id={askSentence('blocked').id} act={() => ask('blocked')} />
+          {price === 'blocked' && t('check.never.blocking')} <Link id={askSentence(price).id} act={() => ask(price)} />
         </p>
       )}
       <details className="checker-checked">
@@ -186,10 +187,10 @@ function Found({
   const off = plan.setup?.rulesOff ?? [];
   const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
-  const crux = useMemo(() => (run !== null && isBlamed ? cruxOf(plan, run, t) : null), [plan, run, isBlamed, t]);
+  const played = useMemo(() => run && toPlay(plan, what, run, t), [plan, what, run, t]);
   const count = isBlamed ? off.length : 0;
-  const save = (found: NonNullable<typeof run>): void => {
-    play(...toPlay(plan, what, found, t));
+  const save = (found: NonNullable<typeof played>): void => {
+    play(...found);
     player.getState().pause();
     player.getState().openDialog('export');
     const stop = player.subscribe(({ dialog }) => {
@@ -224,7 +225,7 @@ function Found({
         <p>{t('check.notPlayable')}</p>
       ) : (
         <RunList
-          rows={withCruxMarked(rows, crux?.step)}
+          rows={withCruxMarked(rows, played?.[0].crux?.step)}
           names={run.setup.processes.map(({ name }) => name)}
           known={rulesText(entry, run.setup.rulesOff, t)}
         />
@@ -234,16 +235,11 @@ function Found({
           {promise} {ownCheckText(entry, `after.${what}`, t)}
         </p>
       )}
-      {run !== null && (
+      {played !== null && (
         <footer>
-          <Link id="check.export" act={() => save(run)} />
-          {count > 0 && <Link id="check.playAlone" act={() => play(...toPlay(plan, what, run, t), 'alone')} />}
-          <button
-            type="button"
-            className="checker-primary"
-            data-testid="play-found"
-            onClick={() => play(...toPlay(plan, what, run, t))}
-          >
+          <Link id="check.export" act={() => save(played)} />
+          {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
+          <button type="button" className="checker-primary" data-testid="play-found" onClick={() => play(...played)}>
             {t('check.play', { count })}
           </button>
         </footer>

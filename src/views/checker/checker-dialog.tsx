@@ -1,7 +1,7 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { askSentence } from '../../player/check-words';
-import { checkDialogs, goalDialog, lastInquiry } from '../../player/checking';
+import { checkDialogs, foundId, goalDialog, lastInquiry } from '../../player/checking';
 import type { OverviewId } from '../../player/contract';
 import { isAsScripted } from '../../player/lock-step';
 import { presenting } from '../../player/presenting';
@@ -11,7 +11,6 @@ import { Cover } from '../modal/cover';
 import { Chevron } from '../story/talk/chevron';
 import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol';
 import { DecidedView, obstacleIn, useExample } from './decided-view';
-import { foundId } from './found-run';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
 import { modelsWith, subjectOf } from './plan';

@@ -8,6 +8,7 @@ import type { ProcessEvent, ProtocolTypes } from '../../kernel/protocol';
 import { eventName, repeat, rewind, worldAt } from '../../kernel/run';
 import type { Recipe } from '../../kernel/trace';
 import { last, slice, toArray } from '../../kernel/vector';
+import { foundId } from '../../player/checking';
 import type { AnyTrace, ScenarioSource } from '../../player/contract';
 import { foresee } from '../../player/foresee';
 import { foundText } from '../../player/found-text';
@@ -34,15 +35,13 @@ export interface FoundRun {
   readonly entry: ProtocolEntry;
   readonly run: Recipe<ProtocolTypes>;
   readonly goal: Pick<Goal<ProtocolTypes>, 'expectations'> | null;
-  /** What the user asked for, if no property is broken. No alarm of the story would point at it. */
+  /** What the user asked for, if no property is broken. No alarm would point at it. Empty if the story says it. */
   readonly answer?: string;
   /** What neither the story nor the crux tells. */
   readonly notes?: readonly StepNote[];
   /** Where the run needed the rule that is off. Null if no process would have acted differently with it. */
   readonly crux?: Crux | null;
 }
-
-export const foundId = 'found';
 
 export function scenarioOf(
   { entry, run, goal, answer, crux, notes: more = [] }: FoundRun,
@@ -52,7 +51,7 @@ export function scenarioOf(
   const last = run.acts.at(-1);
   // The story says more about the answer to a request than a note could.
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
-  const ending = answer === undefined || isTold ? [] : [{ step: run.steps - 1, text: answer }];
+  const ending = !answer || isTold ? [] : [{ step: run.steps - 1, text: answer }];
   // Of two notes for one step, the later one is shown.
   const notes = [...more, ...(crux?.notes ?? []), ...ending];
   const steps = Math.max(run.steps, ...notes.map(({ step }) => step + 1));

@@ -8,6 +8,7 @@ import { lastBootOf } from '../../player/beginning';
 import { askSentence } from '../../player/check-words';
 import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
+import { foresee } from '../../player/foresee';
 import { endLockStep } from '../../player/lock-step';
 import { changePair, type Moment } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
@@ -18,6 +19,7 @@ import { origin } from '../../player/show-alone';
 import { instantOf } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { usePlayerStore } from '../../player/use-player';
+import { tell } from '../../story/telling';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
@@ -42,9 +44,21 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
       { ...found, crux: cruxOf(plan, run, t), notes: confirmationNotes(plan, repeat(plan.entry.protocol, run), t) },
       rulesTitle(found, 'without', t),
     ];
-  return goal === null
-    ? [found, t('check.run.broken', { name })]
-    : [{ ...found, answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim() }, t(askSentence(goal.id))];
+  if (goal === null) return [found, t('check.run.broken', { name })];
+  const answered = untilTold(found, goal.id) ?? {
+    ...found,
+    answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim(),
+  };
+  return [answered, t(askSentence(goal.id))];
+}
+
+/** Participants are blocked before they notice it. If the story has a chapter about that, an earlier note would end the run twice. */
+function untilTold(found: FoundRun, goal: string): FoundRun | null {
+  const { entry, run } = found;
+  const scene = toArray(tell(foresee(repeat(entry.protocol, run), entry), entry.story).scenes).find(
+    ({ step, claim }) => step >= run.steps - 1 && claim.chapter?.id.endsWith(`.${goal}`),
+  );
+  return scene ? { ...found, run: { ...run, steps: scene.step + 1 }, answer: '' } : null;
 }
 
 export const usePlay = (workshop: Workshop): Play => playIn(usePlayerStore(), workshop, useWords());

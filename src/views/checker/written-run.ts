@@ -52,7 +52,8 @@ export function writtenRun(
   const end = alarm?.step ?? run.steps - 1;
   const news = scenes.filter(({ step, claim }, i) => {
     const next = run.acts.find((act) => act.step >= step)?.step ?? Number.POSITIVE_INFINITY;
-    return next !== step && (i === 0 || claim.isKey || (scenes[i + mostNews]?.step ?? next) >= next);
+    const isNeeded = i === 0 || claim.isKey || claim.contest !== null || losesEntry(entry, trace, step);
+    return next !== step && (isNeeded || (scenes[i + mostNews]?.step ?? next) >= next);
   });
   const isTimeout = ({ step }: Scene): boolean => {
     const done = at(trace.steps, step)?.occurrence;
@@ -76,6 +77,15 @@ export function writtenRun(
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
   const start = kept.findIndex(({ kind, step }) => kind !== 'news' || step >= settled);
   return withCommitsKept(withPlaces(kept.slice(Math.max(0, start - 1)), entry, trace, end));
+}
+
+/** Whether a log gets shorter in this step. Without a line, its card would change for no reason. */
+function losesEntry({ story }: ProtocolEntry, trace: AnyTrace, step: number): boolean {
+  const [before = 0, after = 0] = [step - 1, step].map((each) => {
+    const world = worldAt(trace, each);
+    return world.processes.flatMap((process) => story.place(process, world).cells).length;
+  });
+  return after < before;
 }
 
 /** Adds how the processes look after each line. The first line shows them once they have started, and the last one at `end`. */

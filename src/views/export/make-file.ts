@@ -2,6 +2,7 @@ import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { Facts } from '../../kernel/protocol';
 import { gathered, type Work } from '../../pictures/work';
+import { fileNameOf } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { scenarioText } from '../../player/scenario-text';
 import { currentTrace } from '../../player/selectors';
@@ -32,7 +33,7 @@ export const refused = (reason: string, values: Facts = {}): Made => ({
 export async function makeFile(kind: ExportKind, settings: ExportSettings, source: Source, work: Work): Promise<Made> {
   const { state, t } = source;
   const range = rangeOf(settings, currentTrace(state), state.step);
-  const base = `ensemble-${state.scenario.id}`;
+  const base = `ensemble-${fileNameOf(state)}`;
   if (kind === 'scenario') return fileOf(`${base}.txt`, [scenarioText(state)], 'text/plain');
   if (range === null) return refused('range');
   const isWhole = settings.range === 'whole';

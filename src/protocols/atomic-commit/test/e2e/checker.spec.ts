@@ -91,6 +91,10 @@ test('the checker says what it has not checked, and a long search can be cancell
   for (const name of ['Questions', 'two outcomes?'])
     await page.getByRole('dialog').getByRole('button', { name }).press('Enter');
   await expect(page.getByTestId('bounds')).toContainText(/commit \(Skeen/);
+  await page.setViewportSize({ width: 390, height: 500 });
+  for (const name of ['be blocked?', 'two outcomes?']) await answer.getByRole('button', { name }).click();
+  await answer.getByRole('listitem').last().scrollIntoViewIfNeeded();
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Close' })).toBeInViewport();
 });
 
 test('the time line marks when the run was decided', async ({ page }) => {
@@ -165,6 +169,8 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   await page.getByRole('button', { name: 'Can all participants be blocked?' }).click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Present', exact: true }).click();
+  // From the checker, a clicker returns only to a run that is at its end.
+  await page.keyboard.press('ArrowLeft');
   const back = page.locator('.presenter-bar').getByRole('button', { name: 'Back to the checker' });
   await back.press('Enter');
   await expect(page.getByTestId('play-found')).toBeVisible({ timeout: 60_000 });

@@ -1,0 +1,65 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import { createTranslator } from '../../i18n/translator';
+import { assert } from '../../kernel/assert';
+import { toArray } from '../../kernel/vector';
+import { fileNameOf } from '../../player/checking';
+import { installPlayer } from '../../player/player';
+import { playerOf, stillClock } from '../../player/player-fixture';
+import { currentTrace } from '../../player/selectors';
+import { tell } from '../../story/telling';
+import { scenarioOf } from './found-run';
+import { linesOf } from './row-words';
+import { RunList } from './run-list';
+import { searched } from './search-fixture';
+import { toPlay } from './use-play';
+
+const t = createTranslator('en');
+const rowsOf = (protocol: string, rule: string) => linesOf(...searched(protocol, rule), t);
+
+function opened(...inquiry: Parameters<typeof searched>) {
+  const [plan, finding] = searched(...inquiry);
+  assert(finding.type === 'found' && finding.run !== null, 'the search finds a run');
+  const player = playerOf(`---\nprotocol: ${inquiry[0]}\n---\n`, stillClock(), plan.entry);
+  installPlayer(player);
+  player.getState().open(scenarioOf(...toPlay(plan, finding.what, finding.run, t)));
+  return player.getState();
+}
+
+it.each([
+  ['sync-on-disk-first', 'S3 leads epoch 2. From now on, every write'],
+  ['sync-on-disk-first', 'S1 has not heard from S3'],
+  ['committed-log-complete', 'S2 leaves write 1.2 out of its DIFF.'],
+  ['resign-before-rollover', 'enough votes for S2'],
+])('the written run of %s has the step “%s”', (rule, text) => {
+  const lines = rowsOf('zookeeper', rule).map(({ says, because }) => `${t(says)} ${because && t(because)}`);
+  expect(lines.join()).toContain(text);
+});
+
+it.each([
+  ['open-proposals-wait', [false, false, true]],
+  ['new-leader-ack-first', [false, false, false]],
+])('without %s, a write is filled only where its commit is known', (rule, filled) =>
+  expect(
+    rowsOf('zookeeper', rule)
+      .at(-1)
+      ?.places.map(({ cells }) => cells.at(-1)?.committed),
+  ).toEqual(filled),
+);
+
+it('tells an entry with members from an empty one', () => {
+  const rule = 'changes-after-own-commit';
+  opened('raft', rule);
+  const list = renderToStaticMarkup(<RunList rows={rowsOf('raft', rule)} names={['S1', 'S2', 'S3']} known="" />);
+  expect([list.includes('2: members'), list.includes('2: term 2')]).toEqual([true, false]);
+});
+
+it('ends a blocked run once, with the sentence of the story', () => {
+  const state = opened('two-phase-commit', null, { goal: 'blocked' });
+  const last = toArray(tell(currentTrace(state), state.entry.story).scenes).at(-1);
+  expect(t(last?.claim.says ?? '')).toContain('blocked');
+  expect(state.notes).toEqual([]);
+});
+
+it('names the files of a counterexample after its rule', () =>
+  expect(fileNameOf(opened('raft', 'vote-on-disk'))).toBe('raft-without-vote-on-disk'));
