@@ -53,8 +53,11 @@ export default defineConfig({
     target: 'es2022',
     // Terser runs after the bundler's own minifier, and saves another 5 kB.
     minify: 'terser',
-    // Comparisons compress better in the order in which they were written. No plain function is a constructor.
-    terserOptions: { ecma: 2020, compress: { passes: 3, lhs_constants: false, unsafe_arrows: true } },
+    // Comparisons, statements and calls compress better as they were written. No plain function is a constructor.
+    terserOptions: {
+      ecma: 2020,
+      compress: { passes: 3, lhs_constants: false, unsafe_arrows: true, sequences: false, inline: 1 },
+    },
     // All browsers of the target preload modules without help. A part that loads on demand finds its few modules by itself, which
     // saves the list of them.
     modulePreload: {

@@ -23,11 +23,7 @@ export function compiledCatalogues() {
       const part = found[1];
       if (part === undefined) return { code: compiled(code), map: null };
       const texts = compiled(code, (key) => part === 'all' || firstTexts.test(key) === (part === 'first'));
-      return {
-        code: part === 'first' ? `export default ${texts};` : apart(JSON.parse(texts)),
-        map: null,
-        moduleType: 'js',
-      };
+      return { code: apart(JSON.parse(texts)), map: null, moduleType: 'js' };
     },
   };
 }
