@@ -55,12 +55,16 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
     chosen.push(highest(others, weigh));
   }
   const end = instantOf(trace, stepIndex(range.to));
-  const instantFor = ({ at, claim }: Scene, next?: Scene): Instant => {
+  const instantFor = ({ at, step, claim }: Scene, next?: Scene): Instant => {
     // An alarm stays, but the cluster can soon look healthy again.
     if (claim.tone === 'broken') return at;
     // Halfway through a very short sentence, only some processes have started, or only some messages have left.
     const isShort = next !== undefined && next.at - at < trace.setup.timing.latency[0] / 4;
-    return isShort ? instant(Math.max(at, next.at - 1)) : middleOf(run, at, next?.at ?? end);
+    const now = isShort ? next.at - 1 : middleOf(run, at, next?.at ?? end);
+    // A value is chosen with two disks. A picture with the third one would teach that it needs all.
+    const later = claim.isKey || actAt(trace, step) === 'start' ? [...slice(trace.steps, step + 1, next?.step)] : [];
+    const saved = later.find(({ occurrence }) => occurrence.type === 'event' && occurrence.event.kind === 'synced');
+    return instant(Math.max(at, saved ? Math.min(now, saved.at - 1) : now));
   };
   return scenes.flatMap((scene, i) =>
     chosen.includes(scene) ? [{ scene, now: instantFor(scene, scenes[i + 1]) }] : [],
@@ -132,9 +136,14 @@ function rankIn(trace: AnyTrace, scenes: readonly Scene[]): (scene: Scene) => nu
     if (isKey || contest !== null) return 1.5;
     // At the beginning, nothing has happened yet.
     if (scene === scenes[0]) return 0.8;
-    const occurrence = at(trace.steps, scene.step)?.occurrence;
-    return (occurrence?.type === 'act' ? ranks[occurrence.act.type] : undefined) ?? 1;
+    return ranks[actAt(trace, scene.step)] ?? 1;
   };
+}
+
+/** The type of the act at a step. Empty for any other step. */
+function actAt({ steps }: AnyTrace, step: number): string {
+  const occurrence = at(steps, step)?.occurrence;
+  return occurrence?.type === 'act' ? occurrence.act.type : '';
 }
 
 /** Faults are important. What follows a request says more than the request. What is only slow matters later, if at all. */

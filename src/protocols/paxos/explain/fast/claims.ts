@@ -16,6 +16,7 @@ import {
   claimOf,
   firstToLearn,
   forgottenPromise,
+  heardTorn,
   latestClaim,
   type Milestone,
   say,
@@ -116,10 +117,6 @@ function prepares(past: FastPast, reached: Milestone, values: Facts): Claim {
 
 const choosing = ['value-is-free', 'takes-possible-value', 'takes-newest-value', 'votes-are-promises'];
 
-/** Without the rule, a ballot also sends its value with a prime. */
-const heardTorn = (past: FastPast, values: Facts) =>
-  String(values.value).endsWith("'") ? tornIn(past, values) && say('because.heardTorn', values) : null;
-
 /** A proposer, or an acceptor that repairs a collision alone, has picked a value. */
 function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | null {
   const { process, step, facts } = reached;
@@ -154,7 +151,10 @@ function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   const broken = forgottenPromise(past, reached) ?? goesBack(past, reached);
   if (chosen?.step !== reached.step) return broken ?? collision(past, reached);
   const counted = { ...values, have: chosen.by.length, quorums: 'fast' };
-  return wrongOrChosen(broken, claimOf('chosen', reached.process, counted, { about: about(...chosen.by) }));
+  return wrongOrChosen(
+    broken,
+    claimOf('chosen', reached.process, counted, { about: about(...chosen.by), isKey: true }),
+  );
 }
 
 /** The votes of a fast ballot up to a step, by value. */

@@ -19,6 +19,7 @@ import type { MultiRule } from '../../model/multi/rules';
 import { nothing } from '../../model/multi/server';
 import { isSame, slotsFrom, voteIn, votesFrom } from '../../model/multi/slots';
 import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
+import { doMeet } from '../../model/quorums';
 import { writeRequest } from '../dialect/request-words';
 import { inVain } from '../in-vain';
 import { reachedBy } from '../reached-by';
@@ -243,7 +244,7 @@ function refused(past: MultiPast, act: Claim): Claim {
 
 function tell(past: MultiPast, reached: Milestone): Claim | null {
   const { process, milestone, facts } = reached;
-  const { quorums, prepares, proposers } = past.setup.config;
+  const { quorums, acceptors, prepares, proposers } = past.setup.config;
   const values = { ...facts, name: nameIn(past, process), quorums: quorums.type };
   const context = contextOf(processOf(past.head.world, process));
   if (context === null || facts.value === nothing) return null;
@@ -256,7 +257,11 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
     return wrongOrChosen(brokenPromise(past, reached), chosen);
   }
   const dies = ifDies(past.head.world, process);
-  if (milestone === 'chosen') return claimOf('slotKnown', process, values, { next: dies });
+  if (milestone === 'chosen')
+    return claimOf('slotKnown', process, values, {
+      next: dies,
+      ...(!doMeet(quorums, acceptors) && { because: say('because.smallQuorum') }),
+    });
   // Without this claim, the page would repeat an older one.
   if (context.lead === null) return claimOf('givesUp', process, values);
   const again = milestone === 'prepared' ? ruleIn(past, reached, 'prepares-again') : null;

@@ -19,6 +19,7 @@ import {
   claimOf,
   firstToLearn,
   forgottenPromise,
+  heardTorn,
   latestClaim,
   type Milestone,
   say,
@@ -190,7 +191,7 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
         'chosen',
         process,
         { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
-        { about: [...about(...chosen.by), ...acceptsOf(past, chosen)] },
+        { about: [...about(...chosen.by), ...acceptsOf(past, chosen)], isKey: true },
       );
       return wrongOrChosen(broken, told);
     }
@@ -249,9 +250,11 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   }
   if (past.setup.rulesOff.includes(rule))
     return claimOf('proposes', process, values, { ...more, because: say('because.ruleOff', { rule }) });
+  const torn = heardTorn(past, values);
+  if (torn !== null) return claimOf('proposes', process, values, { ...more, because: torn });
   const because = say('because.mustPropose', { ...values, from: nameIn(past, heard.from) });
   const isOther = facts.wanted !== null && facts.wanted !== facts.value;
-  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because });
+  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because, isKey: isOther });
 }
 
 /** More do not fit into a reason. */

@@ -181,6 +181,10 @@ export const tornIn = ({ setup }: Past<Paxos> | Past<FastPaxos>, values: Facts):
     ? say('because.torn', values)
     : null;
 
+/** Without the rule, a ballot also sends its value with a prime. */
+export const heardTorn = (past: Past<Paxos> | Past<FastPaxos>, values: Facts) =>
+  String(values.value).endsWith("'") ? tornIn(past, values) && say('because.heardTorn', values) : null;
+
 /** A claim about a shorter time would be gone at once. */
 const shortest = 1000;
 
