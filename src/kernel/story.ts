@@ -141,7 +141,10 @@ export interface Cell {
   readonly committed: boolean;
   /** What it writes, such as `/a`. In another run, the same label can mean another write. */
   readonly writes?: string;
-  /** What a sentence calls it, if its label does not say which entry it is. The page shows that when it points at the entry. */
+  /**
+   * What a sentence calls it, if its label does not say which entry it is. The page shows that when it points at the entry. The
+   * text with the same id and `.full` has the label and the content.
+   */
   readonly called?: Sentence;
 }
 

@@ -43,6 +43,8 @@ export interface Note {
   readonly text: Readonly<Partial<Record<Language, string>>>;
   /** What it points at. By default, the same as the claim that it replaces. */
   readonly about?: readonly Subject[];
+  /** As for a claim. */
+  readonly isKey?: boolean;
 }
 
 /** A command that failed: where the mistake is, and what would be correct. */

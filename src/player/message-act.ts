@@ -16,6 +16,11 @@ export function messageAct(trace: AnyTrace, step: number, { portrait }: Protocol
   const message = portrait.message(packet.parcel.message, trace.setup).name;
   return {
     id: `check.act.${act.type}`,
-    values: { message, from: nameIn(trace, packet.from), to: nameIn(trace, packet.to) },
+    values: {
+      message,
+      from: nameIn(trace, packet.from),
+      to: nameIn(trace, packet.to),
+      isStream: packet.parcel.connection !== null,
+    },
   };
 }

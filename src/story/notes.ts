@@ -9,6 +9,7 @@ export interface SaidNote {
   readonly step: StepIndex;
   readonly text: string;
   readonly about?: readonly Subject[];
+  readonly isKey?: boolean;
 }
 
 /** Says the notes of a scenario instead of the claims at the same moment. A note lasts until the next claim. */
@@ -36,10 +37,12 @@ export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling
 const title = /^\[(.+?)\] */;
 
 /** The first sentence is the claim. The rest is the reason. */
-function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim }: Scene): Scene {
+function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim, step: since }: Scene): Scene {
   const text = whole.replace(title, '');
   const [, first = text, rest] = /^(.+?(?:[.?!](?=\s)|[。？！]))\s*(.+)$/s.exec(text) ?? [];
-  const plain = (part: string) => ({ id: 'story.plain', values: { text: part } });
+  // In place of a claim about an entry, a note points at the same one.
+  const { index: entry, term = null } = since === step ? claim.says.values : {};
+  const plain = (text: string) => ({ id: 'story.plain', values: { text, ...(entry && { noted: entry, term }) } });
   const [because, chapter] = [rest, title.exec(whole)?.[1]].map((part) => part && plain(part));
   const own = { says: plain(first), because: because || null, chapter: chapter || claim.chapter };
   return { step, at, isTitled: chapter !== undefined, claim: { ...claim, ...pointer, ...own, contest: null } };

@@ -67,9 +67,9 @@ function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, ac
 function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): readonly Claim[] {
   const meant = linksAtOnce(past);
   if (meant === null) return [];
-  const { type, what, from, to } = meant;
+  const { type, what, from, to, breaks = false } = meant;
   const values = { ...namesOf(past, meant), ...(what !== null && { what }) };
-  const because = what === null ? null : { id: 'story.act.message', values };
+  const because = what === null ? null : { id: 'story.act.message', values: { ...values, breaks } };
   const only = from.length + to.length === 2 ? [{ type: 'message', id } as const] : [];
   return [claim({ id: `story.act.${type}`, values }, news, { because, about: [...about(...from, ...to), ...only] })];
 }

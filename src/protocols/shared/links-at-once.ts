@@ -14,6 +14,8 @@ export interface LinksAtOnce {
   readonly to: readonly ProcessId[];
   /** The type of the messages, or the directions of a cut. */
   readonly what: string | null;
+  /** A connection cannot lose one message and go on. */
+  readonly breaks?: boolean;
 }
 
 /**
@@ -68,5 +70,6 @@ function linkOf<P extends ProtocolTypes>(
   const packet = inFlight(worldAt(past, step - 1)).find(({ id }) => id === act.message);
   if (packet === undefined) return null;
   const { from, to, parcel } = packet;
-  return { type, from: [from], to: [to], what: parcel.type === 'message' ? parcel.message.type : null };
+  const breaks = type === 'drop' && parcel.connection !== null;
+  return { type, from: [from], to: [to], what: parcel.type === 'message' ? parcel.message.type : null, breaks };
 }

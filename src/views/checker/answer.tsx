@@ -237,7 +237,7 @@ function Found({
       )}
       {played !== null && (
         <footer>
-          <Link id="check.export" act={() => save(played)} />
+          <Link id="find.export" act={() => save(played)} />
           {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
           <button type="button" className="checker-primary" data-testid="play-found" onClick={() => play(...played)}>
             {t('check.play', { count })}

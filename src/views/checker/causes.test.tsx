@@ -2,13 +2,18 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
+import { worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
+import { keyMoments } from '../../pictures/key-moments';
 import { fileNameOf } from '../../player/checking';
 import { installPlayer } from '../../player/player';
 import { playerOf, stillClock } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
+import { stepAt } from '../../player/timeline';
+import { toldRun } from '../../player/told-run';
 import { tell } from '../../story/telling';
 import { scenarioOf } from './found-run';
+import { planned } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
 import { searched } from './search-fixture';
@@ -31,8 +36,11 @@ it.each([
   ['sync-on-disk-first', 'S1 has not heard from S3'],
   ['committed-log-complete', 'S2 leaves write 1.2 out of its DIFF.'],
   ['resign-before-rollover', 'enough votes for S2'],
-])('the written run of %s has the step “%s”', (rule, text) => {
-  const lines = rowsOf('zookeeper', rule).map(({ says, because }) => `${t(says)} ${because && t(because)}`);
+  ['resign-before-rollover', 'is lost, and their connection breaks'],
+  ['one-value-a-ballot', 'has sent two values', 'paxos'],
+  ['quorums-meet', 'too few acceptors count', 'multi-paxos'],
+])('the written run of %s has the step “%s”', (rule, text, protocol = 'zookeeper') => {
+  const lines = rowsOf(protocol, rule).map(({ says, because }) => `${t(says)} ${because && t(because)}`);
   expect(lines.join()).toContain(text);
 });
 
@@ -51,7 +59,7 @@ it('tells an entry with members from an empty one', () => {
   const rule = 'changes-after-own-commit';
   opened('raft', rule);
   const list = renderToStaticMarkup(<RunList rows={rowsOf('raft', rule)} names={['S1', 'S2', 'S3']} known="" />);
-  expect([list.includes('2: members'), list.includes('2: term 2')]).toEqual([true, false]);
+  expect([list.includes('1: S1 S2 S3'), list.includes('2: term 2')]).toEqual([true, false]);
 });
 
 it('ends a blocked run once, with the sentence of the story', () => {
@@ -63,3 +71,32 @@ it('ends a blocked run once, with the sentence of the story', () => {
 
 it('names the files of a counterexample after its rule', () =>
   expect(fileNameOf(opened('raft', 'vote-on-disk'))).toBe('raft-without-vote-on-disk'));
+
+it('prints a chosen value before the last acceptor has it on disk', () => {
+  const [{ entry }] = searched('paxos', 'keeps-promise');
+  const state = playerOf('---\nprotocol: paxos\n---\nP1 propose x\nrun settled', stillClock(), entry).getState();
+  const trace = currentTrace(state);
+  const moments = keyMoments(toldRun(state), trace, { from: 0, to: trace.steps.length - 1 });
+  const chosen = moments.find(({ scene }) => t(scene.claim.says).includes('nobody knows'));
+  assert(chosen !== undefined, 'the handout has that moment');
+  const world = worldAt(trace, stepAt(trace, chosen.now));
+  const cells = world.processes.flatMap((process) => entry.story.place(process, world).cells);
+  expect(cells.filter(({ where }) => where === 'disk')).toHaveLength(2);
+});
+
+it('points at the old entry of Figure 8 in the note about its commit', () => {
+  const scenes = toArray(toldRun(opened('raft', 'commits-own-term')).telling.scenes);
+  const note = scenes.find(({ claim }) => t(claim.says).includes('commits an older entry'));
+  expect(note?.claim.says.values).toMatchObject({ noted: 1, term: 1 });
+});
+
+it('gives the vote to the learner in a larger cluster too', () => {
+  const inquiry = { protocol: 'raft', rule: 'changes-after-own-commit', own: null, goal: null, sizes: { servers: 4 } };
+  const { entry, requests } = planned(searched('raft', inquiry.rule)[0], inquiry);
+  expect(requests.map(({ request }) => entry.dialect.writeRequest(request))).toContain('add S5');
+});
+
+it('says on the stage that a lost message breaks its connection', () => {
+  const scenes = toArray(toldRun(opened('zookeeper', 'resign-before-rollover')).telling.scenes);
+  expect(scenes.map(({ claim }) => t(claim.because ?? '')).join()).toContain('PING. A loss breaks the connection.');
+});

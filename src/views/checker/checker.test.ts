@@ -208,7 +208,7 @@ describe('a counterexample', () => {
       { step: played.crux?.step, text: { en: 'P2 says Yes before that is on its disk. Here the rule is missing.' } },
       {
         text: {
-          en: 'P2 crashes just after it sends VOTE. “undo 100, redo 110, prepared” was not on its disk yet, so that is lost.',
+          en: 'P2 crashes just after it sends VOTE. “undo 100, redo 110, prepared” was not on its disk yet, so P2 forgets it.',
         },
       },
     ]);

@@ -206,9 +206,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const goThere = (): void => {
     origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, isAtDecision: true }, true);
     player.getState().openDialog(null);
-    const told = [...rows.filter(({ kind }) => kind === 'act').map(({ says }) => says), onlySentence(decision, trace)];
+    const { says = '', because } = rows.find(({ kind }) => kind === 'act') ?? {};
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
-    stopWithNote(player, step, told.map((each) => t(each)).join(' '));
+    stopWithNote(player, step, `${t(says)} ${t(because ?? onlySentence(decision, trace))}`.trim(), true);
     // A clicker only goes forward, so a talk begins one step earlier.
     if (isPresenting && other !== null && step <= sharedSteps(player.getState()))
       player.getState().stopAt(instantOf(trace, stepIndex(step - 1)));
@@ -242,9 +242,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
 }
 
 /** The story may have no sentence for this step. A note replaces the older one, but only the steps of a scenario can have notes. */
-function stopWithNote(player: PlayerStore, step: StepIndex, text: string): void {
+function stopWithNote(player: PlayerStore, step: StepIndex, text: string, isKey = false): void {
   const state = player.getState();
-  const note = { at: instantOf(currentTrace(state), step), step, text: { en: text } };
+  const note = { at: instantOf(currentTrace(state), step), step, text: { en: text }, isKey };
   state.stopAt(note.at);
   if (step > sharedSteps(state)) return state.tell({ kind: 'info', id: 'story.plain', values: { text } });
   const others = state.notes.filter((each) => each.step !== step);

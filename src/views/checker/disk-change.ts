@@ -4,7 +4,7 @@ import type { ProtocolEntry } from '../../kernel/entry';
 import type { ProcessId } from '../../kernel/ids';
 import { worldAt } from '../../kernel/run';
 import { isToken, type Place, type Token } from '../../kernel/story';
-import { processOf } from '../../kernel/world';
+import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace, AnyWorld } from '../../player/contract';
 import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
@@ -54,7 +54,10 @@ export function lostWrite(
     diskOf(story.place({ ...dead, disk: { ...dead.disk, stable } }, world)),
   );
   const parts = [...new Set([after, unsaved].flatMap((each) => addedTo(before, each, t)))];
-  return { id: write ? 'check.act.lostWrite' : 'check.act.lostEntries', values: { parts, count: parts.length } };
+  return {
+    id: write ? 'check.act.lostWrite' : 'check.act.lostEntries',
+    values: { parts, count: parts.length, name: nameIn(trace, act.process) },
+  };
 }
 
 /** What a process has on its disk only in the second of two worlds. */

@@ -58,9 +58,8 @@ interface CardProps {
 function SmallCard({ name, label, place }: CardProps): JSX.Element {
   const { word, rest } = statusOf(place);
   const t = useWords();
-  // Two entries of one term would look alike. The name of an empty entry only repeats its label.
-  const labelOf = ({ label, called, writes }: Cell): string =>
-    called && (writes || !t(called).includes(label)) ? `${label}: ${t(called)}` : label;
+  // Two entries of one term would look alike.
+  const labelOf = ({ label, called }: Cell): string => (called ? t(`${called.id}.full`, called.values) : label);
   const log = (...where: readonly Cell['where'][]) =>
     place.cells.filter((cell) => where.includes(cell.where)).map((cell) => entryOf({ ...cell, label: labelOf(cell) }));
   const status = word === null || place.life === 'off' ? rest : [word, ...rest];

@@ -272,7 +272,7 @@ it('shows the missing rule, the crash and the harm next to the same moments with
   expect(noted.slice(0, 2)).toEqual([
     [expect.stringMatching(/^S2 answers S1 before/), expect.stringMatching(/^S2 first writes its vote/)],
     [
-      expect.stringMatching(/^S2 crashes.* that is lost.$/),
+      expect.stringMatching(/^S2 crashes.* S2 forgets it.$/),
       'S2 crashes just after it sends Vote. This time “term 1, voted S1” is on its disk.',
     ],
   ]);

@@ -104,8 +104,8 @@ export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
   'changes-after-own-commit': {
     fields: { servers: 2, learners: 1, config: { catchUp: 'off' } },
     isSettled: true,
-    requests: () => [
-      { to: processId(1), request: change('vote', 3) },
+    requests: ({ processes }) => [
+      { to: processId(1), request: change('vote', processes.length) },
       { to: processId(2), request: change('leave', 1) },
     ],
     bounds: { ...returns, cuts: 1, detours: 0, ...growth(2, 1) },

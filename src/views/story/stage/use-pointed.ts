@@ -17,11 +17,11 @@ export interface Pointed {
 export function usePointed(world: AnyWorld, places: readonly Place[]): Pointed | null {
   const story = usePlayer((state) => state.entry.story);
   const claim = useScene()?.claim;
-  const { index, term } = claim?.says.values ?? {};
+  const { index, noted: meant = index, term } = claim?.says.values ?? {};
   const isNumbered = useStoryMeasures().isNumbered ?? (index ?? claim?.because?.values.index) !== undefined;
   const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
-  const { tally } = shownTally(needsHelp && index === undefined ? story.tallies(world) : []);
-  const slot = typeof index === 'number' ? index - 1 : (tally?.slot ?? null);
+  const { tally } = shownTally(needsHelp && meant === undefined ? story.tallies(world) : []);
+  const slot = typeof meant === 'number' ? meant - 1 : (tally?.slot ?? null);
   const era = tally?.era ?? (typeof term === 'number' ? term : null);
   return useMemo(() => (needsHelp ? { slot, era, isNumbered } : null), [needsHelp, slot, era, isNumbered]);
 }

@@ -105,7 +105,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.getByTestId('decided-line').click();
   await expect(page.getByTestId('check-answer')).toContainText(/abort was still possible.*C decides to commit/);
   await page.getByRole('button', { name: 'Go to that step' }).click();
-  await expect(page.getByTestId('reason')).toContainText('only commit was possible');
+  await expect(page.getByTestId('reason')).toContainText('no crash can change it');
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
   await page.keyboard.press('ArrowRight');
@@ -131,7 +131,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
-  await page.getByRole('button', { name: 'Handout and files' }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Handout and pictures' }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Handout, pictures and files');
   const saved = page.waitForEvent('download');
   await page

@@ -4,7 +4,7 @@ import { majority } from '../../../shared/quorum';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';
 import { agreeAt, entryAt, isUpToDate, type Log, lastIndex, lastPosition, termAt } from '../../model/log';
-import { isVoter } from '../../model/members';
+import { isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, writeText } from './entry-name';
@@ -96,12 +96,14 @@ function cellsOf(server: Server, committed: number, world: World<Raft>): Pick<Pl
   const cells = Array.from({ length: lastIndex(log) - earlier }, (_, i): Cell => {
     const index = earlier + i + 1;
     const term = termAt(log, index) ?? 0;
-    const write = writeIn(entryAt(log, index)?.command);
+    const command = entryAt(log, index)?.command;
+    const write = writeIn(command);
+    const voters = command?.type === 'members' ? votersOf(command.members).map((id) => nameIn(world, id)) : [];
     return {
       ...{ slot: index - 1, label: String(term), era: term },
       where: agreeAt(server.disk.stable.log, log, index) ? 'disk' : 'memory',
       committed: index <= known,
-      called: say('block', entryName(entryAt(log, index)?.command, term)),
+      called: say('block', { ...entryName(command, term), voters: voters.join(' ') }),
       ...(write === null ? {} : { writes: writeText(write) }),
     };
   });

@@ -9,6 +9,7 @@ import { about } from '../../../shared/story';
 import { isSame } from '../../model/memory';
 import type { Transaction } from '../../model/messages';
 import type { LearnerHandler, ZooKeeper } from '../../model/state';
+import { syncInput } from '../../model/synchronization/leader';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { sharedLength } from './committed';
@@ -135,8 +136,8 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   }
   if (way === 'equal' && role.serves) return hasAll(lead, { name, learner }, sid);
   if (way === 'equal' && (isFirst(lead) || !areEqual(world, lead))) return null;
-  // A leader with a hole in its committed log does not send all that is missing.
-  const hole = context.uncached.find((zxid) => zxid > lastZxid);
+  // A leader with a hole in its committed log does not send all that is missing. Older writes come from its files.
+  const hole = context.uncached.find((zxid) => zxid > lastZxid && zxid > syncInput(context, lastZxid).minCommitted);
   if (way === 'missing' && hole)
     return claimOf('hole', { name, zxid: shortZxid(hole) }, { about: about(lead.id, sid) });
   // After ZOOKEEPER-1549, a leader can cut off a write of an older epoch that it has itself. It does not send that again.

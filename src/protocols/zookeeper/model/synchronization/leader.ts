@@ -49,7 +49,7 @@ function startForwarding(turn: Turn, handler: LearnerHandler, choice: SyncChoice
   awaitPacket(turn, { ...handler, stage: 'newLeaderSent', isForwarding: true, syncMode: choice.mode });
 }
 
-function syncInput(context: ServerContext, peerLastZxid: Zxid) {
+export function syncInput(context: ServerContext, peerLastZxid: Zxid) {
   const { lastProcessed, config } = context;
   const { log, from, to } = committedLogOf(context);
   const oldest = at(log, from);
