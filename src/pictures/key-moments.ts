@@ -1,5 +1,7 @@
 import { type Instant, instant, stepIndex } from '../kernel/ids';
+import type { ProtocolTypes } from '../kernel/protocol';
 import type { Claim } from '../kernel/story';
+import type { Step } from '../kernel/trace';
 import { at, slice, vectorOf } from '../kernel/vector';
 import { hasCutLink } from '../kernel/world';
 import type { AnyTrace } from '../player/contract';
@@ -63,7 +65,7 @@ export function keyMoments(run: ToldRun, trace: AnyTrace, range: StepRange): rea
     const now = isShort ? next.at - 1 : middleOf(run, at, next?.at ?? end);
     // A value is chosen with two disks. A picture with the third one would teach that it needs all.
     const later = claim.isKey || actAt(trace, step) === 'start' ? [...slice(trace.steps, step + 1, next?.step)] : [];
-    const saved = later.find(({ occurrence }) => occurrence.type === 'event' && occurrence.event.kind === 'synced');
+    const saved = later.find(isSave);
     return instant(Math.max(at, saved ? Math.min(now, saved.at - 1) : now));
   };
   return scenes.flatMap((scene, i) =>
@@ -130,8 +132,8 @@ function rankIn(trace: AnyTrace, scenes: readonly Scene[]): (scene: Scene) => nu
     const after = scenes[scenes.indexOf(scene) + 1];
     if (scene.isTitled && after?.claim.chapter !== null) return 3.5;
     if (scene === scenes.at(-1)) return 3;
-    // A second sentence about the same moment would have the same picture.
-    if (isKey && isFirst(scene)) return before?.claim.isKey === true ? 1 : 3;
+    // A second sentence about the same moment would have the same picture, unless a disk has changed.
+    if (isKey && isFirst(scene)) return before?.claim.isKey === true && !isSave(at(trace.steps, scene.step)) ? 1 : 3;
     // Each new leader matters, and why it wins, but less than a fault.
     if (isKey || contest !== null) return 1.5;
     // At the beginning, nothing has happened yet.
@@ -139,6 +141,9 @@ function rankIn(trace: AnyTrace, scenes: readonly Scene[]): (scene: Scene) => nu
     return ranks[actAt(trace, scene.step)] ?? 1;
   };
 }
+
+const isSave = (step?: Step<ProtocolTypes>): boolean =>
+  step?.occurrence.type === 'event' && step.occurrence.event.kind === 'synced';
 
 /** The type of the act at a step. Empty for any other step. */
 function actAt({ steps }: AnyTrace, step: number): string {

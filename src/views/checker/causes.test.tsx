@@ -72,11 +72,18 @@ it('ends a blocked run once, with the sentence of the story', () => {
 it('names the files of a counterexample after its rule', () =>
   expect(fileNameOf(opened('raft', 'vote-on-disk'))).toBe('raft-without-vote-on-disk'));
 
-it('prints a chosen value before the last acceptor has it on disk', () => {
+/** The pictures of the handout of a Paxos run. */
+function printed(...commands: readonly string[]) {
   const [{ entry }] = searched('paxos', 'keeps-promise');
-  const state = playerOf('---\nprotocol: paxos\n---\nP1 propose x\nrun settled', stillClock(), entry).getState();
+  const text = ['---', 'protocol: paxos', '---', 'P1 propose x', ...commands, 'run settled'].join('\n');
+  const state = playerOf(text, stillClock(), entry).getState();
   const trace = currentTrace(state);
   const moments = keyMoments(toldRun(state), trace, { from: 0, to: trace.steps.length - 1 });
+  return { entry, trace, moments };
+}
+
+it('prints a chosen value before the last acceptor has it on disk', () => {
+  const { entry, trace, moments } = printed();
   const chosen = moments.find(({ scene }) => t(scene.claim.says).includes('nobody knows'));
   assert(chosen !== undefined, 'the handout has that moment');
   const world = worldAt(trace, stepAt(trace, chosen.now));
@@ -99,4 +106,19 @@ it('gives the vote to the learner in a larger cluster too', () => {
 it('says on the stage that a lost message breaks its connection', () => {
   const scenes = toArray(toldRun(opened('zookeeper', 'resign-before-rollover')).telling.scenes);
   expect(scenes.map(({ claim }) => t(claim.because ?? '')).join()).toContain('PING. A loss breaks the connection.');
+});
+
+it('prints why a second value could be proposed, and that it is chosen', () => {
+  const lost = [
+    'run until accepted',
+    'crash P1',
+    'crash A1',
+    'crash A2',
+    'crash A3',
+    'run 10ms',
+    'start A2',
+    'start A3',
+  ];
+  const { moments } = printed(...lost, 'P2 propose y');
+  expect(moments.map(({ scene }) => t(scene.claim.says)).join()).toMatch(/P2 proposes y.*y is chosen, and nobody/);
 });

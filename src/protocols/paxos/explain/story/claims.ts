@@ -246,7 +246,11 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const because =
       tornIn(past, values) ??
       (newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) }));
-    return claimOf('proposes', process, values, because === null ? more : { ...more, because });
+    // It is free to choose although an acceptor has had another value.
+    const isKey = [...slice(past.milestones)].some(
+      (each) => each.milestone === 'accepted' && each.facts.value !== facts.value,
+    );
+    return claimOf('proposes', process, values, { ...more, isKey, ...(because && { because }) });
   }
   if (past.setup.rulesOff.includes(rule))
     return claimOf('proposes', process, values, { ...more, because: say('because.ruleOff', { rule }) });
