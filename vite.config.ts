@@ -120,7 +120,7 @@ export default defineConfig({
         minify: true,
         // Every search needs these, and one file compresses better than five.
         codeSplitting: {
-          groups: [{ name: 'check-shared', test: /[/\\](?:protocols[/\\]shared[/\\]|kernel[/\\]model)/ }],
+          groups: [{ name: 'check-shared', test: /[/\\]src[/\\](?:protocols[/\\]shared|kernel|checker)[/\\]/ }],
         },
       },
     },
