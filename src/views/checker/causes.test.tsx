@@ -122,3 +122,8 @@ it('prints why a second value could be proposed, and that it is chosen', () => {
   const { moments } = printed(...lost, 'P2 propose y');
   expect(moments.map(({ scene }) => t(scene.claim.says)).join()).toMatch(/P2 proposes y.*y is chosen, and nobody/);
 });
+
+it('calls a server a learner until its own log makes it a voter', () => {
+  const called = rowsOf('raft', 'changes-after-own-commit').map(({ places }) => t(places[2]?.called ?? ''));
+  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'Voter?', '']);
+});

@@ -4,7 +4,7 @@ import { majority } from '../../../shared/quorum';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';
 import { agreeAt, entryAt, isUpToDate, type Log, lastIndex, lastPosition, termAt } from '../../model/log';
-import { isVoter, votersOf } from '../../model/members';
+import { isVoter, type Members, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, writeText } from './entry-name';
@@ -19,13 +19,20 @@ export function place(server: Server, world: World<Raft>): Place {
   const overview = overviewOf(world);
   const group = isVoter(overview.members, server.id) ? '' : 'others';
   const committed = committedIn(overview, stableOf(server).log);
-  const isLearner = overview.members.learners.includes(server.id);
-  const called = !isLearner ? 'outside' : isVoter(membersOf(world, server.id), server.id) ? 'ownVoter' : 'learner';
+  const called = calledIn(membersOf(world, server.id), overview.members, server);
   const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${called}`;
   return cached(server, outside, () => ({
-    ...{ ...plainPlace, group, called: group === '' ? null : say(`called.${called}`) },
+    ...{ ...plainPlace, group, called: called && say(`called.${called}`) },
     ...placeNow(server, world, overview, committed),
   }));
+}
+
+/** A server acts by the members in its own log, and those can differ from the cluster's. Null for an undisputed voter. */
+function calledIn(own: Members, shared: Members, { id }: Server) {
+  if (isVoter(shared, id)) return own.learners.includes(id) ? 'learner' : null;
+  // A removed server may never hear of that.
+  if (!shared.learners.includes(id)) return 'outside';
+  return isVoter(own, id) ? 'ownVoter' : 'learner';
 }
 
 function placeNow(server: Server, world: World<Raft>, overview: Overview, committed: number): Partial<Place> {
