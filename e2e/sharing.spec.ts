@@ -238,7 +238,7 @@ test('a changed run stays in the list when its scenario opens again', async ({ p
 test('the head of the story leads to the link, the handout and the projector', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Handout and pictures' }).click();
+  await page.getByRole('button', { name: 'Handout and files' }).click();
   await expect(page.getByTestId('dialog-export')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Present' }).click();

@@ -36,7 +36,7 @@ export function App(): JSX.Element {
     <ErrorBoundary>
       <WordsContext value={words}>
         {isStudying ? <Study>{page}</Study> : page}
-        {isPresenting ? null : <PageBars />}
+        <PageBars />
         <OpenDialog />
       </WordsContext>
     </ErrorBoundary>

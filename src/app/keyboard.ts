@@ -1,5 +1,5 @@
 import type { Player } from '../player/contract';
-import { lockStep, turnToOther } from '../player/pair';
+import { turnToOther } from '../player/pair';
 import type { PlayerStore } from '../player/player';
 import { presenting } from '../player/presenting';
 import { isCovered } from '../views/is-covered';
@@ -33,12 +33,6 @@ export function actionOf(press: Press, focused: Focused | null): KeyAction | nul
   return keyBindings[wanted] ?? null;
 }
 
-/** A link to the comparison of a rule opens outside the talk, but its speaker already holds a clicker. */
-function clickerAction({ key, ctrlKey, defaultPrevented }: Press): KeyAction | null {
-  if (ctrlKey || defaultPrevented || presenting.get().isOn || !lockStep.getState().pair?.crux) return null;
-  return key === 'PageDown' ? 'stepForward' : key === 'PageUp' ? 'stepBack' : null;
-}
-
 /** The usual keys for undo and redo: Ctrl or Cmd with Z, and with Shift+Z or Y. */
 function historyAction({ key, shiftKey }: KeyPress): KeyAction | null {
   if (key.toLowerCase() === 'z') return shiftKey ? 'redo' : 'undo';
@@ -57,7 +51,7 @@ export function attachKeyboard(
   let isSpaceTaken = false;
   document.addEventListener('keydown', (event) => {
     const focused = event.target instanceof Element ? event.target : null;
-    const action = actionOf(event, focused) ?? clickerAction(event);
+    const action = actionOf(event, focused);
     if (action === null || !isOffered(action)) return;
     if (isCovered(document) && !(action === 'togglePlay' && closeMenu(document))) return;
     const state = player.getState();

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../i18n/use-words';
 import { usePair } from '../player/pair';
+import { usePresenting } from '../player/presenting';
 import { openStudy } from '../player/study-wish';
 import { usePlayer, usePlayerStore } from '../player/use-player';
 import { RunLine } from '../views/checker/run-line';
@@ -11,14 +12,17 @@ import { startJob } from './checker/client';
 import { UpdateBar } from './offline/update-bar';
 
 /** What the page can add to any run. The first picture needs none of it. */
-export const PageBars = (): JSX.Element => (
-  <>
-    <BackToOverview />
-    <StudyButtons />
-    <RunLine start={startJob} />
-    <UpdateBar />
-  </>
-);
+export function PageBars(): JSX.Element {
+  const isPresenting = usePresenting(({ isOn }) => isOn);
+  return (
+    <>
+      {!isPresenting && <BackToOverview />}
+      {!isPresenting && <StudyButtons />}
+      <RunLine start={startJob} isPresenting={isPresenting} />
+      {!isPresenting && <UpdateBar />}
+    </>
+  );
+}
 
 /** Returns to the overview that opened the run. It takes the place of the title, unless a notice or the Workbench needs that. */
 function BackToOverview(): JSX.Element | null {

@@ -188,6 +188,7 @@ function Found({
   const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
   const played = useMemo(() => run && toPlay(plan, what, run, t), [plan, what, run, t]);
+  const delays = run?.acts.filter(({ act }) => act.type === 'delay').length ?? 0;
   const count = isBlamed ? off.length : 0;
   const save = (found: NonNullable<typeof played>): void => {
     play(...found);
@@ -220,7 +221,9 @@ function Found({
           </details>
         )}
       </div>
-      <small>{arrowText(entry, rows, t)}</small>
+      <small>
+        {arrowText(entry, rows, t)} {delays > (plan.bounds.detours ?? delays) && t('check.order.replayed')}
+      </small>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>
       ) : (

@@ -128,12 +128,12 @@ function Split({
 
 interface OtherwiseProps extends Pick<Subject, 'entry'>, Pick<MomentProps, 'checker'> {
   readonly other: Decision['other'];
-  /** The last step that it shares with the current run. */
-  readonly shared?: number;
+  /** It parts from the current run just before this step. */
+  readonly decision?: Decision;
   readonly isMain?: boolean;
 }
 
-function Otherwise({ entry, other, shared = -1, isMain = false, checker }: OtherwiseProps): ReactNode {
+function Otherwise({ entry, other, decision, isMain = false, checker }: OtherwiseProps): ReactNode {
   const t = useWords();
   const player = usePlayerStore();
   const play = usePlay(checker);
@@ -142,10 +142,10 @@ function Otherwise({ entry, other, shared = -1, isMain = false, checker }: Other
   const id = 'check.decided.otherwise';
   const open = (): void => {
     // A split has an alarm that tells its end.
-    if (shared < 0) return play({ entry, run, goal: {} }, t(id), 'alone');
-    const notes = lossNotes(entry, repeat(entry.protocol, run), t).filter(({ step }) => step > shared);
+    if (!decision?.step) return play({ entry, run, goal: {} }, t(id), 'alone');
+    const notes = lossNotes(entry, repeat(entry.protocol, run), t).filter(({ step }) => step >= decision.step);
     play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome })) }, t(id));
-    stopWithNote(player, stepIndex(shared), t(said('parting')));
+    stopWithNote(player, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })), true);
   };
   const act = (): void => {
     const about = player.getState().scenario;
@@ -213,6 +213,10 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     if (isPresenting && other !== null && step <= sharedSteps(player.getState()))
       player.getState().stopAt(instantOf(trace, stepIndex(step - 1)));
   };
+  const save = (): void => {
+    goThere();
+    player.getState().openDialog('export');
+  };
   return (
     <>
       <h2>{t(onlySentence(decision, trace))}</h2>
@@ -234,7 +238,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         </p>
       </details>
       <footer data-seen={wasThere || undefined}>
-        <Otherwise {...{ entry, checker }} other={other} shared={step - 1} isMain={wasThere} />
+        <Link id="find.export" act={save} />
+        <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
         <Link id="check.decided.go" act={goThere} isMain={!wasThere} />
       </footer>
     </>

@@ -76,7 +76,7 @@ export function withRulesOn(
   const dropped = ['rules', 'summary', ...withAllRules(entry, run.setup).forbidden];
   const fields = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !dropped.includes(key)));
   const sourceOf = (lines: readonly string[], more = {}): ScenarioSource => ({
-    id: 'found-with-rules',
+    id: `${foundId}-with-rules`,
     parts: { fields: { ...fields, title, ...more }, firstLine: 1, lines },
   });
   const open: Open = (lines) => ({ lines, opened: openScenario(sourceOf(lines), { entries: [entry] }) });

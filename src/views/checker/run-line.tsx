@@ -1,34 +1,44 @@
-import type { JSX } from 'react';
+import { type JSX, useEffect } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { canBeDecided, checkDialogs, openCheck } from '../../player/checking';
+import { canBeDecided, checkDialogs, foundId, openCheck } from '../../player/checking';
 import { usePair } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { presenterActionOf } from '../presenter/presenter-keys';
 import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
 import { knownSentence, onlySentence, useDeciding, useDecision } from './decision';
-import { glance, type StartJob } from './job';
+import { glance, patience, type StartJob } from './job';
 import './run-line.css';
 
 /** The page asks by itself only in small clusters without a leader. The others have too many runs. */
 const mostProcesses = 6;
 const idleMs = 1500;
 
+interface RunLineProps {
+  readonly start: StartJob;
+  readonly isPresenting: boolean;
+}
+
 /** The line below the time line: when the run was decided, or else a way to the checker. */
-export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | null {
+export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | null {
   const t = useWords();
   const player = usePlayerStore();
   const { kind } = useMeasures(false);
   const isAlone = usePair((pair) => pair === null);
-  const isShown = usePlayer((state) => state.dialog === null && !state.isWorkbench) && isAlone;
+  const isInFront = usePlayer((state) => state.dialog === null && !state.isWorkbench);
+  const isShown = isInFront && isAlone && !isPresenting;
+  const isFound = usePlayer(({ scenario }) => scenario.id.startsWith(foundId));
+  useClicker(isFound && isInFront && !isPresenting);
   const trace = usePlayer(currentTrace);
   const decided = useDecision();
   const isCheap =
     usePlayer(({ entry }) => !('leader' in entry.dialect.roles)) && trace.setup.processes.length <= mostProcesses;
-  const isAsking = isShown && isCheap && canBeDecided(trace) && decided === null;
+  // A link does not have the marks of the decision, and a speaker relies on them.
+  const isAsking = (isFound ? isInFront && isAlone : isShown) && isCheap && canBeDecided(trace) && decided === null;
   // Only the user's own question shows an error.
-  useDeciding(start, isAsking ? trace : null, glance, idleMs);
+  useDeciding(start, isAsking ? trace : null, isFound ? patience : glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);
   const [rule] = trace.setup.rulesOff;
   // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.
@@ -64,4 +74,19 @@ export function RunLine({ start }: { readonly start: StartJob }): JSX.Element | 
       )}
     </aside>
   );
+}
+
+/** A link to a run of the checker opens outside the talk, but its speaker already holds a clicker. */
+function useClicker(isOn: boolean): void {
+  const player = usePlayerStore();
+  useEffect(() => {
+    const press = (event: KeyboardEvent): void => {
+      const action = isOn && presenterActionOf(event, document.activeElement);
+      if (action !== 'next' && action !== 'previous') return;
+      event.preventDefault();
+      player.getState()[`${action}Scene`]();
+    };
+    document.addEventListener('keydown', press);
+    return () => document.removeEventListener('keydown', press);
+  }, [player, isOn]);
 }

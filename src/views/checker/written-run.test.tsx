@@ -390,5 +390,5 @@ it.each([
 it('shows the value that an acceptor is still saving', () => {
   const { entry, on } = compared('paxos', 'quorums-meet');
   const places = tell(on.trace, entry.story).lanes.flatMap(({ spans }) => toArray(spans).map(({ place }) => place));
-  expect(places.map((place) => describeStatus(place, t))).toContain('saves 1: x');
+  expect(places.map((place) => describeStatus(place, t))).toContain('saving 1: x');
 });

@@ -91,6 +91,8 @@ test('the checker says what it has not checked, and a long search can be cancell
   for (const name of ['Questions', 'two outcomes?'])
     await page.getByRole('dialog').getByRole('button', { name }).press('Enter');
   await expect(page.getByTestId('bounds')).toContainText(/commit \(Skeen/);
+  for (const name of ['Two-phase commit', 'Fewer than: 1 crash'])
+    await page.getByRole('dialog').getByRole('button', { name }).click();
   await page.setViewportSize({ width: 390, height: 500 });
   for (const name of ['be blocked?', 'two outcomes?']) await answer.getByRole('button', { name }).click();
   await answer.getByRole('listitem').last().scrollIntoViewIfNeeded();
@@ -114,9 +116,13 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(page.locator('.checker-primary')).toHaveText('How it could have gone otherwise');
   for (const key of ['s', 'PageDown']) await page.keyboard.press(key);
-  await expect(page.getByTestId('claim')).toHaveText('This is the same run, just before the deciding step.');
+  await expect(page.getByTestId('claim')).toHaveText('Nothing is decided yet.');
   await expect(page).toHaveTitle(/otherwise/);
   await expect(page.getByText('commit is certain')).toHaveCount(0);
+  for (const key of ['s', 'PageDown']) await page.keyboard.press(key);
+  await expect(page.getByTestId('claim')).toContainText('crashes');
+  for (const key of ['s', 'End']) await page.keyboard.press(key);
+  await expect(page.getByTestId('decided-marks')).toContainText('abort is certain', { timeout: 60_000 });
 });
 
 test('the end of a run leads to the checker, and a missing rule is on again in the next question', async ({ page }) => {
@@ -131,7 +137,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
-  await page.getByRole('button', { name: 'Handout and pictures' }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Handout and files' }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Handout, pictures and files');
   const saved = page.waitForEvent('download');
   await page

@@ -160,7 +160,7 @@ describe('the story of a transaction', () => {
     const said = toldIn(twoPhase, 'run until C sends COMMIT', 'cut C P2', 'cut C P3', 'run 1s');
     expect(said.slice(said.indexOf('C can no longer reach P2, P3.'))).toEqual([
       'C can no longer reach P2, P3.',
-      'Every message that arrives during the cut is lost.',
+      'Every message that reaches the cut is lost.',
       'P1 commits and unlocks its row.',
       'Its balance is now 80, and everybody may read it.',
       'P3 has waited long enough, and asks C.',
