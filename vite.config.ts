@@ -118,7 +118,7 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         minify: true,
-        // Every search needs these, and one file compresses better than five.
+        // Every search needs these, and one file compresses better than several.
         codeSplitting: {
           groups: [{ name: 'check-shared', test: /[/\\]src[/\\](?:protocols[/\\]shared|kernel|checker)[/\\]/ }],
         },

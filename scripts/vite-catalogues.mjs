@@ -3,7 +3,7 @@ import { runnerImport } from 'vite';
 
 /**
  * The first picture needs these texts of a protocol. `en.json?first` contains only them, and `en.json?later` the others. The first run obeys
- * all rules, so it needs no text about a broken one, a lost disk, a cut, groups, an old leader, or a server that fails to join.
+ * all rules, so it needs no text about a broken one, a lost disk, a cut, groups, observers, an old leader, or a server that drops out.
  */
 const firstTexts =
   /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join|cut|cutOff|noSide|groups|committedByGroups|noWeight|noCandidate|byEpoch|oldLeader|lateAcks|hole|trustsLog|answeredEarly|observes|disconnects)\b))\./;

@@ -18,7 +18,7 @@ export const checkDialogs = {
 /** The id of the scenario of a run that the checker has found. */
 export const foundId = 'found';
 
-/** All runs of the checker have one id, but their files must not replace each other. */
+/** All runs of the checker have one id, so their files are named after the protocol and the missing rule. */
 export function fileNameOf(state: PlayerState): string {
   const { protocol, rulesOff } = currentTrace(state).setup;
   return state.scenario.id === foundId ? [protocol, ...rulesOff.slice(0, 1)].join('-without-') : state.scenario.id;
