@@ -35,3 +35,17 @@ export function returnToOpener(player: PlayerStore): void {
     first.getState().undo('anywhere');
   first.getState().openDialog(dialog);
 }
+
+/** The way back from this run is “When was it decided?”, which then offers the other outcome. */
+export const leadToDecision = (player: PlayerStore): void =>
+  origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, isAtDecision: true }, true);
+
+/** Offers the files of this run, and then returns to the overview that has opened it. */
+export function exportAndReturn(player: PlayerStore): void {
+  player.getState().pause();
+  player.getState().openDialog('export');
+  const stop = player.subscribe(({ dialog }) => {
+    if (dialog !== 'export') stop();
+    if (dialog === null) returnToOpener(player);
+  });
+}

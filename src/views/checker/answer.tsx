@@ -13,7 +13,7 @@ import {
   verdictSentences,
 } from '../../player/check-words';
 import { usePlayerStore } from '../../player/use-player';
-import { returnToOpener } from '../../player/way-back';
+import { exportAndReturn } from '../../player/way-back';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
@@ -192,12 +192,7 @@ function Found({
   const count = isBlamed ? off.length : 0;
   const save = (found: NonNullable<typeof played>): void => {
     play(...found);
-    player.getState().pause();
-    player.getState().openDialog('export');
-    const stop = player.subscribe(({ dialog }) => {
-      if (dialog !== 'export') stop();
-      if (dialog === null) returnToOpener(player);
-    });
+    exportAndReturn(player);
   };
   const promise =
     question?.goal === null &&

@@ -16,6 +16,7 @@ import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { exportAndReturn, leadToDecision } from '../../player/way-back';
 import { useProtocolName } from '../story/talk/protocol-name';
 import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
@@ -204,7 +205,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const { scenario, isAtDecision } = origin.getState();
   const wasThere = isAtDecision === true && scenario === player.getState().scenario && other?.run != null;
   const goThere = (): void => {
-    origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, isAtDecision: true }, true);
+    leadToDecision(player);
     player.getState().openDialog(null);
     const { says = '', because } = rows.find(({ kind }) => kind === 'act') ?? {};
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
@@ -215,7 +216,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   };
   const save = (): void => {
     goThere();
-    player.getState().openDialog('export');
+    exportAndReturn(player);
   };
   return (
     <>

@@ -1,10 +1,13 @@
 import { type JSX, useEffect } from 'react';
+import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
 import { canBeDecided, checkDialogs, foundId, openCheck } from '../../player/checking';
 import { usePair } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
+import { origin } from '../../player/show-alone';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
+import { leadToDecision } from '../../player/way-back';
 import { presenterActionOf } from '../presenter/presenter-keys';
 import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
@@ -35,10 +38,14 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const decided = useDecision();
   const isCheap =
     usePlayer(({ entry }) => !('leader' in entry.dialect.roles)) && trace.setup.processes.length <= mostProcesses;
-  // A link does not have the marks of the decision, and a speaker relies on them.
-  const isAsking = (isFound ? isInFront && isAlone : isShown) && isCheap && canBeDecided(trace) && decided === null;
+  // A link has neither the marks of the decision nor the way to the other outcome, and a speaker relies on both.
+  const isLinked = useStore(origin).dialog === undefined && isFound;
+  useEffect(() => {
+    if (isLinked && decided?.type === 'decided') leadToDecision(player);
+  }, [player, isLinked, decided]);
+  const isAsking = (isLinked ? isInFront && isAlone : isShown) && isCheap && canBeDecided(trace) && decided === null;
   // Only the user's own question shows an error.
-  useDeciding(start, isAsking ? trace : null, isFound ? patience : glance, idleMs);
+  useDeciding(start, isAsking ? trace : null, isLinked ? patience : glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);
   const [rule] = trace.setup.rulesOff;
   // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.

@@ -121,8 +121,14 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await expect(page.getByText('commit is certain')).toHaveCount(0);
   for (const key of ['s', 'PageDown']) await page.keyboard.press(key);
   await expect(page.getByTestId('claim')).toContainText('crashes');
-  for (const key of ['s', 'End']) await page.keyboard.press(key);
+  await page.reload();
+  await expect(page.getByTestId('claim')).toContainText('crashes', { timeout: 60_000 });
+  for (const key of ['End', 's']) await page.keyboard.press(key);
   await expect(page.getByTestId('decided-marks')).toContainText('abort is certain', { timeout: 60_000 });
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.presenter-back')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('check-answer')).toContainText('only abort was possible');
 });
 
 test('the end of a run leads to the checker, and a missing rule is on again in the next question', async ({ page }) => {
