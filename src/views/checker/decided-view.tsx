@@ -239,8 +239,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         </p>
       </details>
       <footer data-seen={wasThere || undefined}>
-        <Link id="find.export" act={save} />
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
+        <Link id="find.export" act={save} />
         <Link id="check.decided.go" act={goThere} isMain={!wasThere} />
       </footer>
     </>
