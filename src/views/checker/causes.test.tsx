@@ -37,6 +37,7 @@ it.each([
   ['committed-log-complete', 'S2 leaves write 1.2 out of its DIFF.'],
   ['resign-before-rollover', 'enough votes for S2'],
   ['resign-before-rollover', 'is lost, and their connection breaks'],
+  ['resign-before-rollover', 'S2 takes 2.0 for the start of an epoch.'],
   ['one-value-a-ballot', 'has sent two values', 'paxos'],
   ['quorums-meet', 'too few acceptors count', 'multi-paxos'],
 ])('the written run of %s has the step “%s”', (rule, text, protocol = 'zookeeper') => {

@@ -129,6 +129,9 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   if (way === 'equal') {
     const logs = [logAt(world, sid), context.stable.history];
     const [theirs, own] = logs.map((log) => findWrite(log, lastZxid));
+    // Its counter has run over to 0 (ZOOKEEPER-1277).
+    if (theirs && !own && counterOf(lastZxid) === 0)
+      return claimOf('ranOver', { name, learner, zxid: shortZxid(lastZxid) }, { about: about(lead.id, sid) });
     // Without a rule, a log can have a hole before its last zxid.
     if (new Set(logs.map((log) => lowerBound(log, ({ zxid }) => zxid > lastZxid))).size > 1) return null;
     // After disks were lost, equal zxids can have different contents.

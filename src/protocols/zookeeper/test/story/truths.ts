@@ -267,6 +267,8 @@ export const firstTruths: Readonly<Record<string, Truth>> = {
   },
   'zookeeper.story.claim.hole': (world, { name, zxid }) =>
     world.setup.rulesOff.includes('committed-log-complete') && zxids(world, name).includes(String(zxid)),
+  'zookeeper.story.claim.ranOver': (world, { name, learner, zxid }) =>
+    zxids(world, learner).includes(String(zxid)) && !zxids(world, name).includes(String(zxid)),
   'zookeeper.story.claim.sync.again': (world, { name, zxid }) => zxids(world, name).includes(String(zxid)),
   'zookeeper.story.claim.sync.snapshot': (world, { learner, name }) =>
     isBegun(zxids(world, learner), zxids(world, name)),
