@@ -52,8 +52,8 @@ export function writtenRun(
   const end = alarm?.step ?? run.steps - 1;
   const news = scenes.filter(({ step, claim }, i) => {
     const next = run.acts.find((act) => act.step >= step)?.step ?? Number.POSITIVE_INFINITY;
-    const isNeeded = i === 0 || claim.isKey || claim.contest !== null || losesEntry(entry, trace, step);
-    return next !== step && (isNeeded || (scenes[i + mostNews]?.step ?? next) >= next);
+    const isNeeded = i === 0 || claim.isKey || claim.contest !== null || (scenes[i + mostNews]?.step ?? next) >= next;
+    return next !== step && (isNeeded || losesEntry(entry, trace, step));
   });
   const isTimeout = ({ step }: Scene): boolean => {
     const done = at(trace.steps, step)?.occurrence;
