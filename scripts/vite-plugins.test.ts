@@ -17,14 +17,17 @@ describe('a scenario as a module', () => {
 
   it('has the same parts in the module of the study mode, which keeps the languages apart', async () => {
     const cuts = ['a', 'b'].map((name) =>
-      cutScenario({ file: name, text: `---\ntopic: ${name}\n---\n[en]\nask: ${name}?\n\n[zh-CN]\nask: 甲${name}\n` }),
+      cutScenario({
+        file: name,
+        text: `---\ntopic: ${name}\n---\n[en]\nask: ${name}?\n\n[zh-CN]\nask: 甲${name}é𠀀\n`,
+      }),
     );
     const run = async (code: string) => (await import(`data:text/javascript,${encodeURIComponent(code)}`)).default;
     const code = studyModule(['a', 'b'], cuts);
     const [a, b] = await Promise.all(cuts.map((cut) => run(moduleOf(cut))));
     expect(await run(code)).toEqual({ a, b });
-    expect(code).toMatch(/ask: b\?.*甲a/s);
-    expect(code).not.toContain('ask: 甲');
+    expect(code).toMatch(/ask: b\?.*\[zh-CN\]\\t.a/s);
+    expect(code.match(/甲/g)).toHaveLength(1);
   });
 
   it('fails with the place of a mistake in the front matter', () => {

@@ -78,10 +78,31 @@ export function studyModule(files, cuts) {
   const sections = all.map(({ lines }) => lines.join('\n').split(/^(?=\[(?!en\])[\w-]+\]$)/m));
   return `const heads = ${JSON.stringify(all.map(({ lines: _, ...head }) => head))};
 const english = ${JSON.stringify(sections.map(([first]) => first))};
-const others = ${JSON.stringify(sections.map(([first = '', ...rest]) => withoutKeys(rest.join(''), first)))};
+const others = ${narrowed(sections.map(([first = '', ...rest]) => withoutKeys(rest.join(''), first)))};
 const withKeys = (text, keys) => text.replace(/\\t/g, () => keys.shift());
 const entry = (file, i) => [file, { ...heads[i], lines: (english[i] + withKeys(others[i], english[i].match(${lineKey}))).split('\\n') }];
 export default Object.fromEntries(${JSON.stringify(files)}.map(entry));`;
+}
+
+/** All characters beyond ASCII. */
+const wide = /[^\t-~]/gu;
+/** From here on, about 1,800 characters take two bytes. */
+const firstNarrow = 0x100;
+
+/**
+ * The code of a list of texts. A Chinese character takes three bytes, and gzip does not see them as one. So the characters are
+ * numbered anew, the most frequent first.
+ * @type {(texts: readonly string[]) => string}
+ */
+function narrowed(texts) {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const each of texts.join('').match(wide) ?? []) counts.set(each, (counts.get(each) ?? 0) + 1);
+  const alphabet = [...counts].sort(([, a], [, b]) => b - a).map(([each]) => each);
+  const coded = JSON.stringify(texts).replace(wide, (each) =>
+    String.fromCharCode(firstNarrow + alphabet.indexOf(each)),
+  );
+  return `((alphabet) => ${coded}.map((text) => text.replace(${wide}, (each) => alphabet[each.charCodeAt(0) - ${firstNarrow}])))([...${JSON.stringify(alphabet.join(''))}])`;
 }
 
 /** The beginning of a line such as `option yes: It commits.` */
