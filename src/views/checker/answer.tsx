@@ -21,7 +21,16 @@ import { flawText, harmText, linesOf, withCruxMarked } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
-import { argumentText, arrowText, cardsText, dangerText, foundName, invariantText, ownCheckText } from './words';
+import {
+  argumentText,
+  arrowText,
+  cardsText,
+  dangerText,
+  foundName,
+  invariantText,
+  ownCheckText,
+  ruleOffText,
+} from './words';
 import type { Row } from './written-run';
 
 interface AnswerProps {
@@ -115,7 +124,7 @@ function Unchecked({
         {plan.isOwnLarge && !plan.isOwn && !plan.isLarge && <strong>{t('check.never.small')} </strong>}
         {why.map((sentence) => t(sentence)).join(' ')}
       </p>
-      <p>{argumentText(plan, t)}</p>
+      <p className="checker-lesson">{argumentText(plan, t)}</p>
       <Doubt plan={plan}>{children}</Doubt>
       {plan.model.goals.some(({ id }) => id === price) && (
         <p>
@@ -203,7 +212,8 @@ function Found({
         {danger === '' ? promise : t('check.danger', { danger })} {flawText(plan, rows, t)}
         {run !== null && off.length > 0 && !isBlamed && t('check.blameless')}
       </p>
-      <p>
+      <p className="checker-lesson">
+        {run !== null && isBlamed && `${ruleOffText({ entry, run }, 'lesson', t)} `}
         {meaningSentences(question?.goal ?? null, off).map((meaning) => `${t(meaning)} `)}
         {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>

@@ -8,7 +8,7 @@ import type { StepNote } from '../../scenario/write-acts';
 import { tell } from '../../story/telling';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
-import { foundName, ownText } from './words';
+import { foundName, ownText, plain, ruleOffText } from './words';
 import { type Row, writtenRun } from './written-run';
 
 type Found = Extract<Finding, { readonly type: 'found' }>;
@@ -18,12 +18,15 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   if (finding?.type !== 'found' || finding.run === null) return [];
   const { entry, question } = plan;
   const answer = question?.goal ? reachedSentence(question.goal) : null;
-  return writtenRun({ entry, run: finding.run }, answer, {
+  const found = { entry, run: finding.run };
+  const past = plan.prepared.disks === undefined || plan.isSettled ? '' : ruleOffText(found, 'disks', t);
+  const rows = writtenRun(found, answer, {
     missedIn: (trace) => missedIn(plan, trace, t),
     newsIn: (trace) => [...confirmationIn(plan, trace), ...endOfOpening(plan)],
     settled: plan.isSettled ? (question?.start.steps ?? 0) : 0,
     t,
   });
+  return rows.map((row, i) => (i === 0 && past !== '' ? { ...row, says: plain(past) } : row));
 }
 
 /** If the story itself tells the step that lacks the rule, that line must stand out. */

@@ -1,5 +1,6 @@
 import { smallSetup } from '../../checker/question';
 import type { Translate } from '../../i18n/translator';
+import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Plan } from '../../kernel/model';
 import type { Facts, ProtocolTypes, RuleId } from '../../kernel/protocol';
@@ -31,7 +32,7 @@ export const dangerText = (found: Run, t: Translate): string => ruleOffText(foun
 /** A text about the rule that is off. Empty unless that is exactly one. */
 export function ruleOffText(
   { entry, run }: Run,
-  id: 'otherwise' | 'obeyed' | 'saves',
+  id: 'otherwise' | 'obeyed' | 'saves' | 'disks' | 'lesson',
   t: Translate,
   values: Facts = {},
 ): string {
@@ -72,3 +73,5 @@ export const ownCheckText = ({ portrait, protocol }: ProtocolEntry, id: string, 
 /** A text that a protocol need not have. */
 export const ownText = (id: string, t: Translate, values: Facts = {}): string =>
   t(id, values) === id ? '' : t(id, values);
+
+export const plain = (text: string): Sentence => ({ id: 'story.plain', values: { text } });

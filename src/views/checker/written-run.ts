@@ -1,9 +1,10 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
-import type { Facts } from '../../kernel/protocol';
+import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../../kernel/run';
 import type { Cell, Place } from '../../kernel/story';
+import type { Step } from '../../kernel/trace';
 import { at, slice, toArray } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
@@ -11,6 +12,7 @@ import { messageAct } from '../../player/message-act';
 import { type Scene, tell } from '../../story/telling';
 import { type Done, lostWrite } from './disk-change';
 import type { FoundRun } from './found-run';
+import { plain } from './words';
 
 type Run = Pick<FoundRun, 'entry' | 'run'>;
 
@@ -55,16 +57,13 @@ export function writtenRun(
     const isNeeded = i === 0 || claim.isKey || claim.contest !== null || (scenes[i + mostNews]?.step ?? next) >= next;
     return next !== step && (isNeeded || losesEntry(entry, trace, step));
   });
-  const isTimeout = ({ step }: Scene): boolean => {
-    const done = at(trace.steps, step)?.occurrence;
-    return done?.type === 'event' && done.event.kind === 'timer';
-  };
+  const isTimed = ({ step }: Scene): boolean => isTimeout(at(trace.steps, step));
   const lines = [
     ...actLines(entry, trace, scenes, t),
     // In one step, a timeout is the cause of what a process does wrong, and other news is its result.
-    ...news.filter(isTimeout).map(lineOf),
+    ...news.filter(isTimed).map(lineOf),
     ...missedIn(trace).map(({ step, says }) => ({ step, says, kind: 'missing', because: missing }) as const),
-    ...news.filter((scene) => !isTimeout(scene)).map(lineOf),
+    ...news.filter((scene) => !isTimed(scene)).map(lineOf),
     ...newsIn(trace).map((each) => ({ ...each, kind: 'news', because: null }) as const),
     ...(alarm === undefined ? [] : [...drownedBy(alarm, entry, trace), alarm].map(lineOf)),
     ...(alarm === undefined && answer !== null
@@ -76,8 +75,31 @@ export function writtenRun(
     .sort((a, b) => a.step - b.step)
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
   const start = kept.findIndex(({ kind, step }) => kind !== 'news' || step >= settled);
-  return withCommitsKept(withPlaces(kept.slice(Math.max(0, start - 1)), entry, trace, end));
+  return withCommitsKept(
+    withPlaces(withTimeoutsJoined(kept.slice(Math.max(0, start - 1)), trace, t), entry, trace, end),
+  );
 }
+
+/** A timer that an act ends, and what its process then does, share a line. */
+function withTimeoutsJoined(lines: readonly Line[], { steps }: AnyTrace, t: Translate): readonly Line[] {
+  const causes = new Map<Line, Line>();
+  for (const line of lines) {
+    const done = at(steps, line.step)?.occurrence;
+    const act = line.kind === 'act' && done?.type === 'act' ? done.act : null;
+    if (act?.type !== 'timer' || act.after > 0) continue;
+    const timeout = [...slice(steps, line.step)].find((step) => isTimeout(step) && actorOf(step) === act.process);
+    const result = lines.find(({ step, kind }) => kind === 'news' && step === timeout?.index);
+    if (result) causes.set(result, line);
+  }
+  return lines.flatMap((line): readonly Line[] => {
+    const cause = causes.get(line);
+    if (cause) return [{ ...line, kind: 'act', says: plain(`${t(cause.says)} ${t(line.says)}`) }];
+    return [...causes.values()].includes(line) ? [] : [line];
+  });
+}
+
+const isTimeout = (step?: Step<ProtocolTypes>): boolean =>
+  step?.occurrence.type === 'event' && step.occurrence.event.kind === 'timer';
 
 /** Whether a log gets shorter in this step. Without a line, its card would change for no reason. */
 function losesEntry({ story }: ProtocolEntry, trace: AnyTrace, step: number): boolean {

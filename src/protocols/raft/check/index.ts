@@ -16,9 +16,10 @@ const model: Model<Raft> = {
     heartbeats: { of: ({ context: { role } }) => (role.type === 'leader' ? role.round - 1 : 0), usual: 0 },
   },
   requests: oneWrite,
-  takes: ({ value, context: { config, leader } }, { type }) =>
-    value === 'leader' ||
-    (type === 'get' && (config.reads === 'follower' || (config.reads === 'read-index' && leader !== null))),
+  takes: ({ value, context: { config, leader, machine } }, request) =>
+    // A client learns its number only when its session is committed.
+    (value === 'leader' && (request.type !== 'numbered' || request.client <= machine.sessions.opened)) ||
+    (request.type === 'get' && (config.reads === 'follower' || (config.reads === 'read-index' && leader !== null))),
   essence,
   isSpent,
   symmetry,

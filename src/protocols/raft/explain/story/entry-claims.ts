@@ -20,6 +20,7 @@ import { conflictsOf } from './repair-claims';
 import { ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
 import { aboutRemoved, afterSuccess } from './situation';
+import { canDiverge } from './two-lists';
 
 /** The first entry of a leader is empty. It is news only if it commits older entries too. */
 export function commitClaim({ past, step, world, actor }: Event, index: number): Claim | null {
@@ -113,7 +114,9 @@ export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   const isJoint = members.outgoing.length > 0;
   const values = { name: nameIn(world, id), count: voters.length, learners: members.learners.length, isJoint };
   return claim(say('claim.members', values), news, {
-    because: isJoint ? say('because.joint') : say('because.changes', { gone: changeBy(world, id).gone }),
+    because: isJoint
+      ? say('because.joint')
+      : say(canDiverge(world) ? 'because.askedChange' : 'because.changes', { gone: changeBy(world, id).gone }),
     ...{ about: about(...voters), chapter: say('chapter.members') },
   });
 }

@@ -48,8 +48,8 @@ const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
   'reads.atOnce': [],
 };
 
-/** Every election has these reasons. Without their rules, they say less. */
-const withWeakForm = ['campaigns', 'leads'];
+/** These steps are the same without their rules. Then their reasons only say less. */
+const withWeakForm = ['campaigns', 'leads', 'session', 'numbered'];
 
 export const isOneLeaderATerm = ({ setup }: World<Raft>): boolean =>
   oneLeaderATerm.every((rule) => !setup.rulesOff.includes(rule));

@@ -31,6 +31,7 @@ import { refusedEntries, repairRules, stepsBack } from './repair-claims';
 import { say } from './say';
 import { aboutRemoved, afterSuccess, whyVain } from './situation';
 import { rivalsIn } from './tallies';
+import { bringsList, toldList, toldListVote } from './two-lists';
 
 /** An event that is worth a claim. */
 export interface News {
@@ -51,7 +52,7 @@ export function latestNews(past: Past<Raft>): News | null {
     found = latest.get(step);
     if (found !== undefined) break;
     passed.push(step);
-    if (!isNotable(step) && !savesFirstEntry(past, step)) continue;
+    if (!isNotable(step) && !savesFirstEntry(past, step) && !bringsList(step)) continue;
     const told = newsOf(past, step, index < steps.length - 1 ? worldAt(past, index) : head.world);
     if (told !== null) found = { claim: told, step: step.index };
   }
@@ -95,6 +96,7 @@ function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim |
     const found = claimOf(event, effect);
     if (found !== null) return found;
   }
+  if (bringsList(step)) return toldList(event);
   const { actor } = event;
   const begins = savesFirstEntry(past, step) && overviewOf(world).leader?.id === actor && hasFirstEntry(world, actor);
   return begins && !cutOffLeader(world, actor) ? toldLeader(world, actor) : null;
@@ -117,6 +119,7 @@ function claimOf(event: Event, effect: Effect<Raft>): Claim | null {
     return (
       toldSecondVote(event, effect.to, effect.message.term) ??
       toldBadVote(event, effect.to, effect.message.term) ??
+      toldListVote(event, effect.to, effect.message.term) ??
       toldVote(event, effect.to, effect.message.term)
     );
   if (effect.type === 'send') return toldMissing(event, effect.to, effect.message);

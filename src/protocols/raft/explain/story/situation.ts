@@ -16,11 +16,12 @@ import { unlessOff } from './event';
 import { ifErased } from './if-erased';
 import { areEnough, canAnyWin, canCommit, disksWith, isUp, overviewOf, reachedBy, reachesMajority } from './overview';
 import { say } from './say';
+import { isListDue } from './two-lists';
 
 /** What keeps the servers from going on. The first of these claims tells the most. */
 export function situationIn(world: World<Raft>): readonly Claim[] {
   const isStarting = world.setup.start === 'all' && world.processes.some(({ incarnation }) => incarnation === 0);
-  if (isStarting) return [];
+  if (isStarting || isListDue(world)) return [];
   const found =
     tooFew(world) ?? unansweredRead(world) ?? cutOff(world) ?? noSide(world) ?? split(world) ?? oldEntry(world);
   return found === null ? [] : [found];
@@ -103,7 +104,7 @@ export function whyVain(world: World<Raft>, id: ProcessId | null): Sentence | nu
   const isVoteDue = (server: Server): boolean =>
     sendersTo(world, server.id, (message) => message.type === 'Vote' && message.granted).length > 0;
   if (world.setup.rulesOff.includes('votes-of-this-term') && world.processes.some(isVoteDue)) return null;
-  if (!canAnyWin(world)) return say('because.vain', { who: 'nobody' });
+  if (!canAnyWin(world) && !isListDue(world)) return say('because.vain', { who: 'nobody' });
   return id === null || reachesMajority(world, id) ? null : say('because.vain', { who: 'it' });
 }
 

@@ -53,6 +53,17 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
       world.processes.some((each) => knownBy(each).log.memberships.some(({ index }) => index > 0)) &&
       !votersIn(world, named(world, name)?.id).some((id) => id === named(world, gone)?.id),
   ),
+  'raft.story.claim.getsList': ({ past, before }, { name }) => {
+    const id = named(before, name)?.id;
+    return `${votersIn(before, id)}` !== `${votersIn(past.head.world, id)}`;
+  },
+  'raft.story.claim.votesIn': inWorld((world, { voter, name, term }) => {
+    const kept = named(world, voter)?.disk.stable;
+    return kept?.term === term && kept?.votedFor === named(world, name)?.id;
+  }),
+  'raft.story.because.listed': inWorld(
+    (world, { name, names }) => `${votersIn(world, named(world, name)?.id).map((id) => `S${id}`)}` === `${names}`,
+  ),
   'raft.story.because.ownList': inWorld((world, { name, count }) => {
     const own = votersIn(world, named(world, name)?.id);
     return own.length === count && world.processes.some(({ id }) => `${votersIn(world, id)}` !== `${own}`);

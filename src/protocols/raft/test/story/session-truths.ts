@@ -38,8 +38,10 @@ export const sessionTruths: Readonly<Record<string, Truth>> = {
   'raft.story.because.expired.answer': inWorld(
     (world, values) => (sessionAt(world, values)?.number ?? 0) > Number(values.number),
   ),
-  'raft.story.because.numbered': ({ past }) => !past.setup.rulesOff.includes('remembers-answers'),
-  'raft.story.because.session': ({ past }) => !past.setup.rulesOff.includes('remembers-answers'),
+  'raft.story.because.numbered': ({ past }, { isWeak }) =>
+    isWeak === true || !past.setup.rulesOff.includes('remembers-answers'),
+  'raft.story.because.session': ({ past }, { isWeak }) =>
+    isWeak === true || !past.setup.rulesOff.includes('remembers-answers'),
   'raft.story.because.again': inWorld((world, values) => {
     const before = attempts(world, values).slice(0, -1);
     return before.length > 0 && before.every(({ outcome }) => outcome?.type !== 'answered');

@@ -25,6 +25,7 @@ export const isLogCopied = (rulesOff: readonly RuleId[]): boolean => missing(cop
 
 /** Reasons that only these rules make true. */
 const bases: Readonly<Record<string, readonly Switch[]>> = {
+  'because.elected': ['epoch-promise'],
   'because.promised': ['epoch-promise', 'accepted-epoch-on-disk'],
   'because.sync.hasAll': ['forget-unsaved-snap', 'forget-unsaved-trunc'],
   'because.sync.dropped': ['commit-before-apply'],
