@@ -59,7 +59,8 @@ export const openCheck = (player: PlayerStore, own: Setup<ProtocolTypes>, rule: 
 
 export function openInquiry(player: PlayerStore, inquiry: Inquiry): void {
   const { scenario, openDialog } = player.getState();
-  const dialog = inquiry.rule === null ? checkDialogs.cluster : checkDialogs.rule;
+  const { goal, rule } = inquiry;
+  const dialog = goal === null ? checkDialogs[rule === null ? 'cluster' : 'rule'] : goalDialog(goal);
   lastInquiry.setState({ inquiry, dialog, scenarios: [scenario] });
   openDialog(dialog);
 }

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { checkDialogs, lastInquiry, openInquiry } from '../../player/checking';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
 import { lockStep, lookAt } from '../../player/pair';
 import { player as current, installPlayer, type PlayerStore } from '../../player/player';
@@ -49,6 +50,17 @@ describe('the Back button', () => {
     expect(state().dialog).toBeNull();
     tab.go(1);
     expect(state().dialog).toBe('picker');
+  });
+
+  it('leaves an answer of the checker for its list, and Forward asks the same again', () => {
+    const inquiry = { protocol: 'raft', own: null, goal: null, rule: 'vote-on-disk' };
+    state().openDialog(checkDialogs.rules);
+    openInquiry(player, inquiry);
+    tab.go(-1);
+    expect(state().dialog).toBe(checkDialogs.rules);
+    lastInquiry.setState(null);
+    tab.go(1);
+    expect([state().dialog, lastInquiry.getState()?.inquiry]).toEqual([checkDialogs.rule, inquiry]);
   });
 
   it('leaves a question for the list of the study mode, and only then the study mode', () => {

@@ -1,8 +1,10 @@
+import { lastInquiry } from '../../player/checking';
 import type { Dialog, PlayerState } from '../../player/contract';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
 import { lockStep, type Pair } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { studyWish } from '../../player/study-wish';
+import { isChecker } from '../../player/way-back';
 import { browserClock } from '../browser-clock';
 
 /** What the Back button of the browser can return to. */
@@ -35,6 +37,13 @@ export function followHistory(player: PlayerStore, window: Window): void {
   studyWish.setState({ isInside });
   let spot: Spot = { at: kept?.at ?? 0, run: shownRun(), dialog: player.getState().dialog, isInside };
   let isTurning = false;
+  // The checker forgets a question when the user leaves its answer, but Back and Forward need it.
+  const inquiries = new Map<number, ReturnType<typeof lastInquiry.getState>>();
+  const remember = (): void => {
+    const last = lastInquiry.getState();
+    if (last?.dialog === spot.dialog) inquiries.set(spot.at, last);
+  };
+  lastInquiry.subscribe(remember);
   history.replaceState(spot, '');
   const follow = (): void => {
     const [run, { dialog }, before] = [shownRun(), player.getState(), spot];
@@ -44,8 +53,11 @@ export function followHistory(player: PlayerStore, window: Window): void {
     const isNew =
       before.dialog === null ||
       (run !== before.run && /^(?:overview-|study)/.test(before.dialog)) ||
-      (isInside && before.dialog === 'study');
+      (isInside && before.dialog === 'study') ||
+      (isChecker(dialog) && isChecker(before.dialog));
     spot = { at: before.at + (isNew ? 1 : 0), run, dialog, isInside };
+    inquiries.delete(spot.at);
+    remember();
     if (isNew) history.pushState(spot, '');
     else history.replaceState(spot, '');
   };
@@ -60,6 +72,7 @@ export function followHistory(player: PlayerStore, window: Window): void {
     const isWanted = ({ run }: { readonly run: Pick<PlayerState, 'scenario'> }): boolean =>
       numberOf(run) === wanted.run;
     isTurning = true;
+    lastInquiry.setState((last) => inquiries.get(wanted.at) ?? last);
     if (wanted.dialog === 'study' && !wanted.isInside && studyWish.getState().isInside)
       studyWish.setState({ wish: { type: 'list' }, isInside: false });
     if (wanted.run !== before.run) endLockStep();

@@ -2,7 +2,7 @@ import { type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { RuleId } from '../../kernel/protocol';
 import { askSentence, rulesText } from '../../player/check-words';
-import { checkDialogs, foundId, goalDialog, type Inquiry, lastInquiry } from '../../player/checking';
+import { checkDialogs, foundId, goalDialog, type Inquiry, lastInquiry, openInquiry } from '../../player/checking';
 import type { OverviewId, PlayerState } from '../../player/contract';
 import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
@@ -106,7 +106,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       ) : (
         <>
           <BoundsText {...{ plan, inquiry, change }} />
-          <Answer {...{ plan, checker }} ask={(next) => change({ goal: next })}>
+          <Answer {...{ plan, checker }} ask={(next) => openInquiry(player, { ...inquiry, goal: next })}>
             <Link id="check.to.rule" act={() => setInquiry({ protocol, goal: null, own, rule: off[0] ?? null })} />
           </Answer>
         </>

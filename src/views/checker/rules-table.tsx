@@ -1,4 +1,5 @@
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
+import { createStore } from 'zustand/vanilla';
 import type { Question } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
 import type { ProtocolEntry } from '../../kernel/entry';
@@ -22,12 +23,17 @@ interface TableProps {
   readonly sought?: RuleRow | undefined;
 }
 
+/** The rule that the user has opened from the table. The next table begins at its row. */
+const opened = createStore<Pick<RuleRow, 'protocol' | 'rule'> | null>()(() => null);
+
 /** What each safety rule is for. The checker turns each one off and searches, so the table has no typed results. */
 export function RulesTable({ checker, sought }: TableProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const [chosen, choose] = useState(() => sought?.protocol ?? chosenProtocol(player.getState()));
   useKeptProtocol(chosen);
+  const [marked] = useState(() => sought ?? opened.getState());
+  useEffect(() => opened.setState(null), []);
   const { entries } = checker.registry;
   const entry = entries.find(({ protocol }) => protocol.id === chosen);
   const subject = useMemo(() => subjectOf(checker, chosen), [checker, chosen]);
@@ -38,7 +44,7 @@ export function RulesTable({ checker, sought }: TableProps): JSX.Element {
       {subject === null ? (
         entry && <NoModel {...{ entry, checker, choose }} rule={null} />
       ) : (
-        <Rows key={chosen} {...{ subject, checker }} marked={sought?.protocol === chosen ? sought.rule : null} />
+        <Rows key={chosen} {...{ subject, checker }} marked={marked?.protocol === chosen ? marked.rule : null} />
       )}
     </>
   );
@@ -78,6 +84,10 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
     const frame = requestAnimationFrame(() => markedRow.current?.scrollIntoView({ block: 'center' }));
     return () => cancelAnimationFrame(frame);
   }, []);
+  const open = (rule: RuleId): void => {
+    opened.setState({ protocol: entry.protocol.id, rule });
+    openInquiry(player, inquiryFor(entry, rule));
+  };
   return (
     <table className="checker-rules">
       <thead>
@@ -101,7 +111,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
             </th>
             <td data-heading={t('check.table.without')}>
               {plan?.question ? (
-                <button type="button" onClick={() => openInquiry(player, inquiryFor(entry, rule))}>
+                <button type="button" onClick={() => open(rule)}>
                   <Result plan={plan} report={reportOn(plan.question, reports)} />
                 </button>
               ) : (
