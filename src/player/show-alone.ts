@@ -18,6 +18,8 @@ interface Shown<P extends ProtocolTypes> {
 interface Origin extends Partial<Pick<PlayerState, 'scenario' | 'dialog'>> {
   /** The run that the dialog was about, if it needs that run again. */
   readonly about?: PlayerState['scenario'];
+  /** The step at which the run has made its point, although it goes on. */
+  readonly point?: number;
   /** Whether the dialog has led to the deciding step. */
   readonly isAtDecision?: true;
 }

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { stepIndex } from '../kernel/ids';
 import { checkDialogs } from './checking';
 import { beginLockStep, endLockStep } from './lock-step';
 import { installPlayer } from './player';
@@ -6,20 +7,22 @@ import { playerOf, stillClock } from './player-fixture';
 import { origin } from './show-alone';
 import { sourceOf } from './source-fixture';
 import { walkOver } from './walk';
-import { openerOf } from './way-back';
+import { openerOf, restoreFinding } from './way-back';
 
 const text = '---\nservers: 3\n---\nrun settled\n';
 afterEach(endLockStep);
 
-it('a talk goes from the end of the other run back to the decision, and to its run', () => {
+it('a talk goes from the point of the other run to the decision, and can come back', () => {
   const player = playerOf(text);
   const about = player.getState().scenario;
   player.getState().open(sourceOf('other', text));
-  origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, about }, true);
+  origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, about, point: 5 }, true);
   player.getState().setWorkbench(false);
-  player.getState().toEnd();
+  player.getState().seekStep(stepIndex(5));
   walkOver(player, () => true).on();
   expect(player.getState()).toMatchObject({ dialog: checkDialogs.decided, scenario: { id: about.id } });
+  restoreFinding(player);
+  expect(player.getState()).toMatchObject({ scenario: { id: 'other' }, step: 5 });
 });
 
 it('a comparison from a link leads back to its rule', () => {

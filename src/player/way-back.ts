@@ -1,5 +1,6 @@
 import { checkDialogs, openCheck } from './checking';
-import type { PlayerState } from './contract';
+import type { Player, PlayerState } from './contract';
+import { isAsScripted } from './lock-step';
 import { lockStep, lookAt } from './pair';
 import type { PlayerStore } from './player';
 import { currentTrace } from './selectors';
@@ -22,7 +23,10 @@ export function openerOf(player: PlayerStore): PlayerState['dialog'] {
 
 /** Whether a run that the checker has opened has been told to its end. */
 export const isFindingTold = (player: PlayerStore): boolean =>
-  isChecker(openerOf(player)) && (lockStep.getState().pair?.isAtLastStop() ?? hasEnded(player.getState()));
+  isChecker(openerOf(player)) && (lockStep.getState().pair?.isAtLastStop() ?? hasMadePoint(player.getState()));
+
+const hasMadePoint = (state: Player): boolean =>
+  hasEnded(state) || (isAsScripted(state) && state.step >= (origin.getState().point ?? Number.POSITIVE_INFINITY));
 
 export function returnToOpener(player: PlayerStore): void {
   const first = firstOf(player);
@@ -34,6 +38,16 @@ export function returnToOpener(player: PlayerStore): void {
   while (!isAbout(first.getState()) && first.getState().undoable.some(({ run }) => isAbout(run)))
     first.getState().undo('anywhere');
   first.getState().openDialog(dialog);
+}
+
+/** Brings back the run that `returnToOpener` has put aside. */
+export function restoreFinding(player: PlayerStore): void {
+  const { scenario, dialog } = origin.getState();
+  const isAside = (state: PlayerState): boolean =>
+    state.dialog === dialog &&
+    state.scenario !== scenario &&
+    state.redoable.some(({ run }) => run.scenario === scenario);
+  while (isAside(player.getState())) player.getState().redo();
 }
 
 /** The way back from this run is “When was it decided?”, which then offers the other outcome. */

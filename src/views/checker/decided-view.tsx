@@ -21,6 +21,7 @@ import { useProtocolName } from '../story/talk/protocol-name';
 import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
 import { assumptionsOf, type Decision, onlySentence, said, useDeciding, useDecision } from './decision';
+import { loneWrite, lostWrite } from './disk-change';
 import { type Checker, longPatience } from './job';
 import { lossNotes } from './missing-rule';
 import { reachOf, type Subject, subjectOf } from './plan';
@@ -144,14 +145,16 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
   const open = (): void => {
     // A split has an alarm that tells its end.
     if (!decision?.step) return play({ entry, run, goal: {} }, t(id), 'alone');
-    const notes = lossNotes(entry, repeat(entry.protocol, run), t).filter(({ step }) => step >= decision.step);
-    play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome })) }, t(id));
+    const notes = [lostWrite, loneWrite]
+      .flatMap((why) => lossNotes(entry, repeat(entry.protocol, run), t, why))
+      .filter(({ step }) => step >= decision.step);
+    play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome, first: decision.outcome })) }, t(id));
     stopWithNote(player, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })), true);
   };
   const act = (): void => {
     const about = player.getState().scenario;
     open();
-    origin.setState({ about });
+    origin.setState({ about, ...(decision && { point: run.steps - 1 }) });
   };
   return <Link {...{ id, act, isMain }} />;
 }
@@ -223,7 +226,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       <h2>{t(onlySentence(decision, trace))}</h2>
       {decision.outcome === 'kept' && <strong>{ownCheckText(entry, 'safe', t)}</strong>}
       {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
-      <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" />
+      <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" isWhole />
       <small>
         {cardsText(entry, rows, t)} {arrowText(entry, rows, t)}
       </small>

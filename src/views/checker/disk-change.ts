@@ -60,6 +60,18 @@ export function lostWrite(
   };
 }
 
+/** Why it matters that a process is cut off: what no other disk has. Null for any other act. */
+export const loneWrite: typeof lostWrite = ({ story }, trace, { act, step }, t) => {
+  const [id, second] = act.type === 'partition' ? act.groups.flat() : [];
+  const world = worldAt(trace, step);
+  const own = world.processes.find((each) => each.id === id);
+  if (own === undefined || second !== undefined) return null;
+  const cellsOf = (process: typeof own) => diskOf(story.place(process, world)).cells;
+  const others = world.processes.filter((each) => each !== own).flatMap(cellsOf);
+  const parts = addedTo({ kept: [], cells: others }, { kept: [], cells: cellsOf(own) }, t);
+  return parts.length === 0 ? null : { id: 'check.act.loneWrite', values: { parts } };
+};
+
 /** What a process has on its disk only in the second of two worlds. */
 export function keptBy(
   { story }: ProtocolEntry,

@@ -68,10 +68,10 @@ function toldIn({ entry, model }: Subject, trace: AnyTrace): Crux | null {
   return { step: scene.step, cause: cause.step, process: cause.process, notes: [] };
 }
 
-/** A note for each crash that loses a write. The story tells what a crash means for the others, and not what it loses. */
-export const lossNotes = (entry: ProtocolEntry, trace: AnyTrace, t: Translate): readonly StepNote[] =>
+/** A note for each act that takes a write away. The story tells what an act means for the others, and not what it loses. */
+export const lossNotes = (entry: ProtocolEntry, trace: AnyTrace, t: Translate, why = lostWrite): readonly StepNote[] =>
   toArray(trace.interventions).flatMap((done) => {
-    const because = lostWrite(entry, trace, done, t);
+    const because = why(entry, trace, done, t);
     const says = because && actSentence(entry, trace, done);
     return says && because ? [{ step: done.step, text: `${t(says)} ${t(because)}` }] : [];
   });

@@ -39,11 +39,15 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const isCheap =
     usePlayer(({ entry }) => !('leader' in entry.dialect.roles)) && trace.setup.processes.length <= mostProcesses;
   // A link has neither the marks of the decision nor the way to the other outcome, and a speaker relies on both.
-  const isLinked = useStore(origin).dialog === undefined && isFound;
+  const { dialog, about } = useStore(origin);
+  const isLinked = dialog === undefined && isFound;
+  // An answer about the other outcome would replace the one to which the user returns.
+  const isOther = about !== undefined && isFound;
   useEffect(() => {
     if (isLinked && decided?.type === 'decided') leadToDecision(player);
   }, [player, isLinked, decided]);
-  const isAsking = (isLinked ? isInFront && isAlone : isShown) && isCheap && canBeDecided(trace) && decided === null;
+  const isAsking =
+    (isLinked ? isInFront && isAlone : isShown) && isCheap && !isOther && canBeDecided(trace) && decided === null;
   // Only the user's own question shows an error.
   useDeciding(start, isAsking ? trace : null, isLinked ? patience : glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);

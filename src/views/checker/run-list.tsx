@@ -15,10 +15,12 @@ interface ListProps {
   readonly names: readonly string[];
   /** The page has said this already, so a reason that only quotes it is no news. */
   readonly known: string;
+  /** Whether each line shows all processes. */
+  readonly isWhole?: boolean;
 }
 
 /** A run that is written out. Next to each line are the processes that have changed, and next to the last line all of them. */
-export function RunList({ rows, names, known }: ListProps): JSX.Element {
+export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element {
   const t = useWords();
   const reasons = rows.map(({ because }) => (because === null ? '' : t(because)));
   const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
@@ -35,7 +37,7 @@ export function RunList({ rows, names, known }: ListProps): JSX.Element {
               <span>{t(says)}</span> {isNews && <small>{reason}</small>}
             </p>
             {places.map((place, i) =>
-              n === rows.length - 1 || cards[n]?.[i] !== cards[n - 1]?.[i] ? (
+              isWhole || n === rows.length - 1 || cards[n]?.[i] !== cards[n - 1]?.[i] ? (
                 <SmallCard key={names[i]} name={names[i]} label={cards[n]?.[i]} place={place} />
               ) : (
                 <i key={names[i]} />

@@ -282,7 +282,7 @@ it('shows the missing rule, the crash and the harm next to the same moments with
 it.each([
   ['raft', 'entries-on-disk', /that server has learnt/],
   ['paxos', 'reports-accepted', /filled value is chosen/],
-  ['two-phase-commit', 'commit-needs-all-yes', /shows all\.\s*$/],
+  ['two-phase-commit', 'commit-needs-all-yes', /disk below\.\s*$/],
 ])('the cards of %s explain only the entries that they show', (protocol, rule, text) => {
   const [plan, finding] = searched(protocol, rule);
   expect(cardsText(plan.entry, linesOf(plan, finding, t), t)).toMatch(text);

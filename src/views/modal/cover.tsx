@@ -4,7 +4,7 @@ import type { OverviewId } from '../../player/contract';
 import type { PlayerStore } from '../../player/player';
 import { presenting, usePresenting } from '../../player/presenting';
 import { usePlayerStore } from '../../player/use-player';
-import { isFindingTold } from '../../player/way-back';
+import { isFindingTold, restoreFinding } from '../../player/way-back';
 import { useMeasures } from '../story/measures';
 import { showModal } from './show-modal';
 
@@ -80,15 +80,18 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, player: PlayerS
   if (event.key === 's') presenting.begin(Date.now());
   const way = { PageDown: 1, PageUp: -1 }[event.key];
   if (way === undefined) return;
-  if (main !== undefined && presenting.get().isOn) {
+  if (main !== undefined) {
+    // Otherwise a list with the focus would jump to another protocol.
     event.preventDefault();
+    const { isOn } = presenting.get();
     const { scrollTop } = cover;
     // The audience has already seen such a page to its end.
-    if (way < 0 || !cover.querySelector('[data-seen]')) cover.scrollTop += pageOf(cover, way);
-    if (cover.scrollTop !== scrollTop) return;
-    if (way > 0) cover.querySelector<HTMLElement>(main)?.click();
+    if (way < 0 || !isOn || !cover.querySelector('[data-seen]')) cover.scrollTop += pageOf(cover, way);
+    if (!isOn || cover.scrollTop !== scrollTop) return;
+    if (way > 0) return cover.querySelector<HTMLElement>(main)?.click();
     // The speaker may have pressed once too often.
-    else if (isFindingTold(player)) cover.close();
+    restoreFinding(player);
+    if (isFindingTold(player)) cover.close();
     return;
   }
   const chosen = cover.querySelector<HTMLInputElement>(':focus:checked') ?? cover.querySelector('input:checked');

@@ -1,10 +1,14 @@
 import { useLayoutEffect } from 'react';
+import { isWhatIf } from '../../kernel/story';
+import { lockStep } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
 import { presenting } from '../../player/presenting';
 import { usePlayerStore } from '../../player/use-player';
 import type { Walk } from '../../player/walk';
+import { isFindingTold } from '../../player/way-back';
 import { nextQuestion } from '../../player/what-next';
 import { isCovered } from '../is-covered';
+import { ask, askedNow } from '../story/talk/asking';
 import { pursue } from '../story/talk/next-question';
 import type { NotesAsk } from './notes-channel';
 import { type PresenterAction, presenterActionOf } from './presenter-keys';
@@ -41,7 +45,7 @@ export function usePresenterKeys(walk: Walk, openNotes: () => void): void {
 export function perform(action: Exclude<PresenterAction, 'notes'> | NotesAsk, walk: Walk, player: PlayerStore): void {
   switch (action) {
     case 'next':
-      return presenting.get().isBlank ? presenting.setBlank(false) : walk.on();
+      return presenting.get().isBlank ? presenting.setBlank(false) : goOn(walk, player);
     case 'previous':
       return walk.back();
     case 'blank':
@@ -66,4 +70,12 @@ export function perform(action: Exclude<PresenterAction, 'notes'> | NotesAsk, wa
     case 'swallow':
       return;
   }
+}
+
+/** A run of the checker can end with “Why must they wait?”. A clicker shows the answer before it leaves the run. */
+function goOn(walk: Walk, player: PlayerStore): void {
+  const isLeaving = isFindingTold(player) && lockStep.getState().pair === null && askedNow() === null;
+  const next = isLeaving ? nextQuestion(player.getState()) : null;
+  if (next === null || isWhatIf(next)) walk.on();
+  else ask(player, next);
 }

@@ -225,9 +225,16 @@ test('a question from the list is asked afresh', async ({ page }) => {
   await page.goto('/');
   const press = (name: string) => page.getByRole('button', { name }).last().press('Enter');
   for (const name of ['Checker', 'When was it decided?']) await press(name);
-  await expect(page.getByRole('dialog')).toContainText('The run: A usual run');
+  await expect(page.getByRole('dialog')).toContainText('The run: An example without faults');
+  await page.getByRole('combobox').press('PageDown');
+  await expect(page.getByRole('combobox')).toHaveValue('zookeeper');
   for (const name of ['Questions', 'be blocked?', 'Show the run']) await press(name);
   await expect(page).toHaveTitle(/be blocked\?/);
+  for (const key of ['End', 's']) await page.keyboard.press(key);
+  await expect(page.locator('.presenter-back')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('story')).toContainText('must not guess');
+  await page.keyboard.press('s');
   await press('Back to the checker');
   await page
     .getByRole('combobox', { name: 'Turn a rule off' })
