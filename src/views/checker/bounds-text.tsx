@@ -13,10 +13,12 @@ import {
   timersSentence,
 } from '../../player/check-words';
 import type { Inquiry } from '../../player/checking';
+import { useMeasures } from '../story/measures';
 import type { Planned } from './plan';
 import { preparedIn } from './row-words';
 import { protocolName, variantText } from './words';
 import { actSentences } from './written-run';
+import './bounds-text.css';
 
 interface BoundsProps {
   readonly plan: Planned;
@@ -36,6 +38,8 @@ export const commonBounds = ({ bounds = {} }: Inquiry): Partial<Bounds> =>
 export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const t = useWords();
   const [isWhole, setWhole] = useState(false);
+  // Buttons for a thumb would push the answer off the screen.
+  const isFolded = useMeasures(false).kind === 'phone' && !isWhole;
   const { bounds, model, isSettled } = plan;
   const bound = (changes: Partial<Bounds>): void => change({ bounds: { ...inquiry.bounds, ...changes } });
   // A number that the user has set to zero must not vanish under the pointer.
@@ -60,7 +64,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
     });
   const [isInTime, isAnyOrder] = [bounds.timers === 'inTime', bounds.detours === null];
   return (
-    <div className="checker-bounds" data-testid="bounds">
+    <div className="checker-bounds" data-testid="bounds" data-folded={isFolded || undefined}>
       <ClusterText {...{ plan, inquiry, change }} />
       {plan.hasOpening && <Opening plan={plan} />}
       <p>
@@ -69,7 +73,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
           name="bounds"
           parts={[...faults, ...counters]}
         />{' '}
-        <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
+        <Link id={isWhole ? 'check.less' : isFolded ? 'check.change' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
       {(isWhole || !isAnyOrder) && (
         <p>
@@ -174,15 +178,16 @@ export const LinkChoice = ({ label, names, choose }: LinkChoiceProps): JSX.Eleme
   </select>
 );
 
-function Opening({ plan: { entry, question } }: Pick<BoundsProps, 'plan'>): JSX.Element {
+function Opening({ plan: { entry, question, isSettled } }: Pick<BoundsProps, 'plan'>): JSX.Element {
   const t = useWords();
   const acts = useMemo(
     () => (question === null ? [] : actSentences({ entry, run: question.start })),
     [entry, question],
   );
+  const parts = [...acts, ...(isSettled ? ['check.act.settles'] : [])];
   return (
     <p className="checker-opening">
-      {t('check.begin.opening', { acts: acts.map((act) => t(act).replace(/[.。]$/, '')).join(' → ') })}
+      {t('check.begin.opening', { acts: parts.map((part) => t(part).replace(/[.。]$/, '')).join(' → ') })}
     </p>
   );
 }
