@@ -29,8 +29,9 @@ export function checkerOverviews(models: readonly Model[], entries: readonly Pro
     ),
     phrases: phrases[name],
   });
+  const catalogueOf = (id: string) => entries.find(({ protocol }) => protocol.id === id)?.portrait.catalogue;
   const rules = ruleRows(models).map(({ id, protocol, rule, reports }): Overview => {
-    const catalogue = entries.find((each) => each.protocol.id === protocol)?.portrait.catalogue;
+    const catalogue = catalogueOf(protocol);
     const text = `${catalogue}.rule.${rule}`;
     const phrases = [...reports, ...reports.map((report) => report.replace(/.*-/, ''))];
     return {
@@ -44,6 +45,9 @@ export function checkerOverviews(models: readonly Model[], entries: readonly Pro
     ...(['questions', 'cluster', 'rules', 'rule', 'decided'] as const).map(named),
     ...[...goals].map((goal) => ({
       ...overview(goalDialog(goal), `check.ask.${goal}`, 'check.about.goal'),
+      nameIds: models
+        .filter(({ goals }) => goals.some(({ id }) => id === goal))
+        .map(({ protocol: { id } }) => `${catalogueOf(id)}.name.${id}`),
       isSecond: true,
     })),
     ...rules,
