@@ -193,6 +193,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
   const variant = script.entry.portrait.variant(script.setup);
   const [rounds = ''] = Object.keys(model.counters ?? {});
   const bounds = [
+    words('cli.processes', { names: script.setup.processes.map(({ name }) => name) }),
     ...(variant ? [words('cli.variant', { variant: say(variant) })] : []),
     rules.trim(),
     ...scopeSentences(scope, say).map(say),
@@ -216,12 +217,15 @@ function asText(told: Told): Omit<Answer, 'status'> {
   const lines = [
     ...[
       say(askSentence(question.goal)),
-      ...verdict,
+      ...verdict.slice(0, 1),
+      // The file can be a counterexample, whose faults the search has left out.
+      ...(faultsOf(model).every((fault) => question.bounds[fault] === 0) ? [words('cli.noFaults')] : []),
       ...doubtSentences(rulesOff).flatMap((doubt) => [
         say(doubt),
         words('cli.tryTrial', { lacksTrial: lacksTrial(told) }),
       ]),
       ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
+      ...verdict.slice(1),
       ...otherRequests(told),
       ...(finding.exceeded.includes(rounds)
         ? [words('cli.moreRounds', { counter: words(`check.counter.${rounds}`) })]

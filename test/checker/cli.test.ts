@@ -37,7 +37,9 @@ describe('ensemble check', () => {
 
   it('suggests the trial of a rule, which finds a bug that needs disks with data', async () => {
     const buggy = '---\nservers: 3\nrules: {sync-on-disk-first: off}\n---\n';
-    expect((await ensemble('check', buggy)).output).toContain('use --trial');
+    expect((await ensemble('check', buggy)).output).toMatch(
+      /bounds\.\nThe search added no faults.*use --trial.*Processes: S1, S2, S3/s,
+    );
     const { status, output } = await ensemble('check', buggy, '--trial');
     expect([status, (await ensemble('run', output)).status]).toEqual([1, 0]);
   });
