@@ -154,6 +154,10 @@ export function actorOf<P extends ProtocolTypes>(step: Step<P>) {
 export const arrivalIn = <P extends ProtocolTypes>(step: Step<P> | undefined) =>
   step?.occurrence.type === 'event' && step.occurrence.event.kind === 'message' ? step.occurrence.event : null;
 
+/** Whether a disk write is done in this step. */
+export const isSave = <P extends ProtocolTypes>(step: Step<P> | undefined): boolean =>
+  step?.occurrence.type === 'event' && step.occurrence.event.kind === 'synced';
+
 /** The moment after a step. Before the first step, `index` is -1. */
 export function momentAt<P extends ProtocolTypes>(trace: Trace<P>, index: number): Moment<P> {
   if (index >= trace.steps.length - 1) return trace.head;

@@ -1,7 +1,6 @@
 import { type Instant, instant, stepIndex } from '../kernel/ids';
-import type { ProtocolTypes } from '../kernel/protocol';
+import { isSave } from '../kernel/run';
 import type { Claim } from '../kernel/story';
-import type { Step } from '../kernel/trace';
 import { at, slice, vectorOf } from '../kernel/vector';
 import { hasCutLink } from '../kernel/world';
 import type { AnyTrace } from '../player/contract';
@@ -141,9 +140,6 @@ function rankIn(trace: AnyTrace, scenes: readonly Scene[]): (scene: Scene) => nu
     return ranks[actAt(trace, scene.step)] ?? 1;
   };
 }
-
-const isSave = (step?: Step<ProtocolTypes>): boolean =>
-  step?.occurrence.type === 'event' && step.occurrence.event.kind === 'synced';
 
 /** The type of the act at a step. Empty for any other step. */
 function actAt({ steps }: AnyTrace, step: number): string {

@@ -1,7 +1,7 @@
 import type { Translate } from '../../i18n/translator';
 import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
-import { worldAt } from '../../kernel/run';
+import { isSave, worldAt } from '../../kernel/run';
 import type { Cell } from '../../kernel/story';
 import { at, toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
@@ -9,6 +9,7 @@ import type { AnyTrace } from '../../player/contract';
 import { tell } from '../../story/telling';
 import { type Decision, knownSentence, said } from './decision';
 import { addedTo, diskOf, type ShownDisk } from './disk-change';
+import { plain } from './words';
 import { actSentence, keyOf, type Line, type Row, withPlaces } from './written-run';
 
 type Told = Pick<Line, 'says' | 'because'>;
@@ -39,11 +40,10 @@ function stepTold(entry: ProtocolEntry, trace: AnyTrace, { step, outcome }: Deci
   if (written !== null) return written;
   // The story is plainer, but it can tell a result instead of the event: “x is chosen.”
   const told = toArray(tell(trace, entry.story).scenes).find((scene) => scene.step === step)?.claim;
-  const saved =
-    occurrence.type === 'event' && occurrence.event.kind === 'synced' ? savedIn(before, after, name, t) : null;
+  const saved = isSave(done) ? savedIn(before, after, name, t) : null;
   if (told?.says.values.name !== name) return alone(saved ?? entry.portrait.narrate(trace, done)[0]);
   if (saved === null || t(told.says).includes(name)) return { says: told.says, because: told.because };
-  return { says: told.says, because: { id: 'story.plain', values: { text: `${t(saved)} ${t(told.because ?? '')}` } } };
+  return { says: told.says, because: plain(`${t(saved)} ${t(told.because ?? '')}`) };
 }
 
 type Disks = ReadonlyMap<string, ShownDisk>;

@@ -3,7 +3,7 @@ import type { Translate } from '../../../i18n/translator';
 import { useWords } from '../../../i18n/use-words';
 import type { Explainer, Portrait, Question, Sentence, Subject } from '../../../kernel/describe';
 import type { ProtocolTypes } from '../../../kernel/protocol';
-import { stepAt } from '../../../kernel/run';
+import { isSave, stepAt } from '../../../kernel/run';
 import { type Claim, isWhatIf, type Tally } from '../../../kernel/story';
 import { at, toArray } from '../../../kernel/vector';
 import { hasCutLink } from '../../../kernel/world';
@@ -139,7 +139,7 @@ export function lastReason(
   for (let index = stepAt(trace, now); index >= 0; index--) {
     const step = at(trace.steps, index);
     // A disk write only carries out what was decided before it.
-    if (step === undefined || (step.occurrence.type === 'event' && step.occurrence.event.kind === 'synced')) continue;
+    if (step === undefined || isSave(step)) continue;
     if (step.effects.some(({ type }) => type === 'because')) return narrate(trace, step);
   }
   return [];

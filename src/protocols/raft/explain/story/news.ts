@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../kernel/ids';
 import type { Effect, Facts } from '../../../../kernel/protocol';
-import { arrivalIn, worldAt } from '../../../../kernel/run';
+import { arrivalIn, isSave, worldAt } from '../../../../kernel/run';
 import type { Claim, Past } from '../../../../kernel/story';
 import type { Step } from '../../../../kernel/trace';
 import { at, toArray } from '../../../../kernel/vector';
@@ -82,10 +82,9 @@ const isVote = (effect: Effect<Raft>): boolean =>
   effect.type === 'send' && effect.message.type === 'Vote' && effect.message.granted;
 
 /** Whether the disk of a new leader has finished the write that its election began. */
-const savesFirstEntry = ({ steps }: Past<Raft>, { occurrence, cause }: Step<Raft>): boolean =>
-  occurrence.type === 'event' &&
-  occurrence.event.kind === 'synced' &&
-  (at(steps, cause ?? -1)?.effects.some((each) => each.type === 'reach' && each.milestone === 'leaderElected') ??
+const savesFirstEntry = ({ steps }: Past<Raft>, step: Step<Raft>): boolean =>
+  isSave(step) &&
+  (at(steps, step.cause ?? -1)?.effects.some((each) => each.type === 'reach' && each.milestone === 'leaderElected') ??
     false);
 
 function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim | null {
