@@ -5,7 +5,7 @@ import { lockStep } from './pair';
 import type { PlayerStore } from './player';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 import { hasEnded } from './transport';
-import { isFindingTold, returnToOpener } from './way-back';
+import { isChecker, isFindingTold, openerOf, returnToOpener } from './way-back';
 
 /** Moves a talk from stop to stop. After an act, the run plays to the next one too. */
 export interface Walk {
@@ -66,7 +66,9 @@ export function walkOver(player: PlayerStore, isStill: () => boolean): Walk {
       }
     },
     back: () => {
-      if (!isAligned()) return arrive(stopBefore(runs()));
+      const earlier = stopBefore(runs());
+      if (!isAligned())
+        return earlier === null && isChecker(openerOf(player)) ? returnToOpener(player) : arrive(earlier);
       const before = runs();
       player.getState().previousScene();
       // The slide before a counterexample is the answer that has opened it.

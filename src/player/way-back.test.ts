@@ -31,3 +31,11 @@ it('a comparison from a link leads back to its rule', () => {
   beginLockStep(playerOf(text), stillClock(), { moments: [] });
   expect(openerOf(player)).toBe(checkDialogs.rule);
 });
+
+it('a talk goes back from the beginning of a run to the answer that has opened it', () => {
+  const player = playerOf(text);
+  origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.cluster }, true);
+  player.getState().toStart();
+  walkOver(player, () => true).back();
+  expect(player.getState().dialog).toBe(checkDialogs.cluster);
+});

@@ -43,23 +43,29 @@ export function returnToOpener(player: PlayerStore): void {
 /** Brings back the run that `returnToOpener` has put aside. */
 export function restoreFinding(player: PlayerStore): void {
   const { scenario, dialog } = origin.getState();
+  const before = player.getState().scenario;
   const isAside = (state: PlayerState): boolean =>
     state.dialog === dialog &&
     state.scenario !== scenario &&
     state.redoable.some(({ run }) => run.scenario === scenario);
   while (isAside(player.getState())) player.getState().redo();
+  // The speaker has left it backwards, at its beginning.
+  if (before !== player.getState().scenario && !isFindingTold(player)) returnToOpener(player);
 }
 
 /** The way back from this run is “When was it decided?”, which then offers the other outcome. */
 export const leadToDecision = (player: PlayerStore): void =>
   origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.decided, isAtDecision: true }, true);
 
-/** Offers the files of this run, and then returns to the overview that has opened it. */
-export function exportAndReturn(player: PlayerStore): void {
+export const offers = ['share', 'export'] as const;
+export type Offer = (typeof offers)[number];
+
+/** Offers the files or the link of this run, and then returns to the overview that has opened it. */
+export function offerAndReturn(player: PlayerStore, offer: Offer): void {
   player.getState().pause();
-  player.getState().openDialog('export');
+  player.getState().openDialog(offer);
   const stop = player.subscribe(({ dialog }) => {
-    if (dialog !== 'export') stop();
+    if (dialog !== offer) stop();
     if (dialog === null) returnToOpener(player);
   });
 }

@@ -13,7 +13,7 @@ export function useWayBack(): { readonly labelId: string; go(): void } | null {
   const dialog = usePlayer((state) => (state.dialog === 'study' ? null : openerOf(player)));
   if (dialog === null) return null;
   // After a reload, the user's own question is forgotten.
-  const check = isKnown ? 'check.back' : 'check.show.rule';
+  const check = isKnown ? 'check.back' : 'check.open';
   return {
     labelId: dialog === 'study' ? 'study.back' : isChecker(dialog) ? check : 'costs.back',
     go: () => returnToOpener(player),

@@ -13,7 +13,7 @@ import {
   verdictSentences,
 } from '../../player/check-words';
 import { usePlayerStore } from '../../player/use-player';
-import { exportAndReturn } from '../../player/way-back';
+import { type Offer, offerAndReturn, offers } from '../../player/way-back';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
@@ -199,9 +199,9 @@ function Found({
   const played = useMemo(() => run && toPlay(plan, what, run, t), [plan, what, run, t]);
   const delays = run?.acts.filter(({ act }) => act.type === 'delay').length ?? 0;
   const count = isBlamed ? off.length : 0;
-  const save = (found: NonNullable<typeof played>): void => {
+  const save = (found: NonNullable<typeof played>, offer: Offer): void => {
     play(...found);
-    exportAndReturn(player);
+    offerAndReturn(player, offer);
   };
   const promise =
     question?.goal === null &&
@@ -245,7 +245,9 @@ function Found({
       )}
       {played !== null && (
         <footer>
-          <Link id="find.export" act={() => save(played)} />
+          {offers.map((offer) => (
+            <Link key={offer} id={`find.${offer}`} act={() => save(played, offer)} />
+          ))}
           {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
           <button type="button" className="checker-primary" data-testid="play-found" onClick={() => play(...played)}>
             {t('check.play', { count })}

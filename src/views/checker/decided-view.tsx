@@ -16,7 +16,7 @@ import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
 import { instantOf } from '../../player/timeline';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
-import { exportAndReturn, leadToDecision } from '../../player/way-back';
+import { leadToDecision, type Offer, offerAndReturn, offers } from '../../player/way-back';
 import { useProtocolName } from '../story/talk/protocol-name';
 import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
@@ -217,9 +217,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     if (isPresenting && other !== null && step <= sharedSteps(player.getState()))
       player.getState().stopAt(instantOf(trace, stepIndex(step - 1)));
   };
-  const save = (): void => {
+  const save = (offer: Offer): void => {
     goThere();
-    exportAndReturn(player);
+    offerAndReturn(player, offer);
   };
   return (
     <>
@@ -243,7 +243,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       </details>
       <footer data-seen={wasThere || undefined}>
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
-        <Link id="find.export" act={save} />
+        {offers.map((offer) => (
+          <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
+        ))}
         <Link id="check.decided.go" act={goThere} isMain={!wasThere} />
       </footer>
     </>
