@@ -73,7 +73,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
           name="bounds"
           parts={[...faults, ...counters]}
         />{' '}
-        <Link id={isWhole ? 'check.less' : isFolded ? 'check.change' : 'check.more'} act={() => setWhole(!isWhole)} />
+        <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
       {(isWhole || !isAnyOrder) && (
         <p>
@@ -116,7 +116,6 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const name = t(variant?.name ?? protocolName(entry));
   const values = {
     name: variant ? t('check.variant', { name, variant: t(variant) }) : name,
-    isLarge: plan.isLarge,
     count: own?.processes.length ?? 0,
   };
   const steppers = Object.entries(sizes).map(([kind, count]) => (

@@ -69,7 +69,7 @@ export const loneWrite: typeof lostWrite = ({ story }, trace, { act, step }, t) 
   const cellsOf = (process: typeof own) => diskOf(story.place(process, world)).cells;
   const others = world.processes.filter((each) => each !== own).flatMap(cellsOf);
   const parts = addedTo({ kept: [], cells: others }, { kept: [], cells: cellsOf(own) }, t);
-  return parts.length === 0 ? null : { id: 'check.act.loneWrite', values: { parts } };
+  return parts.length === 0 ? null : { id: 'check.act.loneWrite', values: { parts, name: nameIn(trace, own.id) } };
 };
 
 /** What a process has on its disk only in the second of two worlds. */

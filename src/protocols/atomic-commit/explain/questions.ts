@@ -110,7 +110,10 @@ function whyMustWait(
   return [
     finding('finding.mayDiffer', { name: nameIn(trace, id) }, null, lastStep(trace, world, id, 'vote-yes')),
     those.length === 0
-      ? finding('finding.nobodyKnows', { name: nameIn(trace, config.coordinator) })
+      ? finding(isTwoPhase(config) ? 'finding.looksAlike' : 'finding.nobodyKnows', {
+          name: nameIn(trace, id),
+          coordinator: nameIn(trace, config.coordinator),
+        })
       : finding('finding.onlyKnown', { ...namesFor(trace, 'those', those), down }),
     ...others.filter(({ holds, sentence }) => !holds && (down === 'no' || sentence.id.endsWith('InDoubt'))),
   ];

@@ -53,7 +53,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
   await expect(page.getByTestId('rule-keeps-promise')).toBeVisible();
   await page.getByRole('button', { name: 'Properties' }).click();
-  await expect(page.getByTestId('bounds')).toContainText('A small cluster: Paxos');
+  await expect(page.getByTestId('bounds')).toContainText('Paxos with');
   await page.keyboard.press('Escape');
   await page.keyboard.press('/');
   await page.getByTestId('find').fill('check every run');
