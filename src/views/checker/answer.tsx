@@ -23,13 +23,13 @@ import { blamesRule, toPlay, usePlay } from './use-play';
 import { useSearch } from './use-search';
 import {
   argumentText,
-  arrowText,
   cardsText,
   dangerText,
   foundName,
   invariantText,
   ownCheckText,
   ruleOffText,
+  signsText,
 } from './words';
 import type { Row } from './written-run';
 
@@ -227,13 +227,13 @@ function Found({
         )}
       </div>
       <small>
-        {arrowText(entry, rows, t)} {delays > (plan.bounds.detours ?? delays) && t('check.order.replayed')}
+        {signsText(entry, rows, t)} {delays > (plan.bounds.detours ?? delays) && t('check.order.replayed')}
       </small>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>
       ) : (
         <RunList
-          rows={withCruxMarked(rows, played?.[0].crux?.step)}
+          rows={withCruxMarked(rows, played?.[0].crux?.step, ruleOffText({ entry, run }, 'crux', t))}
           names={run.setup.processes.map(({ name }) => name)}
           known={rulesText(entry, run.setup.rulesOff, t)}
         />

@@ -40,15 +40,18 @@ it.each([
   ['resign-before-rollover', 'S2 takes 2.0 for the start of an epoch.'],
   ['one-value-a-ballot', 'has sent two values', 'paxos'],
   ['quorums-meet', 'too few acceptors count', 'multi-paxos'],
+  ['epoch-promise', 'A majority has promised epoch 1.'],
+  ['remembers-answers', 'the server applied both entries', 'raft'],
+  ['vote-on-disk', 'S1 counted the votes of S1, S2.', 'raft'],
   ['epoch-promise', 'cannot lead yet. Missing:'],
   ['commits-own-term', 'Earlier, S1 led term 1 and S3 led term 2.', 'raft'],
   ['commits-own-term', 'of S3 runs out. S3 tries again in term 4.', 'raft'],
   ['commits-own-term', 'A term-1 entry is committed. ', 'raft'],
-  ['changes-after-own-commit', 'A client has asked for this removal of S1.', 'raft'],
+  ['changes-after-own-commit', 'A client has asked to remove S1.', 'raft'],
   ['changes-after-own-commit', 'S2 asks for votes in term 2. It cannot win now', 'raft'],
-  ['changes-after-own-commit', 'S3 gets the new member list from S1.', 'raft'],
+  ['changes-after-own-commit', 'S3 gets the member list that S1 has sent.', 'raft'],
   ['changes-after-own-commit', 'S1 votes for S2 in term 2. The voters in the log of S2: S1', 'raft'],
-  ['remembers-answers', 'name this session.,A client asks S1: increment', 'raft'],
+  ['remembers-answers', 'the session id.,A client asks S1: increment', 'raft'],
 ])('the written run of %s has the step “%s”', (rule, text, protocol = 'zookeeper') => {
   const lines = rowsOf(protocol, rule).map(({ says, because }) => `${t(says)} ${because && t(because)}`);
   expect(lines.join()).toContain(text);
@@ -135,5 +138,5 @@ it('prints why a second value could be proposed, and that it is chosen', () => {
 
 it('calls a server a learner until its own log makes it a voter', () => {
   const called = rowsOf('raft', 'changes-after-own-commit').map(({ places }) => t(places[2]?.called ?? ''));
-  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'Voter?', '']);
+  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'New voter', '']);
 });

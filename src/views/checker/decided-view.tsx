@@ -28,7 +28,7 @@ import { reachOf, type Subject, subjectOf } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
 import { usePlay } from './use-play';
-import { arrowText, cardsText, ownCheckText } from './words';
+import { cardsText, ownCheckText, signsText } from './words';
 
 /** The moment after which the outcome of the current run could no longer change. */
 export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Element {
@@ -228,7 +228,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} known="" isWhole />
       <small>
-        {cardsText(entry, rows, t)} {arrowText(entry, rows, t)}
+        {cardsText(entry, rows, t)} {signsText(entry, rows, t)}
       </small>
       <details className="checker-checked" open={!isPresenting}>
         <summary>{t('check.decided.bounds', { count: bounds.length })}</summary>

@@ -29,11 +29,15 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   return rows.map((row, i) => (i === 0 && past !== '' ? { ...row, says: plain(past) } : row));
 }
 
-/** If the story itself tells the step that lacks the rule, that line must stand out. */
-export const withCruxMarked = (rows: readonly Row[], crux?: number): readonly Row[] =>
+/** If the story itself tells the step that lacks the rule, that line must stand out. `why` replaces a reason about something else. */
+export const withCruxMarked = (rows: readonly Row[], crux?: number, why = ''): readonly Row[] =>
   rows.some(({ kind }) => kind === 'missing')
     ? rows
-    : rows.map((row) => (row.step === crux && row.kind === 'news' ? { ...row, kind: 'missing' } : row));
+    : rows.map((row) =>
+        row.step === crux && row.kind === 'news'
+          ? { ...row, kind: 'missing', ...(why !== '' && { because: plain(why) }) }
+          : row,
+      );
 
 const endOfOpening = ({ hasOpening, start }: Planned) =>
   hasOpening && start ? [{ step: start.steps - 1, says: { id: 'check.takesOver', values: {} } }] : [];

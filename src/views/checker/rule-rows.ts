@@ -11,8 +11,9 @@ export interface RuleRow {
   readonly reports: readonly string[];
 }
 
-/** The bug reports that the source of a rule cites, such as ZOOKEEPER-4394. Raft's most famous trap has the name of a figure. */
-export const reportsOf = ({ source }: Rule): readonly string[] => source.match(/\b[A-Z]+-\d{3,}\b|Figure 8/g) ?? [];
+/** The bug reports that the source of a rule cites, such as ZOOKEEPER-4394. Raft's famous traps have names instead. */
+export const reportsOf = ({ source }: Rule): readonly string[] =>
+  source.match(/\b[A-Z]+-\d{3,}\b|Figure 8|membership bug/g) ?? [];
 
 export const ruleRows = (models: readonly Model[]): readonly RuleRow[] =>
   models.flatMap(({ protocol: { id: protocol, rules } }) =>

@@ -32,7 +32,7 @@ export const dangerText = (found: Run, t: Translate): string => ruleOffText(foun
 /** A text about the rule that is off. Empty unless that is exactly one. */
 export function ruleOffText(
   { entry, run }: Run,
-  id: 'otherwise' | 'obeyed' | 'saves' | 'disks' | 'lesson',
+  id: 'otherwise' | 'obeyed' | 'saves' | 'disks' | 'lesson' | 'crux',
   t: Translate,
   values: Facts = {},
 ): string {
@@ -60,11 +60,14 @@ export function cardsText(entry: ProtocolEntry, rows: readonly Row[], t: Transla
   return [t('check.cards'), ...own.map((id) => ownCheckText(entry, id, t))].join(' ');
 }
 
-/** What an arrow on a card means. Nobody can guess that. Empty if no card has one. */
-export const arrowText = (entry: ProtocolEntry, rows: readonly Row[], t: Translate): string =>
-  rows.some(({ places }) => places.some((place) => describeDisk(place, t).join().includes('→')))
-    ? ownCheckText(entry, 'arrow', t)
-    : '';
+/** What nobody can guess about the cards: the number in a block, and an arrow if one of them has it. */
+export function signsText(entry: ProtocolEntry, rows: readonly Row[], t: Translate): string {
+  const hasArrow = rows.some(({ places }) => places.some((place) => describeDisk(place, t).join().includes('→')));
+  return ['blocks', ...(hasArrow ? ['arrow'] : [])]
+    .map((id) => ownCheckText(entry, id, t))
+    .join(' ')
+    .trim();
+}
 
 /** What a protocol or its family adds to a text of the checker, if anything. */
 export const ownCheckText = ({ portrait, protocol }: ProtocolEntry, id: string, t: Translate): string =>

@@ -18,7 +18,7 @@ const safety = {
   'commit-what-was-sent': 'figure 3.1, AppendEntries, step 5: the index of the last new entry is the limit',
   'commits-own-term': 'section 3.6.2 (Figure 8 of the paper): a leader counts copies only for entries of its own term',
   'changes-after-own-commit':
-    'section 4.1, corrected on raft-dev in July 2015: no change of members before an entry of this term is committed',
+    'section 4.1, corrected on raft-dev (membership bug of 2015): no change of members before an entry of this term is committed',
   'one-change-at-a-time': 'section 4.1: one server at a time, and never two changes at once',
   'reads-confirm-leader': 'section 6.4, step 3: a majority answers a heartbeat first',
   'reads-after-own-commit': 'section 6.4, step 1: first an entry of this term is committed',

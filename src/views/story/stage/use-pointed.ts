@@ -20,7 +20,9 @@ export function usePointed(world: AnyWorld, places: readonly Place[]): Pointed |
   const { index, noted: meant = index, term } = claim?.says.values ?? {};
   const isNumbered = useStoryMeasures().isNumbered ?? (index ?? claim?.because?.values.index) !== undefined;
   const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
-  const { tally } = shownTally(needsHelp && meant === undefined ? story.tallies(world) : []);
+  // Next to an alarm, a ring would look like its cause.
+  const isCounted = needsHelp && meant === undefined && claim?.tone !== 'broken';
+  const { tally } = shownTally(isCounted ? story.tallies(world) : []);
   const slot = typeof meant === 'number' ? meant - 1 : (tally?.slot ?? null);
   const era = tally?.era ?? (typeof term === 'number' ? term : null);
   return useMemo(() => (needsHelp ? { slot, era, isNumbered } : null), [needsHelp, slot, era, isNumbered]);

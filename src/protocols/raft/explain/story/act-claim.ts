@@ -95,6 +95,8 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Sentence | 
 function forgetsCommits(world: World<Raft>, id: ProcessId): Sentence | null {
   const server = processOf(world, id);
   if (world.setup.rulesOff.includes('entries-on-disk')) return null;
+  if (world.setup.rulesOff.includes('sessions-in-snapshot') && server?.disk.stable.log.base.index)
+    return say('because.bareSnapshot');
   return server?.earlier && lastIndex(server.disk.stable.log) > 0 ? say('because.start') : null;
 }
 

@@ -64,10 +64,15 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
 function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: Facts): Sentence | null {
   const { setup, steps } = past;
   const rule = setup.rulesOff.join();
-  if (rule === 'one-vote-a-term' && invariant === 'election-safety' && setup.processes.length <= mostToList) {
+  if (
+    ['one-vote-a-term', 'vote-on-disk'].includes(rule) &&
+    invariant === 'election-safety' &&
+    setup.processes.length <= mostToList
+  ) {
     const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
     return say('because.twoMajorities', { ...names, first, second });
   }
+  if (rule === 'remembers-answers' && invariant === 'commands-once') return say('because.executedTwice');
   const refuses = at(steps, step)?.effects.some((each) => each.type === 'because' && each.rule === 'session-expired');
   if (rule === 'sessions-in-snapshot' && facts.differs === 'answer')
     return say('because.lostSessions', { ...names, refuses: refuses ?? false });

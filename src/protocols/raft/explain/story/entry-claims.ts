@@ -116,7 +116,7 @@ export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   return claim(say('claim.members', values), news, {
     because: isJoint
       ? say('because.joint')
-      : say(canDiverge(world) ? 'because.askedChange' : 'because.changes', { gone: changeBy(world, id).gone }),
+      : say(canDiverge(world) ? 'because.askedChange' : 'because.changes', changeBy(world, id)),
     ...{ about: about(...voters), chapter: say('chapter.members') },
   });
 }

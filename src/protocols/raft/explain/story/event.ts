@@ -43,7 +43,7 @@ const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
   'reads.read-index': ['reads-confirm-leader'],
   'reads.lease': ['reads-confirm-leader'],
   session: ['remembers-answers', 'sessions-in-snapshot'],
-  numbered: ['remembers-answers'],
+  numbered: ['remembers-answers', 'sessions-in-snapshot'],
   'reads.log': [],
   'reads.atOnce': [],
 };

@@ -162,7 +162,9 @@ function promised({ world, actor }: Event, epoch: number): Claim | null {
   const { leads } = overviewOf(world);
   const lead = leads.find(({ id }) => id === actor);
   // Without one of its rules, a leader serves at once. Then that is the news.
-  if (lead === undefined || lead.serves || isFirst(lead)) return null;
+  if (lead === undefined || lead.serves) return null;
+  // The first promise matters only if a server can break it.
+  if (isFirst(lead) && !world.setup.rulesOff.includes('epoch-promise')) return null;
   const old = leads.find(({ isStale }) => isStale);
   const values = { epoch };
   return claimOf('promised', values, {
