@@ -12,7 +12,9 @@ import { currentTrace } from '../../player/selectors';
 import { stepAt } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { tell } from '../../story/telling';
+import { loneWrite } from './disk-change';
 import { scenarioOf } from './found-run';
+import { lossNotes } from './missing-rule';
 import { planned } from './plan';
 import { linesOf } from './row-words';
 import { RunList } from './run-list';
@@ -139,4 +141,16 @@ it('prints why a second value could be proposed, and that it is chosen', () => {
 it('calls a server a learner until its own log makes it a voter', () => {
   const called = rowsOf('raft', 'changes-after-own-commit').map(({ places }) => t(places[2]?.called ?? ''));
   expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'New voter', '']);
+});
+
+it('explains a cut only if it hides the one copy of a write', () => {
+  const [{ entry }] = searched('raft', 'vote-on-disk');
+  const notesAfter = (command: string) => {
+    const text = `---\nprotocol: raft\nservers: 3\ndisks: {S1: {log: [1]}}\n---\nrun 1ms\n${command}\n`;
+    return lossNotes(entry, currentTrace(playerOf(text, stillClock(), entry).getState()), t, loneWrite);
+  };
+  expect(['isolate S1', 'isolate S2'].map(notesAfter)).toMatchObject([
+    [{ text: expect.stringContaining('No other disk') }],
+    [],
+  ]);
 });

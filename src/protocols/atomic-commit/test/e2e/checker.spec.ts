@@ -243,3 +243,19 @@ test('a question from the list is asked afresh', async ({ page }) => {
   for (const name of ['Back to the checker', 'Decision', 'Questions', 'be blocked?']) await press(name);
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
 });
+
+test('a phone folds the numbers, and Back returns to the row of a rule', async ({ page }) => {
+  await page.goto('/#scenario=raft-election');
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  for (const name of ['Checker', 'Rules']) await button(name).click();
+  await page.setViewportSize({ width: 390, height: 844 });
+  const row = page.getByTestId('rule-remembers-answers');
+  await row.getByRole('button').click();
+  await expect(page.locator('[data-line="missing"]')).toContainText('executes the command again', { timeout: 60_000 });
+  await expect(button('Copy a link')).toBeVisible();
+  await expect(button('More than: 3 servers')).toBeHidden();
+  await button('More settings').click();
+  await expect(button('More than: 3 servers')).toBeVisible();
+  await page.goBack();
+  await expect(row).toBeInViewport();
+});
