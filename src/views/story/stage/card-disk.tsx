@@ -25,8 +25,12 @@ export function Disk(props: CardProps): JSX.Element {
   // While it is open, the first write keeps its name. Otherwise it would look like the entry before it.
   const keepsName = ({ slot, era, writes, committed }: Cell): boolean =>
     !isNumbered && !committed && writes !== undefined && slot === 1 && place.cells.every((cell) => cell.era === era);
+  // A command that is in the log twice must not seem to be there once.
+  const isCopy = ({ writes }: Cell): boolean => writes !== undefined && writes === place.cells.find(isPointed)?.writes;
   const named = place.cells.map((cell) =>
-    isPointed(cell) || keepsName(cell) ? { ...cell, label: nameOf(cell), isRinged: isPointed(cell) } : cell,
+    isPointed(cell) || isCopy(cell) || keepsName(cell)
+      ? { ...cell, label: nameOf(cell), isRinged: isPointed(cell) }
+      : cell,
   );
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';

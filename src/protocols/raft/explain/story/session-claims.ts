@@ -28,7 +28,7 @@ export function sessionClaim(
   if (command?.type !== 'numbered' || !ruling || ruling.rule === 'command-executed') return null;
   const values = { name: nameIn(world, actor), client: clientName(command.client), number: command.number };
   return ruling.rule === 'answer-repeated'
-    ? claim(say('claim.repeats', { ...values, index, ...entryName(command, 0) }), news, {
+    ? claim(say('claim.repeats', { ...values, ...entryName(command, 0), index, term: null }), news, {
         ...{ ...more, because: say('because.repeats', values) },
       })
     : claim(say('claim.expired', values), news, {
