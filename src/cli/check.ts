@@ -216,15 +216,15 @@ function asText(told: Told): Omit<Answer, 'status'> {
   }
   const lines = [
     ...[
+      // The file can be a counterexample, whose faults the search leaves out.
+      ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       say(askSentence(question.goal)),
       ...verdict.slice(0, 1),
-      // The file can be a counterexample, whose faults the search has left out.
       ...(faultsOf(model).every((fault) => question.bounds[fault] === 0) ? [words('cli.noFaults')] : []),
       ...doubtSentences(rulesOff).flatMap((doubt) => [
         say(doubt),
         words('cli.tryTrial', { lacksTrial: lacksTrial(told) }),
       ]),
-      ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       ...verdict.slice(1),
       ...otherRequests(told),
       ...(finding.exceeded.includes(rounds)

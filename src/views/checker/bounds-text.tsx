@@ -111,7 +111,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const t = useWords();
   const { entry, setup, sizes, isOwn, isOwnLarge } = plan;
   const givens = preparedIn(plan, t);
-  const { own, rule } = inquiry;
+  const { own, rule, goal } = inquiry;
   const variant = setup && entry.portrait.variant(setup);
   const name = t(variant?.name ?? protocolName(entry));
   const values = {
@@ -140,7 +140,12 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
       ) : (
         <Listing id="check.cluster.small" name="sizes" values={values} parts={steppers} />
       )}{' '}
-      {isOwnLarge && !isOwn && !plan.isLarge && rule === null && `${t('check.cluster.tooLarge', values)} `}
+      {isOwnLarge &&
+        !isOwn &&
+        !plan.isLarge &&
+        rule === null &&
+        goal === null &&
+        `${t('check.cluster.tooLarge', values)} `}
       {notes.join(' ')}{' '}
       {variants && (
         <LinkChoice

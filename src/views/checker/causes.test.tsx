@@ -43,7 +43,8 @@ it.each([
   ['one-value-a-ballot', 'has sent two values', 'paxos'],
   ['quorums-meet', 'too few acceptors count', 'multi-paxos'],
   ['epoch-promise', 'A majority has promised epoch 1.'],
-  ['remembers-answers', 'the server applied both entries', 'raft'],
+  ['remembers-answers', 'the server executed both copies', 'raft'],
+  ['changes-after-own-commit', 'S3 won with S1, S3.', 'raft'],
   ['vote-on-disk', 'S1 counted the votes of S1, S2.', 'raft'],
   ['epoch-promise', 'cannot lead yet. Missing:'],
   ['commits-own-term', 'Earlier, S1 led term 1 and S3 led term 2.', 'raft'],
@@ -140,7 +141,7 @@ it('prints why a second value could be proposed, and that it is chosen', () => {
 
 it('calls a server a learner until its own log makes it a voter', () => {
   const called = rowsOf('raft', 'changes-after-own-commit').map(({ places }) => t(places[2]?.called ?? ''));
-  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'New voter', '']);
+  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'Disputed', '']);
 });
 
 it('explains a cut only if it hides the one copy of a write', () => {

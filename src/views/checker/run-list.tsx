@@ -7,6 +7,7 @@ import { entryOf } from '../story/stage/card-disk';
 import { statusOf } from '../story/stage/card-memory';
 import { describeCard } from '../story/stage/describe-card';
 import { eraClass, Mark, markWidth } from '../story/stage/mark';
+import { ownText } from './words';
 import type { Row } from './written-run';
 import './run-list.css';
 
@@ -64,6 +65,9 @@ function SmallCard({ name, label, place }: CardProps): JSX.Element {
   const labelOf = ({ label, called }: Cell): string => (called ? t(`${called.id}.full`, called.values) : label);
   const log = (...where: readonly Cell['where'][]) =>
     place.cells.filter((cell) => where.includes(cell.where)).map((cell) => entryOf({ ...cell, label: labelOf(cell) }));
+  // After “voted S1”, a bare number would look like a count of votes.
+  const id = `${place.cells.find(({ where }) => where === 'disk')?.called?.id}.row`;
+  const heading = ownText(id, t) === '' ? [] : [{ id, values: {} }];
   const status = word === null || place.life === 'off' ? rest : [word, ...rest];
   return (
     <div role="img" aria-label={label} className={`${cardClass(place)} ${eraClass(place.era)}`}>
@@ -72,7 +76,7 @@ function SmallCard({ name, label, place }: CardProps): JSX.Element {
         <Parts parts={[...status, ...log('memory')]} />
       </div>
       <div>
-        <Parts parts={[...(place.kept ?? []), ...log('disk', 'missing')]} />
+        <Parts parts={[...(place.kept ?? []), ...heading, ...log('disk', 'missing')]} />
       </div>
     </div>
   );

@@ -110,7 +110,7 @@ function whyMustWait(
   return [
     finding('finding.mayDiffer', { name: nameIn(trace, id) }, null, lastStep(trace, world, id, 'vote-yes')),
     those.length === 0
-      ? finding(isTwoPhase(config) ? 'finding.looksAlike' : 'finding.nobodyKnows', {
+      ? finding('finding.looksAlike', {
           name: nameIn(trace, id),
           coordinator: nameIn(trace, config.coordinator),
         })

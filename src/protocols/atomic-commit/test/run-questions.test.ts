@@ -72,7 +72,7 @@ describe('the question "why?"', () => {
     expect(t(next.asked.id, next.asked.values)).toBe('Why must they wait?');
     const { explainer } = commit['two-phase-commit'];
     const answer = explainer.answer(trace, trace.head.world, next).map(({ sentence: { id, values } }) => t(id, values));
-    expect(answer).toContain('Nobody has decided. But if C had saved a commit, P1 would see exactly the same.');
+    expect(answer).toContain('No process has decided. But for all P1 knows, C may have saved a commit.');
   });
 
   it('is about the old leader, not about how the new one came to lead', () => {
@@ -112,11 +112,7 @@ describe('the answer to "Why can P2 not decide alone?"', () => {
   const voted = deadCoordinator.slice(0, -1);
   const asking = voted.toSpliced(3, 0, 'config: {cooperation: on}');
   it.each([
-    [
-      'before a decision',
-      deadCoordinator,
-      'Nobody has decided. But if C had saved a commit, P2 would see exactly the same.',
-    ],
+    ['before a decision', deadCoordinator, 'No process has decided. But for all P2 knows, C may have saved a commit.'],
     [
       'after a decision that C told to nobody',
       [...voted, 'run until C sends COMMIT', 'crash C'],

@@ -1,10 +1,15 @@
 import { type Model, modelOf } from '../../../kernel/model';
 import { withRules } from '../../shared/with-rules';
+import { lastIndex } from '../model/log';
 import { raft } from '../model/protocol';
-import type { Raft } from '../model/state';
+import type { Raft, RaftContext, RaftRequest } from '../model/state';
 import { goals, oneWrite, trials, usual } from './plans';
 import { essence, isSpent, symmetry } from './reductions';
 import { stake } from './stake';
+
+/** A client learns its id only when its session is committed. If no entry is open, its session will never come. */
+const awaitsSession = ({ machine, commitIndex, stable }: RaftContext, request: RaftRequest): boolean =>
+  request.type === 'numbered' && request.client > machine.sessions.opened && commitIndex < lastIndex(stable.log);
 
 const model: Model<Raft> = {
   protocol: raft,
@@ -16,9 +21,8 @@ const model: Model<Raft> = {
     heartbeats: { of: ({ context: { role } }) => (role.type === 'leader' ? role.round - 1 : 0), usual: 0 },
   },
   requests: oneWrite,
-  takes: ({ value, context: { config, leader, machine } }, request) =>
-    // A client learns its number only when its session is committed.
-    (value === 'leader' && (request.type !== 'numbered' || request.client <= machine.sessions.opened)) ||
+  takes: ({ value, context, context: { config, leader } }, request) =>
+    (value === 'leader' && !awaitsSession(context, request)) ||
     (request.type === 'get' && (config.reads === 'follower' || (config.reads === 'read-index' && leader !== null))),
   essence,
   isSpent,

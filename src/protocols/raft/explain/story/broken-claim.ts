@@ -72,6 +72,8 @@ function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: 
     const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
     return say('because.twoMajorities', { ...names, first, second });
   }
+  if (rule === 'changes-after-own-commit' && invariant === 'leader-completeness')
+    return say('because.otherList', { ...names, voters: electorsOf(past, facts.process as ProcessId, step) });
   if (rule === 'remembers-answers' && invariant === 'commands-once') return say('because.executedTwice');
   const refuses = at(steps, step)?.effects.some((each) => each.type === 'because' && each.rule === 'session-expired');
   if (rule === 'sessions-in-snapshot' && facts.differs === 'answer')
