@@ -7,7 +7,7 @@ import { playerOf, stillClock } from './player-fixture';
 import { origin } from './show-alone';
 import { sourceOf } from './source-fixture';
 import { walkOver } from './walk';
-import { openerOf, restoreFinding } from './way-back';
+import { offerAndReturn, openerOf, restoreFinding } from './way-back';
 
 const text = '---\nservers: 3\n---\nrun settled\n';
 afterEach(endLockStep);
@@ -37,5 +37,13 @@ it('a talk goes back from the beginning of a run to the answer that has opened i
   origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.cluster }, true);
   player.getState().toStart();
   walkOver(player, () => true).back();
+  expect(player.getState().dialog).toBe(checkDialogs.cluster);
+});
+
+it('the files that a link leads to still lead back to the checker', () => {
+  const player = playerOf(text);
+  origin.setState({ scenario: player.getState().scenario, dialog: checkDialogs.cluster }, true);
+  offerAndReturn(player, 'share');
+  for (const dialog of ['export', null] as const) player.getState().openDialog(dialog);
   expect(player.getState().dialog).toBe(checkDialogs.cluster);
 });

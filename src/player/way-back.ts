@@ -23,10 +23,11 @@ export function openerOf(player: PlayerStore): PlayerState['dialog'] {
 
 /** Whether a run that the checker has opened has been told to its end. */
 export const isFindingTold = (player: PlayerStore): boolean =>
-  isChecker(openerOf(player)) && (lockStep.getState().pair?.isAtLastStop() ?? hasMadePoint(player.getState()));
+  isChecker(openerOf(player)) &&
+  (lockStep.getState().pair?.isAtLastStop() ?? (hasEnded(player.getState()) || hasMadePoint(player.getState())));
 
-const hasMadePoint = (state: Player): boolean =>
-  hasEnded(state) || (isAsScripted(state) && state.step >= (origin.getState().point ?? Number.POSITIVE_INFINITY));
+export const hasMadePoint = (state: Player): boolean =>
+  isAsScripted(state) && state.step >= (origin.getState().point ?? Number.POSITIVE_INFINITY);
 
 export function returnToOpener(player: PlayerStore): void {
   const first = firstOf(player);
@@ -65,7 +66,8 @@ export function offerAndReturn(player: PlayerStore, offer: Offer): void {
   player.getState().pause();
   player.getState().openDialog(offer);
   const stop = player.subscribe(({ dialog }) => {
-    if (dialog !== offer) stop();
+    // The dialog of a link leads to the files.
+    if (offers.every((each) => each !== dialog)) stop();
     if (dialog === null) returnToOpener(player);
   });
 }

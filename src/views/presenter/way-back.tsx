@@ -1,5 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { usePlayer } from '../../player/use-player';
+import { hasMadePoint } from '../../player/way-back';
 import { useIsOver } from '../story/use-story';
 import { useWayBack } from '../use-way-back';
 
@@ -7,7 +9,8 @@ import { useWayBack } from '../use-way-back';
 export function WayBack(): JSX.Element | null {
   const t = useWords();
   const way = useWayBack();
-  return useIsOver() && way !== null ? (
+  const isAtPoint = usePlayer(hasMadePoint);
+  return (useIsOver() || isAtPoint) && way !== null ? (
     <button type="button" className="presenter-back button primary" onClick={way.go}>
       {t(way.labelId)}
     </button>
