@@ -155,3 +155,8 @@ it('explains a cut only if it hides the one copy of a write', () => {
     [],
   ]);
 });
+
+it('does not say that a leader without followers sends them a write', () => {
+  const reasons = rowsOf('zookeeper', 'resign-before-rollover').map(({ because }) => because && t(because));
+  expect(reasons.join()).not.toContain('to its followers');
+});

@@ -39,6 +39,8 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   if (isOld) return say('because.oldLeader', { name: values.leader });
   if (world.processes.length === 1) return null;
   const isAlone = world.processes.every((other) => other.id === id || !isOpen(world, id, other.id));
+  const isFollowed = world.processes.some((other) => other.id !== id && leaderKnownTo(other) === id);
+  if (leader === id && !isAlone && !isFollowed) return null;
   if (leader === id) return say(isAlone ? 'because.held' : 'because.proposes', values);
   return say(isOpen(world, id, leader) ? 'because.forwards' : 'because.holds', values);
 }
