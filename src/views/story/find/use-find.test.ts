@@ -14,3 +14,8 @@ it.each(['S2 为什么还没提交', 'S2 为何没提交', 'S2 why not committed
 it.each(['crash S9', 'crash S2', 'S2 create /why "?"'])('takes "%s" as a command', (text) => {
   expect(isMeantAsCommand(text, false, state)).toBe(true);
 });
+
+it('takes “duplicate” before a topic as a word to search for', () => {
+  const texts = ['duplicate client commands', 'duplicate PING'];
+  expect(texts.map((text) => isMeantAsCommand(text, true, state))).toEqual([false, true]);
+});
