@@ -4,6 +4,7 @@ import type { RuleId } from '../../kernel/protocol';
 import { askSentence, rulesText } from '../../player/check-words';
 import { checkDialogs, foundId, goalDialog, type Inquiry, lastInquiry, openInquiry } from '../../player/checking';
 import type { OverviewId, PlayerState } from '../../player/contract';
+import { presenting } from '../../player/presenting';
 import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Answer } from './answer';
@@ -40,6 +41,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   }, [player, inquiry, dialog]);
   const { protocol, goal, rule, own } = inquiry;
   useKeptProtocol(protocol, inquiry.variant);
+  useKeptScroll(inquiry);
   const subject = useMemo(() => subjectOf(checker, protocol), [checker, protocol]);
   const { entries } = checker.registry;
   const entry = entries.find((each) => each.protocol.id === protocol);
@@ -141,6 +143,24 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
       choose={(position) => choose(rules[position] ?? '')}
     />
   );
+}
+
+const scrolled = new WeakMap<Inquiry, number>();
+
+/** A reader who returns from a run goes on where they were. A talk returns to the headline. */
+function useKeptScroll(inquiry: Inquiry): void {
+  useEffect(() => {
+    const cover = document.querySelector('.cover');
+    const top = presenting.get().isOn ? 0 : scrolled.get(inquiry);
+    // The dialog opens only after this effect.
+    const frame = requestAnimationFrame(() => top && cover?.scrollTo({ top }));
+    const keep = (): void => void scrolled.set(inquiry, cover?.scrollTop ?? 0);
+    cover?.addEventListener('scroll', keep);
+    return () => {
+      cancelAnimationFrame(frame);
+      cover?.removeEventListener('scroll', keep);
+    };
+  }, [inquiry]);
 }
 
 const forget = (inquiry: Inquiry): void => lastInquiry.setState((last) => (last?.inquiry === inquiry ? null : last));

@@ -256,6 +256,11 @@ test('a phone folds the numbers, and Back returns to the row of a rule', async (
   await expect(button('More than: 3 servers')).toBeHidden();
   await button('More settings').click();
   await expect(button('More than: 3 servers')).toBeVisible();
+  const alarm = page.locator('[data-line="alarm"]');
+  await alarm.scrollIntoViewIfNeeded();
+  await button('Play it alone').click();
+  await page.goBack();
+  await expect(alarm).toBeInViewport();
   await page.goBack();
   await expect(row).toBeInViewport();
 });
