@@ -3,7 +3,7 @@ import { last } from '../kernel/vector';
 import { placeAt } from './advance';
 import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
 import { sharedSteps } from './branches';
-import type { Player } from './contract';
+import type { Player, PlayerState } from './contract';
 import { storeOver } from './first-player';
 import { foresee } from './foresee';
 import { jointReading } from './joint-reading';
@@ -102,7 +102,7 @@ function meetAlarm({ isPlaying }: Player, before: Player): void {
 export const momentsIn = ({ runs, crux }: Pair): readonly Moment[] =>
   crux && runs.every((run) => isAsScripted(run.getState())) ? crux.moments : [];
 
-export const isAsScripted = (state: Player): boolean =>
+export const isAsScripted = (state: PlayerState): boolean =>
   (last(currentTrace(state).interventions)?.step ?? -1) <= sharedSteps(state);
 
 /** The same actions, but each first joins two runs that were paused apart. A step forward only lets the first run catch up. */

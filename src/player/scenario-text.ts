@@ -8,12 +8,15 @@ import { frontMatterText } from './front-matter-text';
 import { currentTrace } from './selectors';
 import { beforeFirst, endOf, instantOf } from './timeline';
 
-/** The current run as a scenario: its setup, and each act at its instant. */
-export function scenarioText(state: Pick<PlayerState, 'branches' | 'branch' | 'entry' | 'title'>): string {
+/** The current run as a scenario: its setup, and by default each act at its instant. */
+export function scenarioText(
+  state: Pick<PlayerState, 'branches' | 'branch' | 'entry' | 'title'>,
+  lines = commandLines(currentTrace(state), state.entry),
+): string {
   const trace = currentTrace(state);
   const { dialect, protocol } = state.entry;
   const setup = dialect.writeSetup(trace.setup);
-  return `${frontMatterText({ title: state.title, protocol: protocol.id, ...setup })}${commandLines(trace, state.entry).join('\n')}\n`;
+  return `${frontMatterText({ title: state.title, protocol: protocol.id, ...setup })}${lines.join('\n')}\n`;
 }
 
 /** The acts after a step, with `run` commands in between. */

@@ -2,6 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
+import { stepIndex } from '../../kernel/ids';
 import { worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { keyMoments } from '../../pictures/key-moments';
@@ -12,6 +13,7 @@ import { currentTrace } from '../../player/selectors';
 import { stepAt } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { tell } from '../../story/telling';
+import { exportedText } from '../export/exported-text';
 import { loneWrite } from './disk-change';
 import { scenarioOf } from './found-run';
 import { lossNotes } from './missing-rule';
@@ -159,4 +161,10 @@ it('explains a cut only if it hides the one copy of a write', () => {
 it('does not say that a leader without followers sends them a write', () => {
   const reasons = rowsOf('zookeeper', 'resign-before-rollover').map(({ because }) => because && t(because));
   expect(reasons.join()).not.toContain('to its followers');
+});
+
+it('exports an unchanged counterexample with its own readable commands', () => {
+  const state = opened('raft', 'vote-on-disk');
+  expect(exportedText(state)).toMatch(/run until.*expect invariant election-safety broken/s);
+  expect(exportedText({ ...state, scriptEnd: stepIndex(0) })).not.toContain('expect');
 });

@@ -1,0 +1,12 @@
+import { sharedSteps } from '../../player/branches';
+import { foundId } from '../../player/checking';
+import type { PlayerState } from '../../player/contract';
+import { isAsScripted } from '../../player/lock-step';
+import { scenarioText } from '../../player/scenario-text';
+
+/** The commands of the checker wait for events, and expect what it has found. That says more than instants. */
+export function exportedText(state: PlayerState): string {
+  const { id, parts } = state.scenario;
+  const isUnchanged = sharedSteps(state) === state.scriptEnd && isAsScripted(state);
+  return scenarioText(state, id === foundId && isUnchanged ? parts.lines : undefined);
+}
