@@ -222,7 +222,7 @@ function Found({
         {run !== null && (
           <details className="checker-checked">
             <summary>{t('check.cards.how')}</summary>
-            {t('check.cards.changed')} {cardsText(entry, rows, t)}
+            {t('check.cards.changed')} {cardsText(entry, rows, t)} {ownCheckText(entry, 'staysFilled', t)}
           </details>
         )}
       </div>
