@@ -152,7 +152,7 @@ export function useFind({ workshop, overviews, typed, earlier }: FindPageProps):
 /** If nothing else fits, a wrong command is still a command, and Enter says what is wrong. A question never is one. */
 export function isMeantAsCommand(text: string, isFound: boolean, state: PlayerState): boolean {
   // In “duplicate client commands”, the first word is an adjective.
-  if (isFound && /^duplicate(?: [a-z]+){2,}$/.test(text)) return false;
+  if (isFound && /^duplicate(?! all )(?: [a-z]+){2,}$/.test(text)) return false;
   const trace = currentTrace(state);
   return isDeed(text, state.entry, trace) || (!isFound && !isQuestion(text) && isMistaken(text, state.entry, trace));
 }
