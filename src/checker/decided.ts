@@ -9,6 +9,7 @@ import { recipeOf } from './check';
 import type { Cluster } from './cluster';
 import { isWithin } from './counters';
 import { cuesOf } from './cues';
+import { inTurn } from './in-turn';
 import { noFaults } from './question';
 import { type Limits, type Searching, search } from './search';
 import { shortestRun } from './shrink';
@@ -117,7 +118,7 @@ function otherRun({ space, runs, path }: Path, otherIn: (world: World<Any>) => s
   const outcome = otherIn(space.cluster.world()) ?? '';
   const isReached = ({ head: { world } }: Trace<Any>): boolean => otherIn(world) === outcome && isWithin(world, runs);
   const run = shortestRun({ start, cues, isReached });
-  return { outcome, run: run && recipeOf(run) };
+  return { outcome, run: run && recipeOf(inTurn({ start, isReached }, run) ?? run) };
 }
 
 /** The step that opens the question, and the first after which a process knows the answer. */

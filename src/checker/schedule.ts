@@ -34,7 +34,7 @@ export interface Performance {
 /** Longer than any path. */
 const forever = 3_600_000_000;
 /** A process stays down at least this long, so that the story can tell its crash. */
-const downTime = 5000;
+export const downTime = 5000;
 /** The run gives up after this many steps without one of the path. Otherwise heartbeats would go on forever. */
 const patience = 150;
 

@@ -145,8 +145,9 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
   const open = (): void => {
     // A split has an alarm that tells its end.
     if (!decision?.step) return play({ entry, run, goal: {} }, t(id), 'alone');
+    const trace = repeat(entry.protocol, run);
     const notes = [lostWrite, loneWrite]
-      .flatMap((why) => lossNotes(entry, repeat(entry.protocol, run), t, why))
+      .flatMap((why) => lossNotes(entry, trace, t, why))
       .filter(({ step }) => step >= decision.step);
     play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome, first: decision.outcome })) }, t(id));
     stopWithNote(player, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })), true);

@@ -43,3 +43,11 @@ it('decides a commit when a quorum has all votes on disk', () => {
   const [setup, commands] = ['protocol: paxos-commit\nparticipants: 2', ['P1 transfer 10', 'run settled']];
   expect(outcomesOf<PaxosCommit>(setup, commands, ({ votes }) => !votes.includes(null))).toEqual(['commit', 'abort']);
 });
+
+it('lets the rival of the other outcome ask only when the acceptors are back', () => {
+  const { trace } = perform(
+    scriptOf('---\nprotocol: paxos\nlearners: 0\n---\nrun 1ms\nP1 propose x\nrun settled', entries),
+  );
+  const acts = decisionOf(models, trace).other?.run?.acts.map(({ act }) => act.type);
+  expect(acts?.join(' ')).toMatch(/^request( crash)+( start)+( partition)? request$/);
+});
