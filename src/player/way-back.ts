@@ -22,9 +22,11 @@ export function openerOf(player: PlayerStore): PlayerState['dialog'] {
 }
 
 /** Whether a run that the checker has opened has been told to its end. */
-export const isFindingTold = (player: PlayerStore): boolean =>
-  isChecker(openerOf(player)) &&
-  (lockStep.getState().pair?.isAtLastStop() ?? (hasEnded(player.getState()) || hasMadePoint(player.getState())));
+export function isFindingTold(player: PlayerStore): boolean {
+  const { pair } = lockStep.getState();
+  const isTold = (run: PlayerStore): boolean => hasEnded(run.getState()) || hasMadePoint(run.getState());
+  return isChecker(openerOf(player)) && (pair?.crux ? pair.isAtLastStop() : (pair?.runs ?? [player]).every(isTold));
+}
 
 export const hasMadePoint = (state: Player): boolean =>
   isAsScripted(state) && state.step >= (origin.getState().point ?? Number.POSITIVE_INFINITY);

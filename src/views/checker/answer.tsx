@@ -12,15 +12,14 @@ import {
   uncheckedSentences,
   verdictSentences,
 } from '../../player/check-words';
-import { usePlayerStore } from '../../player/use-player';
-import { type Offer, offerAndReturn, offers } from '../../player/way-back';
 import { Link } from './bounds-text';
 import type { Checker } from './job';
 import type { Planned } from './plan';
 import { flawText, harmText, linesOf, withCruxMarked } from './row-words';
 import { RunList } from './run-list';
-import { blamesRule, toPlay, usePlay } from './use-play';
+import { blamesRule, toPlay } from './use-play';
 import { useSearch } from './use-search';
+import { WaysToPlay } from './ways-to-play';
 import {
   argumentText,
   cardsText,
@@ -189,8 +188,6 @@ function Found({
   readonly rows: readonly Row[];
 }): JSX.Element {
   const t = useWords();
-  const player = usePlayerStore();
-  const play = usePlay(checker);
   const { entry, question } = plan;
   const { run, what } = finding;
   const off = plan.setup?.rulesOff ?? [];
@@ -198,11 +195,6 @@ function Found({
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
   const played = useMemo(() => run && toPlay(plan, what, run, t), [plan, what, run, t]);
   const delays = run?.acts.filter(({ act }) => act.type === 'delay').length ?? 0;
-  const count = isBlamed ? off.length : 0;
-  const save = (found: NonNullable<typeof played>, offer: Offer): void => {
-    play(...found);
-    offerAndReturn(player, offer);
-  };
   const promise =
     question?.goal === null &&
     t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) });
@@ -243,17 +235,7 @@ function Found({
           {promise} {ownCheckText(entry, `after.${what}`, t)}
         </p>
       )}
-      {played !== null && (
-        <footer>
-          {offers.map((offer) => (
-            <Link key={offer} id={`find.${offer}`} act={() => save(played, offer)} />
-          ))}
-          {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
-          <button type="button" className="checker-primary" data-testid="play-found" onClick={() => play(...played)}>
-            {t('check.play', { count })}
-          </button>
-        </footer>
-      )}
+      {played !== null && <WaysToPlay {...{ plan, checker, finding, played }} count={isBlamed ? off.length : 0} />}
     </>
   );
 }

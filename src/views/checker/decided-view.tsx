@@ -242,7 +242,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
           <small>{assumptions.map((each) => t(each)).join(' ')}</small>
         </p>
       </details>
-      <footer data-seen={wasThere || undefined}>
+      <footer data-next={wasThere || undefined}>
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
         {offers.map((offer) => (
           <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />

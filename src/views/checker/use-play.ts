@@ -6,8 +6,9 @@ import { toArray } from '../../kernel/vector';
 import { stopsOf } from '../../player/aligned-stops';
 import { lastBootOf } from '../../player/beginning';
 import { askSentence } from '../../player/check-words';
-import { lastInquiry } from '../../player/checking';
+import { foundId, lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
+import type { Two } from '../../player/differences';
 import { foresee } from '../../player/foresee';
 import { endLockStep } from '../../player/lock-step';
 import { changePair, type Moment } from '../../player/pair';
@@ -23,6 +24,7 @@ import { tell } from '../../story/telling';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
 import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
+import type { Alike } from './look-alike';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
 import { confirmationNotes } from './row-words';
@@ -97,6 +99,19 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     }
     if (!isStartByHand()) player.getState().play();
   };
+}
+
+/** Shows two runs at the moment when nobody can tell them apart. */
+export function showAlike(player: PlayerStore, workshop: Workshop, t: Translate, [ours, theirs]: Two<Alike>): void {
+  playIn(player, workshop, t)(ours.found, ours.title);
+  const made = runOfScenario(
+    { ...scenarioOf(theirs.found, theirs.title), id: `${foundId}-alike` },
+    workshop,
+    player.getState(),
+  );
+  if (!made.ok) return;
+  putBeside(player, made.run, workshop);
+  player.getState().stopAt(instant(Math.max(...[player, made.run].map((run) => run.getState().notes[0]?.at ?? 0))));
 }
 
 /** If the story tells how the second run obeys the rule, the picture needs the messages of that sentence. A note is about one step. */

@@ -85,8 +85,8 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, player: PlayerS
     event.preventDefault();
     const { isOn } = presenting.get();
     const { scrollTop } = cover;
-    // The audience has already seen such a page to its end.
-    if (way < 0 || !isOn || !cover.querySelector('[data-seen]')) cover.scrollTop += pageOf(cover, way);
+    // In a talk, such a button comes before the rest of its page.
+    if (way < 0 || !isOn || !cover.querySelector('[data-next]')) cover.scrollTop += pageOf(cover, way);
     if (!isOn || cover.scrollTop !== scrollTop) return;
     if (way > 0) return cover.querySelector<HTMLElement>(main)?.click();
     // The speaker may have pressed once too often.

@@ -199,6 +199,11 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   await page.getByTestId('rule-vote-on-disk').getByRole('button').click();
   await expect(page.getByTestId('play-found')).toBeVisible({ timeout: 60_000 });
   await page.setViewportSize({ width: 1280, height: 720 });
+  // The list comes after the run.
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('run-2')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('play-found')).toBeVisible();
   await page.keyboard.press('PageDown');
   const tops = await page
     .locator('.run-list li')

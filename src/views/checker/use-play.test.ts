@@ -1,0 +1,46 @@
+import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { createTranslator } from '../../i18n/translator';
+import { assert } from '../../kernel/assert';
+import { checkDialogs } from '../../player/checking';
+import { endLockStep } from '../../player/lock-step';
+import { lockStep } from '../../player/pair';
+import { installPlayer, type PlayerStore } from '../../player/player';
+import { playerOf, stillClock } from '../../player/player-fixture';
+import { currentScene } from '../../player/told-run';
+import { isFindingTold } from '../../player/way-back';
+import { lookAlikes } from './look-alike';
+import { searched } from './search-fixture';
+import { showAlike, toPlay } from './use-play';
+
+const t = createTranslator('en');
+const saidIn = (run: PlayerStore): string => t(currentScene(run.getState())?.claim.says ?? '');
+
+beforeAll(() => void vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) }));
+afterAll(() => void vi.unstubAllGlobals());
+afterEach(endLockStep);
+
+function answered(protocol: string, goal: string, variant?: number) {
+  const [plan, finding] = searched(protocol, null, { goal, variant });
+  assert(finding.type === 'found' && finding.run !== null, 'the search finds a run');
+  const clock = stillClock();
+  const player = playerOf(`---\nprotocol: ${protocol}\n---\n`, clock, plan.entry);
+  installPlayer(player);
+  player.getState().openDialog(checkDialogs.cluster);
+  const workshop = { clock, registry: { entries: [plan.entry], scenarios: [] } };
+  return { plan, player, workshop, played: toPlay(plan, finding.what, finding.run, t) };
+}
+
+it.each([0, 1, 2, 3])(
+  'variant %i of two-phase commit blocks in two runs that look alike and end differently',
+  (variant) => {
+    const { plan, player, workshop, played } = answered('two-phase-commit', 'blocked', variant);
+    const both = lookAlikes(plan, played[0], t);
+    assert(both !== null, 'a later crash looks the same');
+    showAlike(player, workshop, t, both);
+    const said = () => lockStep.getState().pair?.runs.map(saidIn);
+    expect(said()).toEqual(Array(2).fill('The participants cannot tell the two runs apart.'));
+    player.getState().toEnd();
+    expect(said()).toEqual(['Here the outcome is abort.', 'Here the outcome is commit.']);
+    expect(isFindingTold(player)).toBe(true);
+  },
+);

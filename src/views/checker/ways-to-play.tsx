@@ -1,0 +1,59 @@
+import { type JSX, useMemo } from 'react';
+import type { Finding } from '../../checker/check';
+import { useWords } from '../../i18n/use-words';
+import { presenting } from '../../player/presenting';
+import { usePlayerStore } from '../../player/use-player';
+import { type Offer, offerAndReturn, offers } from '../../player/way-back';
+import { Link } from './bounds-text';
+import type { Checker } from './job';
+import { lookAlikes } from './look-alike';
+import type { Planned } from './plan';
+import { showAlike, type toPlay, usePlay } from './use-play';
+
+interface WaysProps {
+  readonly plan: Planned;
+  readonly checker: Checker;
+  readonly finding: Finding;
+  readonly played: ReturnType<typeof toPlay>;
+  /** The rules that are to blame. */
+  readonly count: number;
+}
+
+/** What a talk has shown last of each finding. */
+const shown = new WeakMap<Finding, 'run' | 'alike'>();
+
+/** The buttons below a run that the checker has found. A clicker plays the run first, because the list would give its end away. */
+export function WaysToPlay({ plan, checker, finding, played, count }: WaysProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const play = usePlay(checker);
+  const isBlocked = plan.question?.goal === 'blocked' && count === 0;
+  const alike = useMemo(() => (isBlocked ? lookAlikes(plan, played[0], t) : null), [isBlocked, plan, played, t]);
+  const isAlikeNext = alike !== null && shown.get(finding) === 'run';
+  const show = (both?: typeof alike): void => {
+    if (presenting.get().isOn) shown.set(finding, both ? 'alike' : 'run');
+    if (both) showAlike(player, checker, t, both);
+    else play(...played);
+  };
+  const save = (offer: Offer): void => {
+    play(...played);
+    offerAndReturn(player, offer);
+  };
+  return (
+    <footer data-next={isAlikeNext || !shown.has(finding) || undefined}>
+      {offers.map((offer) => (
+        <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
+      ))}
+      {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
+      {alike && <Link id="check.alike" act={() => show(alike)} isMain={isAlikeNext} />}
+      <button
+        type="button"
+        className={isAlikeNext ? 'checker-link' : 'checker-primary'}
+        data-testid="play-found"
+        onClick={() => show()}
+      >
+        {t('check.play', { count })}
+      </button>
+    </footer>
+  );
+}
