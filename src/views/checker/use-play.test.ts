@@ -10,7 +10,7 @@ import { currentScene } from '../../player/told-run';
 import { isFindingTold } from '../../player/way-back';
 import { lookAlikes } from './look-alike';
 import { searched } from './search-fixture';
-import { showAlike, toPlay } from './use-play';
+import { playIn, showAlike, toPlay } from './use-play';
 
 const t = createTranslator('en');
 const saidIn = (run: PlayerStore): string => t(currentScene(run.getState())?.claim.says ?? '');
@@ -44,3 +44,12 @@ it.each([0, 1, 2, 3])(
     expect(isFindingTold(player)).toBe(true);
   },
 );
+
+it('plays an answer from its beginning, and pauses when it is reached', () => {
+  const { player, workshop, played } = answered('raft', 'two-lead');
+  playIn(player, workshop, t)(...played);
+  expect(saidIn(player)).toContain('none of them leads');
+  player.getState().play();
+  for (let now = 0; player.getState().isPlaying; now += 100) workshop.clock.frame(now);
+  expect(saidIn(player)).toBe('Two servers think that they lead.');
+});

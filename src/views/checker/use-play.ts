@@ -10,10 +10,9 @@ import { foundId, lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import type { Two } from '../../player/differences';
 import { foresee } from '../../player/foresee';
-import { endLockStep } from '../../player/lock-step';
+import { endLockStep, isAsScripted } from '../../player/lock-step';
 import { changePair, type Moment } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
-import { presenting } from '../../player/presenting';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
@@ -49,7 +48,7 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   if (goal === null) return [found, t('check.run.broken', { name })];
   const answered = untilTold(found, goal.id) ?? {
     ...found,
-    answer: `${name} ${ownText(`check.why.${what}`, t)}`.trim(),
+    answer: `${name} ${run.setup.rulesOff.length === 0 ? ownText(`check.why.${what}`, t) : ''}`.trim(),
   };
   return [answered, t(askSentence(goal.id))];
 }
@@ -78,10 +77,9 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     lastInquiry.setState((last) => last && { ...last, scenarios: [...last.scenarios, scenario] });
     // Only now, or the history of the browser would forget the dialog that opened the run.
     openDialog(null);
-    // Playing would rush past the answer. But a speaker tells how the run gets there.
-    if (found.answer !== undefined && !presenting.get().isOn)
-      return player.getState().stopAt(instantOf(currentTrace(player.getState()), stepIndex(found.run.steps - 1)));
     seek(startBefore(found.crux, player.getState()));
+    if (found.answer !== undefined)
+      pauseAt(player, instantOf(currentTrace(player.getState()), stepIndex(found.run.steps - 1)));
     if (count > 0 && found.answer === undefined && company !== 'alone') {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
@@ -99,6 +97,18 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     }
     if (!isStartByHand()) player.getState().play();
   };
+}
+
+let stopWatching = (): void => {};
+
+/** No alarm points at the answer to a question, so playing would rush past it. */
+function pauseAt(player: PlayerStore, answer: Instant): void {
+  const { scenario } = player.getState();
+  stopWatching();
+  stopWatching = player.subscribe((state, before) => {
+    const passes = state.isPlaying && before.playhead < answer && answer <= state.playhead;
+    if (passes && state.scenario === scenario && isAsScripted(state)) state.stopAt(answer);
+  });
 }
 
 /** Shows two runs at the moment when nobody can tell them apart. */
