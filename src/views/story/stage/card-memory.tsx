@@ -112,8 +112,10 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
   const said = word === null ? rest.slice(0, 1) : [word];
   const line = lineOf(marks.length === 0 ? said : marks, null, box.width - 4, size, words);
   const isWriting = place.cells.some(({ where }) => where === 'memory');
+  const isWide = box.width > 100;
+  const corner = isWide ? 24 : 14;
   // Whether a locked participant has PreCommit, or is blocked, decides what it may do.
-  const hasLine = !isWriting && (sign === null || (sign === padlock && line.pieces.length > 0));
+  const hasLine = !isWriting && (sign === null || ((sign === padlock || isWide) && line.pieces.length > 0));
   return (
     <>
       <text className="card-name" x={x} y={top + sizes.name * 1.27} fontSize={sizes.name} textAnchor="middle">
@@ -124,7 +126,9 @@ function StackedMemory({ box, row, sizes, name, place, words, top }: MemoryProps
       {sign !== null && !(hasLine && box.width < 50) && (
         <Sign
           d={sign}
-          {...(isWriting || hasLine ? { x: box.x + box.width - 10, y: top + 11, size: 14 } : { x, y, size: 24 })}
+          {...(isWriting || hasLine
+            ? { x: box.x + box.width - corner + 4, y: top + corner - 3, size: corner }
+            : { x, y, size: 24 })}
         />
       )}
       {hasLine && <Pieces line={line} x={x - line.width / 2} y={y} />}
