@@ -120,6 +120,8 @@ export interface Goal<P extends ProtocolTypes> extends Omit<Plan<P>, 'fields' | 
   isReached(world: World<P>, broken: readonly string[]): boolean;
   /** The texts of the checker say why overlapping quorums rule it out. */
   readonly hasArgument?: true;
+  /** Other bounds, which the page offers if it has found nothing. */
+  readonly harder?: Partial<Bounds>;
   /** It counts only while no message is in flight. */
   readonly isAtRest?: boolean;
   /** `isReached` understands only the requests of this goal. */

@@ -2,10 +2,13 @@ import { type JSX, type PropsWithChildren, type ReactNode, useMemo, useState } f
 import type { Finding, Question } from '../../checker/check';
 import type { Progress } from '../../checker/search';
 import { useWords } from '../../i18n/use-words';
+import type { Bounds } from '../../kernel/model';
 import {
   askSentence,
   checkedSentences,
   doubtSentences,
+  faultPhrase,
+  faultsOf,
   idleSentences,
   meaningSentences,
   rulesText,
@@ -40,13 +43,18 @@ interface AnswerProps {
 /** Most counterexamples are found with fewer. */
 const manyStates = 20_000;
 
+/** A protocol that avoids the first risk may have the second. */
+const otherHalves: Readonly<Record<string, string>> = { blocked: 'two-outcomes', 'two-leaders-one-epoch': 'two-lead' };
+
 interface Asking {
   /** Asks another question about the same cluster. */
   ask(goal: string): void;
+  /** Asks the same question within other bounds. */
+  bound(changes: Partial<Bounds>): void;
 }
 
 /** The answer, or how far the search has come. A search that will hardly end waits for a click. The children follow a doubt. */
-export function Answer({ plan, checker, ask, children }: PropsWithChildren<AnswerProps & Asking>): JSX.Element {
+export function Answer({ plan, checker, ask, bound, children }: PropsWithChildren<AnswerProps & Asking>): JSX.Element {
   const t = useWords();
   const { question, isLarge, setup } = plan;
   const [choice, choose] = useState<{ readonly question: Question | null; readonly isOn: boolean } | null>(null);
@@ -71,7 +79,7 @@ export function Answer({ plan, checker, ask, children }: PropsWithChildren<Answe
       return [
         finding.type,
         t(verdictSentences(finding, plan.isRule)[0]),
-        <Unchecked key="rest" {...{ plan, finding, ask, children }} />,
+        <Unchecked key="rest" {...{ plan, finding, ask, bound, children }} />,
       ];
     const about = (text: ReactNode, button: string): JSX.Element => (
       <>
@@ -108,13 +116,13 @@ function Unchecked({
   plan,
   finding,
   ask,
+  bound,
   children,
 }: PropsWithChildren<Asking & { readonly plan: Planned; readonly finding: Finding }>): JSX.Element {
   const t = useWords();
   const [, ...counts] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
-  // A commit protocol that avoids one of these two risks may have the other.
-  const price = goal === 'blocked' ? 'two-outcomes' : 'blocked';
+  const price = otherHalves[goal ?? ''] ?? 'blocked';
   const why = [...counts.slice(0, 1), ...idleSentences(plan, goal)];
   const checked = [...counts.slice(1), ...checkedSentences(plan, goal, t)];
   return (
@@ -124,6 +132,7 @@ function Unchecked({
         {why.map((sentence) => t(sentence)).join(' ')}
       </p>
       <p className="checker-lesson">{argumentText(plan, t)}</p>
+      <Harder {...{ plan, bound }} />
       <Doubt plan={plan}>{children}</Doubt>
       {plan.model.goals.some(({ id }) => id === price) && (
         <p>
@@ -137,6 +146,23 @@ function Unchecked({
       </details>
       <Gaps plan={plan} exceeded={finding.exceeded} />
     </>
+  );
+}
+
+/** Offers the faults that this search has left out, although a reader would ask for them next. */
+function Harder({ plan: { model, question, bounds }, bound }: Pick<AnswerProps & Asking, 'plan' | 'bound'>): ReactNode {
+  const t = useWords();
+  const { harder = {} } = model.goals.find(({ id }) => id === question?.goal) ?? {};
+  const faults = faultsOf(model).flatMap((fault) => {
+    const count = harder[fault] ?? 0;
+    return count > bounds[fault] ? t(faultPhrase(model, fault, count)) : [];
+  });
+  return (
+    faults.length > 0 && (
+      <p>
+        <Link id={{ id: 'check.to.harder', values: { faults } }} act={() => bound(harder)} />
+      </p>
+    )
   );
 }
 

@@ -32,7 +32,7 @@ const common: readonly string[] = ['crashes', 'restarts', 'losses'];
 
 /** The numbers that the user has set, as far as every protocol has them. */
 export const commonBounds = ({ bounds = {} }: Inquiry): Partial<Bounds> =>
-  Object.fromEntries(Object.entries(bounds).filter(([name]) => common.includes(name)));
+  Object.fromEntries(Object.entries(bounds).filter(([name]) => [...common, 'cuts', 'detours'].includes(name)));
 
 /** The cluster and the bounds as sentences, with numbers that the user can change. */
 export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element {
@@ -197,7 +197,7 @@ function Opening({ plan: { entry, question, isSettled } }: Pick<BoundsProps, 'pl
 }
 
 interface LinkProps {
-  readonly id: string;
+  readonly id: string | Sentence;
   /** The main button of a view is filled. */
   readonly isMain?: boolean;
   act(): void;

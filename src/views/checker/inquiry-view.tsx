@@ -84,9 +84,10 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}
           {isSuited && `${t('check.ownBounds')} `}
           {plan !== null && asked.length > 0 && (
-            <button type="button" className="checker-link" onClick={() => change({ hasAllRules: off.length > 0 })}>
-              {t(off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', { count: asked.length })}
-            </button>
+            <Link
+              id={{ id: off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', values: { count: asked.length } }}
+              act={() => change({ hasAllRules: off.length > 0 })}
+            />
           )}{' '}
           {plan !== null && (
             <RuleChoice
@@ -108,7 +109,11 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       ) : (
         <>
           <BoundsText {...{ plan, inquiry, change }} />
-          <Answer {...{ plan, checker }} ask={(next) => openInquiry(player, { ...inquiry, goal: next })}>
+          <Answer
+            {...{ plan, checker }}
+            ask={(next) => openInquiry(player, { ...inquiry, goal: next })}
+            bound={(changes) => change({ bounds: { ...inquiry.bounds, ...changes } })}
+          >
             <Link id="check.to.rule" act={() => setInquiry({ protocol, goal: null, own, rule: off[0] ?? null })} />
           </Answer>
         </>

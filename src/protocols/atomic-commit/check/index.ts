@@ -98,7 +98,12 @@ const family: Omit<Commit, 'protocol' | 'trials'> = {
       isReached: (world) => blockedIn(world).length > 0 && blockedIn(world).every((each) => isBlocked(world, each)),
       expectations: (world) => blockedIn(world).map(({ id }) => `${nameIn(world, id)} blocked`),
     },
-    { id: 'two-outcomes', bounds: returns, isReached: (world) => new Set(outcomesIn(world)).size > 1 },
+    {
+      id: 'two-outcomes',
+      bounds: returns,
+      harder: { crashes: 0, restarts: 0, cuts: 1 },
+      isReached: (world) => new Set(outcomesIn(world)).size > 1,
+    },
     { id: 'changed-decision', bounds: returns, isReached: (_, broken) => broken.includes('stable-decisions') },
   ],
   small: { participants: 3 },

@@ -10,7 +10,7 @@ import { multiPaxos } from '../model/multi/protocol';
 import { triesToLead } from '../model/multi/server';
 import { slotsFrom, voteIn } from '../model/multi/slots';
 import type { MultiMessage, MultiPaxos, MultiSnapshot } from '../model/multi/state';
-import { ballots, rivalValue } from './one-value';
+import { ballots, rivalValue, withRestart } from './one-value';
 
 const proposing =
   (...values: readonly string[]) =>
@@ -95,7 +95,13 @@ export const multiModel: Model<MultiPaxos> = {
     fixed: ['config'],
   },
   goals: [
-    { id: 'two-values', hasArgument: true, ...rivals, isReached: (_, broken) => broken.includes('one-value-a-slot') },
+    {
+      id: 'two-values',
+      hasArgument: true,
+      harder: withRestart,
+      ...rivals,
+      isReached: (_, broken) => broken.includes('one-value-a-slot'),
+    },
     {
       id: 'two-lead',
       requests: proposing(),

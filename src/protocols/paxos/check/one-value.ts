@@ -26,6 +26,9 @@ export const ballots = (usual: number) => ({
   },
 });
 
+/** With these faults, a search of every order would take a minute. */
+export const withRestart = { crashes: 1, restarts: 1, detours: 2 };
+
 /** What the models of Paxos and Fast Paxos share. */
 export const oneValue = <P extends Paxos>() =>
   ({
@@ -46,7 +49,14 @@ export const oneValue = <P extends Paxos>() =>
       keyed: [],
       fixed: ['config'],
     },
-    goals: [{ id: 'two-values', hasArgument: true, isReached: (_, broken) => broken.includes('one-value-chosen') }],
+    goals: [
+      {
+        id: 'two-values',
+        hasArgument: true,
+        harder: withRestart,
+        isReached: (_, broken) => broken.includes('one-value-chosen'),
+      },
+    ],
     stake,
   }) satisfies Partial<Model<P>>;
 

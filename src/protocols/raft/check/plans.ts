@@ -55,7 +55,12 @@ const electionAfterWrite = {
 export const usual: Plan<Raft> = { isSettled: true, bounds: { ...returns, detours: 1 } };
 
 export const goals: readonly Goal<Raft>[] = [
-  { ...shared.twoInAnEpoch, requests: none, bounds: { ...returns, ...growth(1) } },
+  {
+    ...shared.twoInAnEpoch,
+    requests: none,
+    bounds: { ...returns, ...growth(1) },
+    harder: { crashes: 0, restarts: 0, cuts: 1, detours: 2, ...growth(2) },
+  },
   { ...shared.twoLead, requests: none, bounds: growth(2) },
   { ...shared.staleRead, ...readAfterWrite },
   { ...shared.lostWrite, ...electionAfterWrite },

@@ -95,6 +95,8 @@ test('the checker says what it has not checked, and a long search can be cancell
     await page.getByRole('dialog').getByRole('button', { name }).click();
   await page.setViewportSize({ width: 390, height: 500 });
   for (const name of ['be blocked?', 'two outcomes?']) await answer.getByRole('button', { name }).click();
+  await answer.getByRole('button', { name: 'Try it with 1 process cut off' }).click({ timeout: 60_000 });
+  await expect(answer).toContainText(/these bounds: 0 crashes.*1 process cut off/, { timeout: 60_000 });
   await answer.getByRole('listitem').last().scrollIntoViewIfNeeded();
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Close' })).toBeInViewport();
 });
