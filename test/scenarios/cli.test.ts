@@ -121,7 +121,7 @@ describe('ensemble run', () => {
   it('prints a transcript of a file, of standard input and of a shipped scenario', () => {
     const fromFile = spawned(['run', file('good.txt', good)]);
     expect(fromFile).toMatchObject({ status: 0, errors: '' });
-    expect(fromFile.output).toContain('> expect leader S3  (holds)');
+    expect(fromFile.output).toContain('> expect leader S3  (as expected)');
     expect(ensemble(['run', '-'], good)).toEqual(fromFile);
     expect(ensemble(['run', 'fle-1'])).toMatchObject({ status: 0, errors: '' });
     expect(ensemble(['run', 'fle-1', '--language', 'zh-CN']).output).toContain('# 选举过程：Leader 是怎么选出来的');
