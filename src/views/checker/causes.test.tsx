@@ -45,7 +45,7 @@ it.each([
   ['one-value-a-ballot', 'has sent two values', 'paxos'],
   ['quorums-meet', 'too few acceptors count', 'multi-paxos'],
   ['epoch-promise', 'A majority has promised epoch 1.'],
-  ['remembers-answers', 'the server executed both copies', 'raft'],
+  ['remembers-answers', 'the server executed both copies. Now x = 2.', 'raft'],
   ['changes-after-own-commit', 'S3 won with S1, S3.', 'raft'],
   ['vote-on-disk', 'S1 counted the votes of S1, S2.', 'raft'],
   ['epoch-promise', 'cannot lead yet. Missing:'],

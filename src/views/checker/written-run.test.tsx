@@ -145,7 +145,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['fast-paxos', 'takes-newest-value', 'P2 heard x, x. Only the rule'],
     ['paxos-commit', 'takes-newest-value', /still proposes No for all.*both Yes and No for P1/],
     ['zookeeper', 'log-before-ack', /before it is on disk.*2.1 is committed.*S3 crashes.*S2 crashes/],
-    ['raft', 'commits-own-term', /commits an older entry.*Its log ended with a newer term/],
+    ['raft', 'commits-own-term', /commits an older entry.*a newer term. So even S2/],
     ['raft', 'one-change-at-a-time', /two voters.*one voter.*S1 begins a change before the last one/],
     ['two-phase-commit', 'collecting-before-query', 'C asks for votes before its record is on disk'],
     ['raft', 'newer-log-wins', 'votes for S2, whose log is older'],

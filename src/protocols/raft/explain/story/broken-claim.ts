@@ -27,6 +27,7 @@ import { entryName } from './entry-name';
 import { clockOf, lostDisk, unlessOff } from './event';
 import { overviewOf } from './overview';
 import { ruleOff, say } from './say';
+import { dataAfter } from './session-claims';
 
 /** Some rules protect only one property. If several rules are off, one of these is to blame. */
 const protects: Readonly<Record<string, readonly SafetyRule[]>> = {
@@ -74,11 +75,19 @@ function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: 
   }
   if (rule === 'changes-after-own-commit' && invariant === 'leader-completeness')
     return say('because.otherList', { ...names, voters: electorsOf(past, facts.process as ProcessId, step) });
-  if (rule === 'remembers-answers' && invariant === 'commands-once') return say('because.executedTwice');
+  if (rule === 'remembers-answers' && invariant === 'commands-once') {
+    const command = entryAt(logAt(past, step, facts.process), Number(facts.index))?.command;
+    return say('because.executedTwice', { data: dataAfter(past.head.world, facts.process as ProcessId, command) });
+  }
   const refuses = at(steps, step)?.effects.some((each) => each.type === 'because' && each.rule === 'session-expired');
   if (rule === 'sessions-in-snapshot' && facts.differs === 'answer')
     return say('because.lostSessions', { ...names, refuses: refuses ?? false });
-  return rule === 'commits-own-term' && invariant === 'leader-completeness' ? say('because.newerEnd') : null;
+  if (rule !== 'commits-own-term' || invariant !== 'leader-completeness') return null;
+  const electors = electorsOf(past, facts.process as ProcessId, step);
+  const voter = setup.processes.find(
+    ({ id, name }) => electors.includes(name) && termAt(logAt(past, step, id), Number(facts.index)) === facts.entryTerm,
+  );
+  return voter ? say('because.newerEnd', { ...names, voter: voter.name }) : null;
 }
 
 /** The two majorities of a larger cluster do not fit into a reason. */
@@ -94,6 +103,11 @@ function electorsOf(past: Past<Raft>, leader: ProcessId, step: StepIndex): reado
   return (elections.at(-1) ?? []).map((id) => nameIn(past, id));
 }
 
+function logAt(past: Past<Raft>, step: StepIndex, id: unknown): Log {
+  const server = processOf(worldAt(past, step), id as ProcessId);
+  return server === undefined ? emptyLog(membersOf([])) : stableOf(server).log;
+}
+
 interface Missing extends Position {
   readonly command: Command | null;
   readonly name: Facts;
@@ -104,18 +118,14 @@ const missing = new WeakMap<Broken['facts'], Missing | null>();
 function missingEntry(past: Past<Raft>, { step, facts }: Broken): Missing | null {
   const known = missing.get(facts);
   if (known !== undefined) return known;
-  const logAt = (index: StepIndex, id: unknown): Log => {
-    const server = processOf(worldAt(past, index), id as ProcessId);
-    return server === undefined ? emptyLog(membersOf([])) : stableOf(server).log;
-  };
   const [index, term] = [Number(facts.index), Number(facts.elsewhere ?? facts.entryTerm)];
-  const own = logAt(step, facts.process);
+  const own = logAt(past, step, facts.process);
   let found: Missing | null = null;
   for (const each of toArray(past.milestones)) {
     const until = Number(each.facts.index);
     if (found !== null || each.step > step) break;
     if (each.milestone !== 'committed' || until < index) continue;
-    const log = logAt(each.step, each.process);
+    const log = logAt(past, each.step, each.process);
     if (termAt(log, index) !== term || agreeAt(log, own, index)) continue;
     const missed = (i: number, entry: Entry | undefined): Missing => {
       const { term: of, command = null } = entry ?? { term };

@@ -5,13 +5,20 @@ import type { Claim } from '../../../../kernel/story';
 import { toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about, claim, news } from '../../../shared/story';
-import type { Command, Numbered } from '../../model/commands';
+import { type Command, type Numbered, writeIn } from '../../model/commands';
 import type { Raft, RaftRequest } from '../../model/state';
 import { clientName } from '../../model/state-machine';
 import { contextOf } from '../cluster';
-import { entryName } from './entry-name';
+import { entryName, shortened } from './entry-name';
 import { type Event, unlessOff } from './event';
 import { say } from './say';
+
+/** What a server has under the key that a command writes, such as `x = 2`. The cards show only the log. */
+export function dataAfter(world: World<Raft>, id: ProcessId, command: Command | RaftRequest | undefined): string {
+  const key = writeIn(command)?.key ?? '';
+  const value = mapGet(contextOf(processOf(world, id))?.machine.data ?? null, key);
+  return value === undefined ? 'none' : shortened(`${key} = ${value}`);
+}
 
 /** What a committed entry means for a client with a session. Null if the page tells it like any other write. */
 export function sessionClaim(
@@ -29,7 +36,7 @@ export function sessionClaim(
   const values = { name: nameIn(world, actor), client: clientName(command.client), number: command.number };
   return ruling.rule === 'answer-repeated'
     ? claim(say('claim.repeats', { ...values, ...entryName(command, 0), index, term: null }), news, {
-        ...{ ...more, because: say('because.repeats', values) },
+        ...{ ...more, because: say('because.repeats', { ...values, data: dataAfter(world, actor, command) }) },
       })
     : claim(say('claim.expired', values), news, {
         ...{ ...more, because: say(`because.expired.${lossOf(world, actor, command)}`, values) },
