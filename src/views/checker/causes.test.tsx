@@ -14,6 +14,7 @@ import { stepAt } from '../../player/timeline';
 import { toldRun } from '../../player/told-run';
 import { tell } from '../../story/telling';
 import { exportedText } from '../export/exported-text';
+import { describeDisk } from '../story/stage/describe-card';
 import { loneWrite } from './disk-change';
 import { scenarioOf } from './found-run';
 import { lossNotes } from './missing-rule';
@@ -53,7 +54,10 @@ it.each([
   ['commits-own-term', 'of S3 runs out. S3 tries again in term 4.', 'raft'],
   ['commits-own-term', 'A term-1 entry is committed. ', 'raft'],
   ['changes-after-own-commit', 'A client has asked to remove S1.', 'raft'],
-  ['changes-after-own-commit', 'S2 asks for votes in term 2. It cannot win now', 'raft'],
+  ['changes-after-own-commit', 'S2 asks for votes in term 2. Its voters are S1, S2.', 'raft'],
+  ['changes-after-own-commit', 'S2 refuses the member list', 'raft'],
+  ['changes-after-own-commit', '“list S1 S2 S3” was not on its disk', 'raft'],
+  ['changes-after-own-commit', 'S2 is the only voter', 'raft'],
   ['changes-after-own-commit', 'S3 gets the member list that S1 has sent.', 'raft'],
   ['changes-after-own-commit', 'S1 votes for S2 in term 2. The voters in the log of S2: S1', 'raft'],
   ['remembers-answers', 'the session id.,A client asks S1: increment', 'raft'],
@@ -143,7 +147,7 @@ it('prints why a second value could be proposed, and that it is chosen', () => {
 
 it('calls a server a learner until its own log makes it a voter', () => {
   const called = rowsOf('raft', 'changes-after-own-commit').map(({ places }) => t(places[2]?.called ?? ''));
-  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', 'Disputed', '']);
+  expect(called.filter((each, i) => each !== called[i - 1])).toEqual(['Learner', '']);
 });
 
 it('explains a cut only if it hides the one copy of a write', () => {
@@ -167,4 +171,11 @@ it('exports an unchanged counterexample with its own readable commands', () => {
   const state = opened('raft', 'vote-on-disk');
   expect(exportedText(state)).toMatch(/run until.*expect invariant election-safety broken/s);
   expect(exportedText({ ...state, scriptEnd: stepIndex(0) })).not.toContain('expect');
+});
+
+it('shows on each card the voters that its own disk lists', () => {
+  const lists = rowsOf('raft', 'changes-after-own-commit')
+    .at(-1)
+    ?.places.map((place) => describeDisk(place, t)[1]);
+  expect(lists).toEqual(['list S1 S2', 'list S2', 'list S1 S2 S3']);
 });

@@ -29,7 +29,10 @@ export function addedTo(before: ShownDisk | undefined, after: ShownDisk | undefi
     ...(kept ?? []).flatMap((part) =>
       describeDisk({ kept: [part], cells: [] }, t).map((key) => ({ key, text: longName(part, t) || key })),
     ),
-    ...cells.map(({ slot, label, called }) => ({ text: called ? t(called) : label, key: `${slot} ${label}` })),
+    ...cells.map(({ slot, label, called }) => ({
+      text: called ? longName(called, t) || t(called) : label,
+      key: `${slot} ${label}`,
+    })),
   ];
   const old = partsOf(before).map(({ key }) => key);
   return partsOf(after).flatMap(({ key, text }) => (old.includes(key) ? [] : text));

@@ -142,7 +142,10 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
   return newestMembership(context.stable.log).index > context.commitIndex
     ? toldMembers(world, actor)
     : claim(say('claim.membersCommitted', changeBy(world, actor)), news, {
-        because: unlessOff(world, 'nextChange'),
+        because:
+          votersOf(membersOf(world, actor)).join() === String(actor)
+            ? say('because.aloneListed', { name: nameIn(world, actor) })
+            : unlessOff(world, 'nextChange'),
         about: about(actor),
         next: aboutRemoved(world),
       });

@@ -1,15 +1,26 @@
+import type { Sentence } from '../../../../kernel/describe';
 import { type Cell, lifeOf, type Place } from '../../../../kernel/story';
 import { nameIn, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';
-import { agreeAt, entryAt, isUpToDate, type Log, lastIndex, lastPosition, termAt } from '../../model/log';
+import {
+  agreeAt,
+  entryAt,
+  isUpToDate,
+  type Log,
+  lastIndex,
+  lastPosition,
+  newestMembership,
+  termAt,
+} from '../../model/log';
 import { isVoter, type Members, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, writeText } from './entry-name';
 import { committedIn, learnedBy, type Overview, overviewOf } from './overview';
 import { say } from './say';
+import { showsLists } from './two-lists';
 
 const shownCells = 8;
 
@@ -17,9 +28,12 @@ const cached = placeCache<Raft>();
 
 export function place(server: Server, world: World<Raft>): Place {
   const overview = overviewOf(world);
-  const group = isVoter(overview.members, server.id) ? '' : 'others';
+  // With two lists, none is the cluster's.
+  const own = membersOf(world, server.id);
+  const shared = showsLists(world) ? own : overview.members;
+  const group = showsLists(world) || isVoter(shared, server.id) ? '' : 'others';
   const committed = committedIn(overview, stableOf(server).log);
-  const called = calledIn(membersOf(world, server.id), overview.members, server);
+  const called = calledIn(own, shared, server);
   const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${called}`;
   return cached(server, outside, () => ({
     ...{ ...plainPlace, group, called: called && say(`called.${called}`) },
@@ -47,9 +61,18 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   return {
     ...standing(server, world, overview),
     life: lifeOf(server),
-    kept: [say('kept.term', { term: isWriting ? `${term} → ${next}` : term }), ...voted],
+    kept: [
+      say('kept.term', { term: isWriting ? `${term} → ${next}` : term }),
+      ...(showsLists(world) ? [listOn(server, world)] : voted),
+    ],
     ...cellsOf(server, committed, world),
   };
+}
+
+/** The voters in the newest list on its disk. A narrow card has no room for both these and its vote. */
+function listOn({ disk }: Server, world: World<Raft>): Sentence {
+  const voters = votersOf(newestMembership(disk.stable.log).members).map((id) => nameIn(world, id));
+  return say('kept.list', { voters: voters.join(' ') });
 }
 
 function standing(server: Server, world: World<Raft>, overview: Overview): Partial<Place> {

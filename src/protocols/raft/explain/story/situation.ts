@@ -16,7 +16,7 @@ import { unlessOff } from './event';
 import { ifErased } from './if-erased';
 import { areEnough, canAnyWin, canCommit, disksWith, isUp, overviewOf, reachedBy, reachesMajority } from './overview';
 import { say } from './say';
-import { isListDue } from './two-lists';
+import { isListDue, showsLists, whomMissed } from './two-lists';
 
 /** What keeps the servers from going on. The first of these claims tells the most. */
 export function situationIn(world: World<Raft>): readonly Claim[] {
@@ -105,7 +105,8 @@ export function whyVain(world: World<Raft>, id: ProcessId | null): Sentence | nu
     sendersTo(world, server.id, (message) => message.type === 'Vote' && message.granted).length > 0;
   if (world.setup.rulesOff.includes('votes-of-this-term') && world.processes.some(isVoteDue)) return null;
   if (!canAnyWin(world) && !isListDue(world)) return say('because.vain', { who: 'nobody' });
-  return id === null || reachesMajority(world, id) ? null : say('because.vain', { who: 'it' });
+  if (id === null || reachesMajority(world, id)) return null;
+  return showsLists(world) ? whomMissed(world, id) : say('because.vain', { who: 'it' });
 }
 
 function noSide(world: World<Raft>): Claim | null {

@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import { arrivalIn, worldAt } from '../../../../kernel/run';
 import type { Claim } from '../../../../kernel/story';
@@ -10,11 +11,14 @@ import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, stateOf } from '../cluster';
 import type { Event } from './event';
-import { isUp } from './overview';
+import { isUp, reachedBy } from './overview';
 import { say } from './say';
 
 /** Without this rule, two lists of voters can each have a majority. Then the reader must know which server has which list. */
 export const canDiverge = ({ setup }: World<Raft>): boolean => setup.rulesOff.includes('changes-after-own-commit');
+
+/** Whether each card shows its own list. A card has room for three names. */
+export const showsLists = (world: World<Raft>): boolean => canDiverge(world) && world.processes.length <= 3;
 
 const hasList = (message?: RaftMessage): boolean =>
   message?.type === 'AppendEntries' && message.entries.some(({ command }) => command.type === 'members');
@@ -28,16 +32,25 @@ export const isListDue = (world: World<Raft>): boolean =>
 const voterNames = (world: World<Raft>, id: ProcessId): readonly string[] =>
   votersOf(membersOf(world, id)).map((each) => nameIn(world, each));
 
-/** A follower has taken other voters from a message. */
+/** A server has taken other voters from a message, or has refused them. */
 export function toldList({ past, step, world, actor }: Event): Claim | null {
-  const from = arrivalIn(step)?.from;
-  if (!canDiverge(world) || from === undefined) return null;
-  const names = voterNames(world, actor);
+  const arrival = arrivalIn(step);
+  if (!canDiverge(world) || !arrival) return null;
+  const [name, from, names] = [nameIn(world, actor), nameIn(world, arrival.from), voterNames(world, actor)];
+  const [old, term = 0] = [arrival.message.term, contextOf(processOf(world, actor))?.stable.term];
+  const more = { about: about(actor), isKey: true } as const;
+  if (old < term)
+    return claim(say('claim.refusesList', { name, from }), news, {
+      ...more,
+      because: say('because.refusesList', { name, old, term }),
+    });
   if (names.join() === voterNames(worldAt(past, step.index - 1), actor).join()) return null;
-  const name = nameIn(world, actor);
-  return claim(say('claim.getsList', { name, from: nameIn(world, from) }), news, {
-    ...{ because: say('because.listed', { name, names }), about: about(actor), isKey: true },
-  });
+  const lacking = world.processes.filter(({ id }) => voterNames(world, id).join() !== names.join());
+  const because =
+    showsLists(world) && lacking.length > 0
+      ? say('because.lackList', { name, names: lacking.map(({ id }) => nameIn(world, id)) })
+      : say('because.listed', { name, names });
+  return claim(say('claim.getsList', { name, from }), news, { ...more, because });
 }
 
 /** A vote while the servers disagree about the voters. */
@@ -49,4 +62,11 @@ export function toldListVote({ world, actor }: Event, candidate: ProcessId, term
   return claim(say('claim.votesIn', { voter: nameIn(world, actor), name, term }), news, {
     ...{ because: say('because.listed', { name, names }), about: about(actor, candidate), isKey: true },
   });
+}
+
+/** Whom a candidate misses. A server that it reaches may have no vote in its list. */
+export function whomMissed(world: World<Raft>, id: ProcessId): Sentence {
+  const reached = reachedBy(world, id).map((each) => nameIn(world, each));
+  const names = voterNames(world, id);
+  return say('because.misses', { names, missed: names.filter((each) => !reached.includes(each)) });
 }

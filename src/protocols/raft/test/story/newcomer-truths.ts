@@ -3,7 +3,7 @@ import type { Facts } from '../../../../kernel/protocol';
 import { last, toArray } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
 import { termAt } from '../../model/log';
-import { contextOf, isChanging, knownBy, membersNow, named, type RaftWorld, votersIn } from './observed';
+import { contextOf, isChanging, knownBy, membersNow, named, type RaftWorld, reachesEnough, votersIn } from './observed';
 import { inWorld, relyOn, type Truth } from './truths';
 
 /** Whether a leader still copies its log to these servers. */
@@ -64,6 +64,20 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
   'raft.story.because.listed': inWorld(
     (world, { name, names }) => `${votersIn(world, named(world, name)?.id).map((id) => `S${id}`)}` === `${names}`,
   ),
+  'raft.story.claim.refusesList': ({ past, before }, { name, term, old }) => {
+    const id = named(before, name)?.id;
+    return `${votersIn(before, id)}` === `${votersIn(past.head.world, id)}` && Number(old) < Number(term);
+  },
+  'raft.story.because.lackList': inWorld((world, { name, names }) =>
+    `${names}`
+      .split(',')
+      .every((each) => `${votersIn(world, named(world, each)?.id)}` !== `${votersIn(world, named(world, name)?.id)}`),
+  ),
+  'raft.story.because.aloneListed': inWorld((world, { name }) => {
+    const id = named(world, name)?.id;
+    return `${votersIn(world, id)}` === `${id}`;
+  }),
+  'raft.story.because.misses': inWorld((world, { name }) => !reachesEnough(world, name)),
   'raft.story.because.ownList': inWorld((world, { name, count }) => {
     const own = votersIn(world, named(world, name)?.id);
     return own.length === count && world.processes.some(({ id }) => `${votersIn(world, id)}` !== `${own}`);
