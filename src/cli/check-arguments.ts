@@ -13,6 +13,8 @@ export interface CheckRequest {
   readonly isSettled: boolean;
   /** Whether it searches where the table of rules does, for the first rule that is off. */
   readonly isTrial: boolean;
+  /** Whether the user has named neither a bound nor a goal. */
+  readonly isPlain: boolean;
   readonly seconds: number;
   readonly format: 'text' | 'json';
   readonly language: LanguageTag;
@@ -56,6 +58,7 @@ export function readCheck(
     faults: Object.fromEntries(faults.flatMap((name) => (name in numbers ? [[name, numbers[name]]] : []))),
     more: { timers: values['any-time'] === true ? 'anyTime' : 'inTime', ...(detours === undefined ? {} : { detours }) },
     isTrial: values.trial === true,
+    isPlain: bound === undefined && goal === null,
     isSettled: values.settled === true,
   };
 }

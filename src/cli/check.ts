@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { check as explore, type Finding, type Question } from '../checker/check';
 import { mostOfEach } from '../checker/moves';
 import { questionFor, smallSetup, trialFor, trialsOf, widened } from '../checker/question';
@@ -38,7 +39,7 @@ const shareOfWalks = 0.1;
 export const allModels = async (): Promise<readonly Model[]> =>
   (await Promise.all(packages.map(({ explain }) => explain()))).flatMap(({ models = [] }) => models);
 
-/** Explores every run of the cluster of a scenario. Of its commands, only the requests count. */
+/** Explores every run of the cluster of a scenario. It does not follow the order of its commands. */
 export async function check(request: CheckRequest): Promise<Answer> {
   const { file, language, goal } = request;
   const words = createTranslator(language);
@@ -54,9 +55,10 @@ export async function check(request: CheckRequest): Promise<Answer> {
     return refuse(language, 'cli.badGoal', { found: goal, goals: goals.join(', ') });
   const idle = idleOption(request, model);
   if (idle !== null) return refuse(language, 'cli.idleOption', { found: idle, protocol: model.protocol.id });
+  const isAgain = request.isPlain && !request.isTrial && isCounterexample(read.script);
   const search = request.isTrial
     ? trialOf(model, read.script, request)
-    : { script: read.script, plan: planOf(request, model, read.script) };
+    : { script: read.script, plan: (isAgain ? planAgain : planOf)(request, model, read.script) };
   if (search === null) return refuse(language, 'cli.noTrial', { file });
   const { script, plan } = search;
   const question = questionFor(entry, model, script.setup, plan);
@@ -71,7 +73,7 @@ export async function check(request: CheckRequest): Promise<Answer> {
     isSettled: plan.isSettled === true,
     hasOpening: plan.opening !== undefined,
   };
-  const told = { script, model, question, finding, words, scope };
+  const told = { script, model, question, finding, words, scope, isAgain };
   const status = ({ never: 0, found: 1, stopped: 3 } as const)[finding.type];
   return { status, ...(request.format === 'json' ? asJson(told, seconds) : asText(told)) };
 }
@@ -89,6 +91,26 @@ function trialOf(model: Model, script: Script<ProtocolTypes>, request: CheckRequ
   if (!plan && trialFor(model, rulesOff, null)) return { script, plan: planOf(request, model, script) };
   const setup = plan && smallSetup(script.entry, model, plan, rulesOff);
   return plan && setup?.ok ? { script: { ...script, setup: setup.value }, plan } : null;
+}
+
+const isCounterexample = ({ commands }: Script<ProtocolTypes>): boolean =>
+  commands.some((each) => each.verb === 'expect' && each.expected.type === 'invariant' && !each.expected.holds);
+
+const verbsOfFault = {
+  ...{ crashes: ['crash', 'die', 'restart'], restarts: ['start', 'restart'], losses: ['drop'] },
+  ...{ copies: ['duplicate'], cuts: ['partition', 'isolate', 'cut'] },
+};
+
+/** Without faults, a counterexample would seem to be harmless. So it gets the trial that has found it, or else as many faults as it has. */
+function planAgain(request: CheckRequest, model: Model, script: Script<ProtocolTypes>): Plan<ProtocolTypes> {
+  const trial = trialOf(model, script, request);
+  const clusterOf = ({ setup: { processes, config, rulesOff } }: typeof script) => [processes, config, rulesOff];
+  if (trial && isDeepStrictEqual(clusterOf(trial.script), clusterOf(script))) return trial.plan;
+  const faults = faultsOf(model).map((fault) => {
+    const commands = script.commands.filter(({ verb }) => verbsOfFault[fault].includes(verb));
+    return [fault, Math.min(mostOfEach, commands.flatMap((each): unknown => ('who' in each ? each.who : each)).length)];
+  });
+  return planOf({ ...request, faults: Object.fromEntries(faults) }, model, script);
 }
 
 /** A goal brings its own bounds, unless the user names faults. Its requests need a cluster that has settled. */
@@ -157,6 +179,8 @@ interface Told {
   readonly finding: Finding;
   readonly words: Translate;
   readonly scope: Scope;
+  /** Whether the file has chosen the bounds, because it is a counterexample. */
+  readonly isAgain: boolean;
 }
 
 function scenarioOf({ script: { entry }, model, question, finding, words }: Told): string | null {
@@ -193,6 +217,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
   const variant = script.entry.portrait.variant(script.setup);
   const [rounds = ''] = Object.keys(model.counters ?? {});
   const bounds = [
+    ...(told.isAgain ? [words('cli.again')] : []),
     words('cli.processes', { names: script.setup.processes.map(({ name }) => name) }),
     ...(variant ? [words('cli.variant', { variant: say(variant) })] : []),
     rules.trim(),
@@ -216,8 +241,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
   }
   const lines = [
     ...[
-      // The file can be a counterexample, whose faults the search leaves out.
-      ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
+      ...(!told.isAgain && script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       say(askSentence(question.goal)),
       ...verdict.slice(0, 1),
       ...(faultsOf(model).every((fault) => question.bounds[fault] === 0) ? [words('cli.noFaults')] : []),

@@ -35,6 +35,15 @@ describe('ensemble check', () => {
     expect(await ensemble('run', output)).toMatchObject({ status: 0, errors: '' });
   });
 
+  it.each([
+    ['---\nservers: 3\nrules: {sync-on-disk-first: off}\n---\n', ['--trial']],
+    ['---\nprotocol: three-phase-commit\n---\n', ['--crashes', '1']],
+  ])('finds its own counterexample again without options', async (cluster, options) => {
+    const { output } = await ensemble('check', cluster, ...options);
+    expect(await ensemble('check', output)).toMatchObject({ status: 1, errors: expect.stringContaining('to fit it') });
+    expect((await ensemble('check', output, '--crashes', '0')).status).toBe(0);
+  });
+
   it('suggests the trial of a rule, which finds a bug that needs disks with data', async () => {
     const buggy = '---\nservers: 3\nrules: {sync-on-disk-first: off}\n---\n';
     expect((await ensemble('check', buggy)).output).toMatch(
