@@ -59,8 +59,9 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
   );
   return [
     head(`“${rulesText(entry, rulesOff, t)}”`),
-    `<p>${t('export.handout.rule')} ${key.join(' ')}</p>\n`,
+    `<p>${t('export.handout.rule')}</p>\n`,
     `<table>\n<thead>${sideBySide(titles)}</thead>\n${body}</table>\n`,
+    `<p>${key.join(' ')}</p>\n`,
     termsOf(claims.flat(), worlds, body),
     foot,
   ];

@@ -4,7 +4,7 @@ import { askSentence } from '../../player/check-words';
 import { checkDialogs, foundId, goalDialog, lastInquiry } from '../../player/checking';
 import type { OverviewId } from '../../player/contract';
 import { isAsScripted } from '../../player/lock-step';
-import { presenting } from '../../player/presenting';
+import { presenting, usePresenting } from '../../player/presenting';
 import { currentTrace } from '../../player/selectors';
 import { usePlayerStore } from '../../player/use-player';
 import { Cover } from '../modal/cover';
@@ -29,6 +29,7 @@ const tabOf = (id: OverviewId): (typeof tabs)[number] =>
 export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
+  const isPresenting = usePresenting(({ isOn }) => isOn);
   useKeptProtocol();
   const openExample = useExample(checker);
   const show = (next: OverviewId): void => {
@@ -63,8 +64,13 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
               {t(`check.tab.${tab}`)}
             </button>
           ))}
-          <button type="button" className="checker-present" onClick={() => presenting.begin(Date.now())}>
-            {t('story.present')}
+          <button
+            type="button"
+            className="checker-present"
+            disabled={isPresenting}
+            onClick={() => presenting.begin(Date.now())}
+          >
+            {t(isPresenting ? 'check.clicker' : 'story.present')}
           </button>
         </nav>
       }

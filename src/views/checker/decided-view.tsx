@@ -36,6 +36,7 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
   const own = usePlayer(({ entry }) => entry.protocol.id);
   const title = usePlayer((state) => state.title);
   const { variant } = useProtocolName();
+  const isPresenting = usePresenting(({ isOn }) => isOn);
   const openExample = useExample(checker);
   const { entries: all } = checker.registry;
   const entries = all.filter(({ protocol: { id } }) => id === own || subjectOf(checker, id)?.model.stake);
@@ -46,7 +47,7 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
         <ProtocolChoice entries={entries} chosen={own} choose={openExample} isList />
         <span>{variant && t('check.decided.variant', { variant })}</span>
       </div>
-      <p className="checker-reason">
+      <p className="checker-reason" hidden={isPresenting}>
         {t('check.about.decided')}
         <br />
         {t('check.decided.run', { title })}
@@ -210,6 +211,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const wasThere = isAtDecision === true && scenario === player.getState().scenario && other?.run != null;
   const goThere = (): void => {
     leadToDecision(player);
+    origin.setState({ point: decision.known });
     player.getState().openDialog(null);
     const { says = '', because } = rows.find(({ kind }) => kind === 'act') ?? {};
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
@@ -242,7 +244,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
           <small>{assumptions.map((each) => t(each)).join(' ')}</small>
         </p>
       </details>
-      <footer data-next={wasThere || undefined}>
+      <footer data-next>
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
         {offers.map((offer) => (
           <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />

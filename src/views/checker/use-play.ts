@@ -13,6 +13,7 @@ import { foresee } from '../../player/foresee';
 import { endLockStep, isAsScripted } from '../../player/lock-step';
 import { changePair, type Moment } from '../../player/pair';
 import type { PlayerStore } from '../../player/player';
+import { presenting } from '../../player/presenting';
 import { runOfScenario, type Workshop } from '../../player/second-run';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
@@ -77,7 +78,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     lastInquiry.setState((last) => last && { ...last, scenarios: [...last.scenarios, scenario] });
     // Only now, or the history of the browser would forget the dialog that opened the run.
     openDialog(null);
-    seek(startBefore(found.crux, player.getState()));
+    seek(startBefore(found, player.getState()));
     if (found.answer !== undefined)
       pauseAt(player, instantOf(currentTrace(player.getState()), stepIndex(found.run.steps - 1)));
     if (count > 0 && found.answer === undefined && company !== 'alone') {
@@ -137,9 +138,13 @@ const leadIn = 3;
 /** A shorter beginning is played whole, because it introduces the processes. */
 const longBeginning = 8;
 
-function startBefore(crux: FoundRun['crux'], state: PlayerState): Instant {
+function startBefore({ crux, run }: FoundRun, state: PlayerState): Instant {
   const { telling, opening } = toldRun(state);
-  const before = toArray(telling.scenes).filter(({ step }) => step < ((crux ?? opening)?.step ?? 0));
+  // An audience has not read the list, so it must see every act.
+  const point = presenting.get().isOn ? run.acts[0] : (crux ?? opening);
+  const before = toArray(telling.scenes).filter(
+    ({ step }) => step < Math.min(point?.step ?? 0, crux?.step ?? run.steps),
+  );
   const first = before.length > longBeginning ? before.at(-leadIn) : undefined;
   return instant(Math.max(lastBootOf(state), first?.at ?? 0));
 }
