@@ -1,4 +1,4 @@
-import { lastInquiry } from '../../player/checking';
+import { type Inquiry, lastInquiry, openInquiry } from '../../player/checking';
 import type { Dialog, PlayerState } from '../../player/contract';
 import { beginLockStep, endLockStep } from '../../player/lock-step';
 import { lockStep, type Pair } from '../../player/pair';
@@ -15,6 +15,8 @@ interface Spot {
   readonly dialog: Dialog | null;
   /** It is a question or a page of the study mode. */
   readonly isInside: boolean;
+  /** What the user has asked the checker there. */
+  readonly inquiry?: Inquiry;
 }
 
 /** Back and Forward go through dialogs and opened runs. Only before the first run does Back leave the page. */
@@ -32,7 +34,8 @@ export function followHistory(player: PlayerStore, window: Window): void {
   const pairs = pairsOf(shownRun);
   // A reload keeps the state of the history.
   const kept = isSpot(history.state) ? history.state : null;
-  if (kept?.dialog === 'study') player.getState().openDialog('study');
+  if (kept?.inquiry) openInquiry(player, kept.inquiry);
+  else if (kept && (kept.dialog === 'study' || isChecker(kept.dialog))) player.getState().openDialog(kept.dialog);
   const isInside = kept?.isInside === true;
   studyWish.setState({ isInside });
   let spot: Spot = { at: kept?.at ?? 0, run: shownRun(), dialog: player.getState().dialog, isInside };
@@ -41,7 +44,13 @@ export function followHistory(player: PlayerStore, window: Window): void {
   const inquiries = new Map<number, ReturnType<typeof lastInquiry.getState>>();
   const remember = (): void => {
     const last = lastInquiry.getState();
-    if (last?.dialog === spot.dialog) inquiries.set(spot.at, last);
+    if (last?.dialog !== spot.dialog) return;
+    inquiries.set(spot.at, last);
+    try {
+      history.replaceState({ ...spot, inquiry: last.inquiry }, '');
+    } catch {
+      // Safari limits how often. Then a reload has slightly older bounds.
+    }
   };
   lastInquiry.subscribe(remember);
   history.replaceState(spot, '');
@@ -57,9 +66,9 @@ export function followHistory(player: PlayerStore, window: Window): void {
       (isChecker(dialog) && isChecker(before.dialog));
     spot = { at: before.at + (isNew ? 1 : 0), run, dialog, isInside };
     inquiries.delete(spot.at);
-    remember();
     if (isNew) history.pushState(spot, '');
     else history.replaceState(spot, '');
+    remember();
   };
   player.subscribe(follow);
   studyWish.subscribe(follow);
@@ -72,6 +81,8 @@ export function followHistory(player: PlayerStore, window: Window): void {
     const isWanted = ({ run }: { readonly run: Pick<PlayerState, 'scenario'> }): boolean =>
       numberOf(run) === wanted.run;
     isTurning = true;
+    // After a reload, only the history has the question.
+    if (wanted.inquiry && !inquiries.has(wanted.at)) openInquiry(player, wanted.inquiry);
     lastInquiry.setState((last) => inquiries.get(wanted.at) ?? last);
     if (wanted.dialog === 'study' && !wanted.isInside && studyWish.getState().isInside)
       studyWish.setState({ wish: { type: 'list' }, isInside: false });

@@ -270,4 +270,8 @@ test('a phone folds the numbers, and Back returns to the row of a rule', async (
   await expect(alarm).toBeInViewport();
   await page.goBack();
   await expect(row).toBeInViewport();
+  await row.getByRole('button').click();
+  await expect(alarm).toBeVisible();
+  await page.reload();
+  await expect(alarm).toContainText('Now x = 2.', { timeout: 60_000 });
 });
