@@ -15,7 +15,7 @@ import { NoModel } from './no-model';
 import { inquiryAbout, modelsWith, planned, type Subject, subjectOf, suitsRule, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { reportsOf } from './rule-rows';
-import { ruleText, variantText } from './words';
+import { reportsText, ruleText, variantText } from './words';
 
 interface InquiryViewProps {
   readonly dialog: OverviewId;
@@ -136,7 +136,8 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
   const nameOf = (id: RuleId): string => {
     const [name, trial = {}] = [t(ruleText(entry, id)), model.trials[id]];
     const reports = entry.protocol.rules.filter((each) => each.id === id).flatMap(reportsOf);
-    const variant = model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : reports.join(', ');
+    const variant =
+      model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : reportsText(reports, t);
     return variant === '' ? name : t('check.variant', { name, variant });
   };
   const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);

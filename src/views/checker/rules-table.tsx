@@ -15,7 +15,7 @@ import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { type RuleRow, reportsOf } from './rule-rows';
 import { knownFinding, startSearch } from './use-search';
-import { dangerText, ownCheckText, ruleText } from './words';
+import { dangerText, ownCheckText, reportsText, ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -107,7 +107,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
             data-testid={`rule-${rule}`}
           >
             <th scope="row">
-              {t(ruleText(entry, rule))} <small>{bugs.join(', ')}</small>
+              {t(ruleText(entry, rule))} <small>{reportsText(bugs, t)}</small>
             </th>
             <td data-heading={t('check.table.without')}>
               {plan?.question ? (

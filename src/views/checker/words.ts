@@ -78,3 +78,7 @@ export const ownText = (id: string, t: Translate, values: Facts = {}): string =>
   t(id, values) === id ? '' : t(id, values);
 
 export const plain = (text: string): Sentence => ({ id: 'story.plain', values: { text } });
+
+/** The bugs that a rule prevents. A number such as ZOOKEEPER-4394 needs no translation. */
+export const reportsText = (reports: readonly string[], t: Translate): string =>
+  reports.map((each) => (each === 'membership bug' ? t('check.table.membership') : each)).join(', ');
