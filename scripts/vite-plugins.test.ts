@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { cutScenario } from '../src/scenario/front-matter';
 import { compiled, joined } from './vite-catalogues.mjs';
-import { moduleOf, studyModule } from './vite-scenarios.mjs';
+import { moduleOf, studyModule, withTranslationsApart } from './vite-scenarios.mjs';
 import { withoutCitations, withoutSources } from './vite-uncited.mjs';
+
+const run = async (code: string) => (await import(`data:text/javascript,${encodeURIComponent(code)}`)).default;
 
 describe('a scenario as a module', () => {
   it('contains its front matter as text, and its lines without comments', () => {
@@ -22,12 +24,18 @@ describe('a scenario as a module', () => {
         text: `---\ntopic: ${name}\n---\n[en]\nask: ${name}?\n\n[zh-CN]\nask: 甲${name}é𠀀\n`,
       }),
     );
-    const run = async (code: string) => (await import(`data:text/javascript,${encodeURIComponent(code)}`)).default;
     const code = studyModule(['a', 'b'], cuts);
     const [a, b] = await Promise.all(cuts.map((cut) => run(moduleOf(cut))));
     expect(await run(code)).toEqual({ a, b });
     expect(code).toMatch(/ask: b\?.*\[zh-CN\]\\t.a/s);
     expect(code.match(/甲/g)).toHaveLength(1);
+  });
+
+  it('has the same parts with its translations apart', async () => {
+    const text = '---\ntitle: {en: A, zh-CN: 甲}\n---\nnote "x" zh-CN "乙 \\"$1\\""\nrun 1s\nnote "y" zh-CN "丙"\n';
+    const code = moduleOf(cutScenario({ file: 'a.txt', text }));
+    expect(await run(withTranslationsApart(code))).toEqual(await run(code));
+    expect(withTranslationsApart(code)).toMatch(/甲.*乙.*丙.*title/s);
   });
 
   it('fails with the place of a mistake in the front matter', () => {

@@ -24,6 +24,11 @@ export function scenarioParts() {
     name: 'scenario-parts',
     enforce: 'pre',
     resolveId: (id) => (id === studyFiles ? `\0${id}` : null),
+    // After Terser, which joins the scenarios into one object only while they are constant.
+    renderChunk: {
+      order: 'post',
+      handler: (code, { name }) => (name === 'scenarios' ? withTranslationsApart(code) : null),
+    },
     async load(id) {
       const cut = async (/** @type {string} */ path) => {
         this.addWatchFile(path);
@@ -82,6 +87,27 @@ const others = ${narrowed(sections.map(([first = '', ...rest]) => withoutKeys(re
 const withKeys = (text, keys) => text.replace(/\\t/g, () => keys.shift());
 const entry = (file, i) => [file, { ...heads[i], lines: (english[i] + withKeys(others[i], english[i].match(${lineKey}))).split('\\n') }];
 export default Object.fromEntries(${JSON.stringify(files)}.map(entry));`;
+}
+
+const stringLiteral = /(["'`])((?:(?!\1)[^\\]|\\.)*)\1/g;
+
+/**
+ * The code of scenarios with all their translations in one list, which compresses better. Scenarios are plain data, so they take
+ * their texts in the order of the code.
+ * @type {(code: string) => string}
+ */
+export function withTranslationsApart(code) {
+  /** @type {string[]} */
+  const texts = [];
+  const rest = code.replace(stringLiteral, (literal, quote, text) => {
+    if (!/\p{Script=Han}/u.test(text)) return literal;
+    // A note has both languages in one line.
+    const english = /^.* zh-CN /.exec(text)?.[0] ?? '';
+    texts.push(quote + text.slice(english.length) + quote);
+    return `${english && `${quote}${english}${quote}+`}translations.shift()`;
+  });
+  // Without `join`, the list is empty once Vite has bundled this file with its configuration.
+  return `const translations = [${texts.join()}];\n${rest}`;
 }
 
 /** All characters beyond ASCII. */
