@@ -32,7 +32,8 @@ const survivorsIn = ({ head }: AnyTrace): string =>
  */
 export function lookAlikes({ entry, model }: Subject, { run }: FoundRun, t: Translate): readonly [Alike, Alike] | null {
   const crash = run.acts.at(-1);
-  if (crash?.act.type !== 'crash') return null;
+  // If several have died, no single disk has the outcome.
+  if (crash?.act.type !== 'crash' || run.acts.some((each) => each !== crash && each.act.type === 'crash')) return null;
   const { process } = crash.act;
   const blocked = repeat(entry.protocol, run);
   const end = instant(blocked.head.world.now + 1000);
@@ -41,15 +42,18 @@ export function lookAlikes({ entry, model }: Subject, { run }: FoundRun, t: Tran
     const outcome = model.stake?.(whole)?.knownIn(whole.head.world)[0]?.outcome ?? '';
     const values = { outcome, name: nameIn(trace, process) };
     const notes = [{ step: trace.steps.length - 1, text: t('check.alike.same', values) }];
-    const found = { entry, run: recipeOf(whole), goal: {}, notes, answer: t('check.alike.end', values) };
-    return { outcome, found, title: t('check.alike.title', values) };
+    const found = { entry, run: recipeOf(whole), goal: {}, notes, answer: '' };
+    return { outcome, end: whole.head.world.now, found, title: t('check.alike.title', values) };
   };
   const ours = advanceTo(blocked, end);
   const first = told(ours);
   for (let more = 1; more <= mostSteps; more++) {
     const theirs = advanceTo(after(runTo(rewind(blocked, crash.step - 1), crash.step + more), crash.act), end);
     const second = survivorsIn(theirs) === survivorsIn(ours) ? told(theirs) : first;
-    if (first.outcome && second.outcome && second.outcome !== first.outcome) return [first, second];
+    if (!first.outcome || !second.outcome || second.outcome === first.outcome) continue;
+    // The conclusion needs both outcomes.
+    (first.end > second.end ? first : second).found.answer = t('check.alike.end');
+    return [first, second];
   }
   return null;
 }

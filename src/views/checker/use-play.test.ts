@@ -39,8 +39,9 @@ it.each([0, 1, 2, 3])(
     showAlike(player, workshop, t, both);
     const said = () => lockStep.getState().pair?.runs.map(saidIn);
     expect(said()).toEqual(Array(2).fill('The participants cannot tell the two runs apart.'));
+    expect(both.map(({ title }) => title)).toEqual(['C has saved no commit', 'C has saved commit']);
     player.getState().toEnd();
-    expect(said()).toEqual(['Here the outcome is abort.', 'Here the outcome is commit.']);
+    expect(said()).toContain('No guess fits both runs.');
     expect(isFindingTold(player)).toBe(true);
   },
 );

@@ -45,7 +45,13 @@ export function WaysToPlay({ plan, checker, finding, played, count }: WaysProps)
         <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
       ))}
       {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
-      {alike && <Link id="check.alike" act={() => show(alike)} isMain={isAlikeNext} />}
+      {alike && (
+        <Link
+          id={{ id: 'check.alike', values: { isNext: isAlikeNext } }}
+          act={() => show(alike)}
+          isMain={isAlikeNext}
+        />
+      )}
       <button
         type="button"
         className={isAlikeNext ? 'checker-link' : 'checker-primary'}

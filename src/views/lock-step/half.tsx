@@ -1,5 +1,6 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { foundId } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { momentsIn } from '../../player/lock-step';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
@@ -31,6 +32,8 @@ interface HalfProps {
 export function Half({ side, pair, page, answer, time, isShort, isSilent }: HalfProps): JSX.Element {
   const t = useWords();
   const hasRule = pair.crux !== undefined;
+  // The runs of the checker differ on their disks.
+  const hasCards = useRun(pair.runs[0], ({ scenario }) => scenario.id === foundId) || hasRule;
   const markedDisk = useRun(
     pair.runs[side],
     ({ playhead }) => momentsIn(pair).find(({ at }) => at[side] === playhead)?.otherDisk,
@@ -56,8 +59,8 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
           <ShortStory
             page={marked}
             time={time}
-            height={page.kind === 'phone' ? (hasRule ? 196 : 176) : (page.height - (hasRule ? ruleLine : 0)) / 2 - 62}
-            hasCards={hasRule}
+            height={page.kind === 'phone' ? (hasCards ? 196 : 176) : (page.height - (hasRule ? ruleLine : 0)) / 2 - 62}
+            hasCards={hasCards}
           >
             <RunTitle side={side} pair={pair} />
           </ShortStory>
