@@ -179,3 +179,9 @@ it('shows on each card the voters that its own disk lists', () => {
     ?.places.map((place) => describeDisk(place, t)[1]);
   expect(lists).toEqual(['list S1 S2', 'list S2', 'list S1 S2 S3']);
 });
+
+it('goes on after an alarm until the second value is chosen', () => {
+  const rows = linesOf(...searched('paxos', 'takes-newest-value', { goal: 'two-values' }), t);
+  const values = rows.at(-1)?.places.flatMap(({ cells }) => cells.filter(({ where }) => where === 'disk'));
+  expect(values?.filter(({ label }) => label.includes('y'))).toHaveLength(2);
+});

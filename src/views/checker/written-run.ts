@@ -49,12 +49,18 @@ export function writtenRun(
 ): readonly Row[] {
   const trace = repeat(entry.protocol, run);
   const told = toArray(tell(trace, entry.story).scenes);
-  const alarm = told.find(({ claim }) => claim.tone === 'broken');
+  // The answer to a question can come later than the first alarm: a second value is proposed before it is chosen.
+  const alarm = told.find(({ claim, step }) => claim.tone === 'broken' && (answer === null || step >= run.steps - 1));
   const scenes = alarm === undefined ? told : told.slice(0, told.indexOf(alarm));
   const end = alarm?.step ?? run.steps - 1;
   const news = scenes.filter(({ step, claim }, i) => {
     const next = run.acts.find((act) => act.step >= step)?.step ?? Number.POSITIVE_INFINITY;
-    const isNeeded = i === 0 || claim.isKey || claim.contest !== null || (scenes[i + mostNews]?.step ?? next) >= next;
+    const isNeeded =
+      i === 0 ||
+      claim.tone === 'broken' ||
+      claim.isKey ||
+      claim.contest !== null ||
+      (scenes[i + mostNews]?.step ?? next) >= next;
     return next !== step && (isNeeded || losesEntry(entry, trace, step));
   });
   const isTimed = ({ step }: Scene): boolean => isTimeout(at(trace.steps, step));
