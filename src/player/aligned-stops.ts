@@ -49,7 +49,11 @@ export function alignedStops(
       if (before?.[side] === at) return [];
       const lag = before ? Math.max(0, before[1] - before[0]) : 0;
       const shifted = Math.max(side === 0 ? at + lag : at - lag, before?.[other] ?? 0);
-      const there = instant(Math.min(shifted, (after?.[other] ?? Infinity) - 1, side === 0 ? theirEnd : ourEnd));
+      // The harm must not wait for the later answer of the second run. Otherwise only the rule would seem to elect a leader.
+      const isHarm = side === 1 && moments.some((each) => each.kind === 'harm' && each.at === after);
+      const there = instant(
+        Math.min(shifted, (after?.[other] ?? Infinity) - (isHarm ? 0 : 1), side === 0 ? theirEnd : ourEnd),
+      );
       return [side === 0 ? [at, there] : [there, at]];
     });
   const stops = inOrder([...shared, ...own(0, ours), ...own(1, theirs), [ourEnd, theirEnd]]);

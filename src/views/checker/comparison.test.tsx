@@ -265,3 +265,9 @@ it('delays the same message with the rule, although it has another number there'
   expect(
     compare('raft', 'cuts-only-conflicts').runs.map((run) => currentTrace(run.getState()).interventions.length),
   ).toEqual([4, 4]));
+
+it('S3 of Figure 8 does not lead first in the run with the rule', () => {
+  const [ours] =
+    pressed(compare('raft', 'commits-own-term')).find(([, run]) => claimIn(run).includes('S3 leads')) ?? [];
+  expect(claimIn(ours)).toContain('S3 leads without it');
+});
