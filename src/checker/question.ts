@@ -77,7 +77,7 @@ export function widened(model: Model, own: Partial<Bounds>, rulesOff: readonly R
 }
 
 /** The bounds of a plan, with the faults of its opening. Another search does not get those for free. */
-function withOpening({ bounds = {}, opening = [] }: Plan<Any>): Partial<Bounds> {
+export function withOpening({ bounds = {}, opening = [] }: Plan<Any>): Partial<Bounds> {
   const count = (type: Act<Any>['type'], own = 0): number =>
     own + opening.filter((each) => typeof each === 'object' && each.type === type).length;
   const { crashes, restarts, cuts } = bounds;

@@ -185,3 +185,8 @@ it('goes on after an alarm until the second value is chosen', () => {
   const values = rows.at(-1)?.places.flatMap(({ cells }) => cells.filter(({ where }) => where === 'disk'));
   expect(values?.filter(({ label }) => label.includes('y'))).toHaveLength(2);
 });
+
+it('allows the crash of an opening that another size skips', () => {
+  const inquiry = { protocol: 'zookeeper', rule: 'open-proposals-wait', own: null, goal: null, sizes: { servers: 7 } };
+  expect(planned(searched('zookeeper', inquiry.rule)[0], inquiry).bounds).toMatchObject({ crashes: 1, restarts: 1 });
+});

@@ -1,5 +1,5 @@
 import { countsIn } from '../../checker/counters';
-import { noFaults, questionFor, smallSetup, trialFor, trialsOf, widened } from '../../checker/question';
+import { noFaults, questionFor, smallSetup, trialFor, trialsOf, widened, withOpening } from '../../checker/question';
 import type { ProtocolEntry } from '../../kernel/entry';
 import type { Model, Plan } from '../../kernel/model';
 import type { ProtocolTypes } from '../../kernel/protocol';
@@ -73,7 +73,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
     goal: goal ?? usual.goal ?? null,
     opening,
     isSettled,
-    bounds: { ...usual.bounds, ...inquiry.bounds, growth },
+    bounds: { ...(isUsual ? usual.bounds : withOpening(usual)), ...inquiry.bounds, growth },
   };
   const question = setup && questionFor(entry, model, setup, plan);
   const { bounds, requests } = question ?? { bounds: { ...noFaults, ...plan.bounds }, requests: [] };
