@@ -363,10 +363,8 @@ it('points at the message that is late', () => {
   expect(told?.about).toContainEqual({ type: 'message', id: act?.type === 'delay' && act.message });
 });
 
-it('names the two majorities of one term', () =>
-  expect(reasonsOf(rowsOf('raft', 'one-vote-a-term'))).toContain(
-    'S1 counted the votes of S1, S3. S3 counted those of S1, S3.',
-  ));
+it('names a voter that is in both majorities of one term', () =>
+  expect(reasonsOf(rowsOf('raft', 'one-vote-a-term'))).toContain('Each counted a majority, and S1 voted for both.'));
 
 const reaching = models.flatMap(({ protocol, trials }) =>
   Object.entries(trials).flatMap(([rule, trial]) =>

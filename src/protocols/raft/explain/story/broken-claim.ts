@@ -65,19 +65,16 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
 function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: Facts): Sentence | null {
   const { setup, steps } = past;
   const rule = setup.rulesOff.join();
-  if (
-    ['one-vote-a-term', 'vote-on-disk'].includes(rule) &&
-    invariant === 'election-safety' &&
-    setup.processes.length <= mostToList
-  ) {
+  if (['one-vote-a-term', 'vote-on-disk'].includes(rule) && invariant === 'election-safety') {
     const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
-    return say('because.twoMajorities', { ...names, first, second });
+    const voter = first.find((each) => second.includes(each));
+    return voter ? say('because.twoMajorities', { voter }) : null;
   }
   if (rule === 'changes-after-own-commit' && invariant === 'leader-completeness')
     return say('because.otherList', { ...names, voters: electorsOf(past, facts.process as ProcessId, step) });
   if (rule === 'remembers-answers' && invariant === 'commands-once') {
     const command = entryAt(logAt(past, step, facts.process), Number(facts.index))?.command;
-    return say('because.executedTwice', { data: dataAfter(past.head.world, facts.process as ProcessId, command) });
+    return say('because.executedTwice', { data: dataAfter(worldAt(past, step), facts.process as ProcessId, command) });
   }
   const refuses = at(steps, step)?.effects.some((each) => each.type === 'because' && each.rule === 'session-expired');
   if (rule === 'sessions-in-snapshot' && facts.differs === 'answer')
@@ -89,9 +86,6 @@ function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: 
   );
   return voter ? say('because.newerEnd', { ...names, voter: voter.name }) : null;
 }
-
-/** The two majorities of a larger cluster do not fit into a reason. */
-const mostToList = 7;
 
 /** Whose votes a leader has counted in its last election up to a step. */
 function electorsOf(past: Past<Raft>, leader: ProcessId, step: StepIndex): readonly string[] {

@@ -13,11 +13,12 @@ import { entryName, shortened } from './entry-name';
 import { type Event, unlessOff } from './event';
 import { say } from './say';
 
-/** What a server has under the key that a command writes, such as `x = 2`. The cards show only the log. */
+/** What a server has under the key that a command writes, such as `x = 2`. `none` if that does not fit into a reason. */
 export function dataAfter(world: World<Raft>, id: ProcessId, command: Command | RaftRequest | undefined): string {
   const key = writeIn(command)?.key ?? '';
   const value = mapGet(contextOf(processOf(world, id))?.machine.data ?? null, key);
-  return value === undefined ? 'none' : shortened(`${key} = ${value}`);
+  const text = `${key}\u00a0=\u00a0${value}`;
+  return value === undefined || shortened(text) !== text ? 'none' : text;
 }
 
 /** What a committed entry means for a client with a session. Null if the page tells it like any other write. */
