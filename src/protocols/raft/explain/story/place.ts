@@ -69,10 +69,14 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   };
 }
 
-/** The voters in the newest list on its disk. A narrow card has no room for both these and its vote. */
-function listOn({ disk }: Server, world: World<Raft>): Sentence {
-  const voters = votersOf(newestMembership(disk.stable.log).members).map((id) => nameIn(world, id));
-  return say('kept.list', { voters: voters.join(' ') });
+/** The voters that a server counts. A narrow card has no room for both these and its vote. */
+function listOn(server: Server, world: World<Raft>): Sentence {
+  const [saved, used] = [server.disk.stable, stableOf(server)].map(({ log }) =>
+    votersOf(newestMembership(log).members)
+      .map((id) => nameIn(world, id))
+      .join(' '),
+  );
+  return say('kept.list', { voters: `${saved === used ? '' : '→ '}${used}` });
 }
 
 function standing(server: Server, world: World<Raft>, overview: Overview): Partial<Place> {

@@ -48,7 +48,7 @@ export function toldList({ past, step, world, actor }: Event): Claim | null {
   const lacking = world.processes.filter(({ id }) => voterNames(world, id).join() !== names.join());
   const because =
     showsLists(world) && lacking.length > 0
-      ? say('because.lackList', { name, names: lacking.map(({ id }) => nameIn(world, id)) })
+      ? say('because.lackList', { name, count: lacking.length, names: lacking.map(({ id }) => nameIn(world, id)) })
       : say('because.listed', { name, names });
   return claim(say('claim.getsList', { name, from }), news, { ...more, because });
 }
