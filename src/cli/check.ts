@@ -6,7 +6,7 @@ import type { Searching } from '../checker/search';
 import { createTranslator, type Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
 import type { Asked, Model, Plan } from '../kernel/model';
-import type { ProtocolTypes } from '../kernel/protocol';
+import type { ProtocolTypes, RuleId } from '../kernel/protocol';
 import {
   askSentence,
   checkedSentences,
@@ -24,6 +24,7 @@ import {
 } from '../player/check-words';
 import { foundText } from '../player/found-text';
 import { packages } from '../protocols/packages';
+import { cutScenario } from '../scenario/front-matter';
 import { readScript } from '../scenario/read-script';
 import type { Script } from '../scenario/script';
 import { type Answer, firstOf } from './answer';
@@ -58,7 +59,12 @@ export async function check(request: CheckRequest): Promise<Answer> {
   const isAgain = request.isPlain && !request.isTrial && isCounterexample(read.script);
   const search = request.isTrial
     ? trialOf(model, read.script, request)
-    : { script: read.script, plan: (isAgain ? planAgain : planOf)(request, model, read.script) };
+    : {
+        script: read.script,
+        plan: isAgain
+          ? planAgain(request, model, read.script, rulesIn(source.source))
+          : planOf(request, model, read.script),
+      };
   if (search === null) return refuse(language, 'cli.noTrial', { file });
   const { script, plan } = search;
   const question = questionFor(entry, model, script.setup, plan);
@@ -96,21 +102,35 @@ function trialOf(model: Model, script: Script<ProtocolTypes>, request: CheckRequ
 const isCounterexample = ({ commands }: Script<ProtocolTypes>): boolean =>
   commands.some((each) => each.verb === 'expect' && each.expected.type === 'invariant' && !each.expected.holds);
 
+/** Also those that are on. Whoever turns a rule on again wants the same search. */
+function rulesIn(source: Parameters<typeof cutScenario>[0]): readonly RuleId[] {
+  const cut = cutScenario(source);
+  return Object.keys((cut.ok && cut.parts.fields.rules) || {});
+}
+
 const verbsOfFault = {
   ...{ crashes: ['crash', 'die', 'restart'], restarts: ['start', 'restart'], losses: ['drop'] },
   ...{ copies: ['duplicate'], cuts: ['partition', 'isolate', 'cut'] },
 };
 
 /** Without faults, a counterexample would seem to be harmless. So it gets the trial that has found it, or else as many faults as it has. */
-function planAgain(request: CheckRequest, model: Model, script: Script<ProtocolTypes>): Plan<ProtocolTypes> {
-  const trial = trialOf(model, script, request);
-  const clusterOf = ({ setup: { processes, config, rulesOff } }: typeof script) => [processes, config, rulesOff];
-  if (trial && isDeepStrictEqual(clusterOf(trial.script), clusterOf(script))) return trial.plan;
+function planAgain(
+  request: CheckRequest,
+  model: Model,
+  script: Script<ProtocolTypes>,
+  rules: readonly RuleId[],
+): Plan<ProtocolTypes> {
+  const { entry, setup } = script;
+  const trial = trialFor(model, rules, null);
+  const small = trial && smallSetup(entry, model, trial, setup.rulesOff);
+  const clusterOf = ({ processes, config }: typeof setup) => [processes, config];
+  if (trial && small?.ok && isDeepStrictEqual(clusterOf(small.value), clusterOf(setup))) return trial;
   const faults = faultsOf(model).map((fault) => {
     const commands = script.commands.filter(({ verb }) => verbsOfFault[fault].includes(verb));
     return [fault, Math.min(mostOfEach, commands.flatMap((each): unknown => ('who' in each ? each.who : each)).length)];
   });
-  return planOf({ ...request, faults: Object.fromEntries(faults) }, model, script);
+  const timers = script.commands.some(({ verb }) => verb === 'skew') ? 'anyTime' : 'inTime';
+  return planOf({ ...request, more: { timers }, faults: Object.fromEntries(faults) }, model, script);
 }
 
 /** A goal brings its own bounds, unless the user names faults. Its requests need a cluster that has settled. */
@@ -241,7 +261,8 @@ function asText(told: Told): Omit<Answer, 'status'> {
   }
   const lines = [
     ...[
-      ...(!told.isAgain && script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
+      // The run of the file can lie beyond the bounds.
+      ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       say(askSentence(question.goal)),
       ...verdict.slice(0, 1),
       ...(faultsOf(model).every((fault) => question.bounds[fault] === 0) ? [words('cli.noFaults')] : []),

@@ -40,8 +40,17 @@ describe('ensemble check', () => {
     ['---\nprotocol: three-phase-commit\n---\n', ['--crashes', '1']],
   ])('finds its own counterexample again without options', async (cluster, options) => {
     const { output } = await ensemble('check', cluster, ...options);
-    expect(await ensemble('check', output)).toMatchObject({ status: 1, errors: expect.stringContaining('to fit it') });
+    expect(await ensemble('check', output)).toMatchObject({
+      status: 1,
+      errors: expect.stringContaining('the bounds come from'),
+    });
     expect((await ensemble('check', output, '--crashes', '0')).status).toBe(0);
+  });
+
+  it('keeps the search of a counterexample if its rule is turned on again', async () => {
+    const { output } = await ensemble('check', '---\nservers: 3\nrules: {current-epoch-last: off}\n---\n', '--trial');
+    const mended = await ensemble('check', output.replace(/(epoch-last"?: "?)off/, '$1on'), '--seconds', '30');
+    expect(mended).toMatchObject({ status: 0, output: expect.stringMatching(/All rules are on.*hand-written/s) });
   });
 
   it('suggests the trial of a rule, which finds a bug that needs disks with data', async () => {
@@ -63,7 +72,7 @@ describe('ensemble check', () => {
 
   it('says that it ignores the faults of the file', async () =>
     expect((await ensemble('check', '---\nservers: 1\n---\nrun settled\ncrash S1\n')).output).toContain(
-      'at most the setup and the requests',
+      'does not replay the file',
     ));
 
   it.each([
