@@ -147,12 +147,15 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
   await page.getByRole('button', { name: 'Handout and files' }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Handout, pictures and files');
-  const saved = page.waitForEvent('download');
-  await page
-    .getByRole('button', { name: /Download/ })
-    .first()
-    .click();
-  expect(readFileSync(await (await saved).path(), 'utf8').includes('<td>With this rule</td>')).toBe(true);
+  const handoutHas = async (markup: string): Promise<boolean> => {
+    const saved = page.waitForEvent('download');
+    await page
+      .getByRole('button', { name: /Download/ })
+      .first()
+      .click();
+    return readFileSync(await (await saved).path(), 'utf8').includes(markup);
+  };
+  expect(await handoutHas('<td>With this rule</td>')).toBe(true);
   await page.keyboard.press('Escape');
   await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
@@ -162,6 +165,9 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Handout and files' }).click();
+  expect(await handoutHas('<h2>How it could have gone otherwise</h2>')).toBe(true);
+  await page.keyboard.press('Escape');
   await page.getByRole('dialog').getByRole('button', { name: 'Present' }).click();
   await page.getByRole('button', { name: 'Go to that step' }).click();
   await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
