@@ -58,7 +58,7 @@ it.each([
   ['changes-after-own-commit', 'S2 refuses the member list', 'raft'],
   ['changes-after-own-commit', '“list S1 S2 S3” was not on its disk', 'raft'],
   ['changes-after-own-commit', 'S2 is the only voter', 'raft'],
-  ['changes-after-own-commit', 'S3 gets the member list that S1 has sent.', 'raft'],
+  ['changes-after-own-commit', 'S3 has got the member list that S1 sent.', 'raft'],
   ['changes-after-own-commit', 'S1 votes for S2 in term 2. The voters in the log of S2: S1', 'raft'],
   ['remembers-answers', 'the session id.,A client asks S1: increment', 'raft'],
 ])('the written run of %s has the step “%s”', (rule, text, protocol = 'zookeeper') => {

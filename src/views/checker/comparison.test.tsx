@@ -271,3 +271,8 @@ it('S3 of Figure 8 does not lead first in the run with the rule', () => {
     pressed(compare('raft', 'commits-own-term')).find(([, run]) => claimIn(run).includes('S3 leads')) ?? [];
   expect(claimIn(ours)).toContain('S3 leads without it');
 });
+
+it('tells the lists of voters in both runs', () =>
+  expect(pressed(compare('raft', 'changes-after-own-commit')).map((runs) => runs.map(claimIn))).toContainEqual(
+    Array(2).fill('S1 votes for S3 in term 3.'),
+  ));

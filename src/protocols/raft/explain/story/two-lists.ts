@@ -14,11 +14,18 @@ import type { Event } from './event';
 import { isUp, reachedBy } from './overview';
 import { say } from './say';
 
-/** Without this rule, two lists of voters can each have a majority. Then the reader must know which server has which list. */
-export const canDiverge = ({ setup }: World<Raft>): boolean => setup.rulesOff.includes('changes-after-own-commit');
+/** A card has room for so many names. */
+const mostNames = 3;
 
-/** Whether each card shows its own list. A card has room for three names. */
-export const showsLists = (world: World<Raft>): boolean => canDiverge(world) && world.processes.length <= 3;
+/**
+ * Without this rule, two lists of voters can each have a majority. Then the reader must know which server has which list. The
+ * cluster of its counterexample is told alike with the rule, or the two runs would seem to differ from the beginning.
+ */
+export const canDiverge = ({ setup: { rulesOff, config, processes } }: World<Raft>): boolean =>
+  rulesOff.includes('changes-after-own-commit') || (!config.catchUp && processes.length <= mostNames);
+
+/** Whether each card shows its own list. */
+export const showsLists = (world: World<Raft>): boolean => canDiverge(world) && world.processes.length <= mostNames;
 
 const hasList = (message?: RaftMessage): boolean =>
   message?.type === 'AppendEntries' && message.entries.some(({ command }) => command.type === 'members');

@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
+import { arrivalIn, worldAt } from '../../../../kernel/run';
 import { last, toArray } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
 import { termAt } from '../../model/log';
@@ -53,9 +54,13 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
       world.processes.some((each) => knownBy(each).log.memberships.some(({ index }) => index > 0)) &&
       !votersIn(world, named(world, name)?.id).some((id) => id === named(world, gone)?.id),
   ),
-  'raft.story.claim.getsList': ({ past, before }, { name }) => {
-    const id = named(before, name)?.id;
-    return `${votersIn(before, id)}` !== `${votersIn(past.head.world, id)}`;
+  // A heavier claim can hide it at first. So it is about the last change of the list.
+  'raft.story.claim.getsList': ({ past, before }, { name, from }) => {
+    const listIn = (world: RaftWorld): string => `${votersIn(world, named(before, name)?.id)}`;
+    const change = toArray(past.steps).findLast(
+      ({ index }) => listIn(worldAt(past, index - 1)) !== listIn(past.head.world),
+    );
+    return change !== undefined && arrivalIn(change)?.from === named(before, from)?.id;
   },
   'raft.story.claim.votesIn': inWorld((world, { voter, name, term }) => {
     const kept = named(world, voter)?.disk.stable;
