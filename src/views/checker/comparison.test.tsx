@@ -276,3 +276,8 @@ it('tells the lists of voters in both runs', () =>
   expect(pressed(compare('raft', 'changes-after-own-commit')).map((runs) => runs.map(claimIn))).toContainEqual(
     Array(2).fill('S1 votes for S3 in term 3.'),
   ));
+
+it('begins both runs of Figure 8 with the origin of their entries', () =>
+  expect(compare('raft', 'commits-own-term').runs.map((run) => claimIn(run.getState()))).toEqual(
+    Array(2).fill('Earlier, S1 led term 1 and S3 led term 2.'),
+  ));

@@ -37,6 +37,8 @@ export interface FoundRun {
   readonly goal: Pick<Goal<ProtocolTypes>, 'expectations'> | null;
   /** What the user asked for, if no property is broken. No alarm would point at it. Empty if the story says it. */
   readonly answer?: string;
+  /** What has happened before the run. The run with the rule tells it too. */
+  readonly past?: readonly StepNote[];
   /** What neither the story nor the crux tells. */
   readonly notes?: readonly StepNote[];
   /** Where the run needed the rule that is off. Null if no process would have acted differently with it. */
@@ -44,7 +46,7 @@ export interface FoundRun {
 }
 
 export function scenarioOf(
-  { entry, run, goal, answer, crux, notes: more = [] }: FoundRun,
+  { entry, run, goal, answer, crux, past = [], notes: more = [] }: FoundRun,
   title: string,
   summary = '',
 ): ScenarioSource {
@@ -53,7 +55,7 @@ export function scenarioOf(
   const isTold = last?.act.type === 'request' && last.step === run.steps - 1;
   const ending = !answer || isTold ? [] : [{ step: run.steps - 1, text: answer }];
   // Of two notes for one step, the later one is shown.
-  const notes = [...more, ...(crux?.notes ?? []), ...ending];
+  const notes = [...past, ...more, ...(crux?.notes ?? []), ...ending];
   const steps = Math.max(run.steps, ...notes.map(({ step }) => step + 1));
   const cut = cutPlain({ file: 'found', text: foundText(entry, { ...run, steps }, title, goal, notes) });
   assert(cut.ok, 'the page can read the scenario of a finding');

@@ -6,6 +6,7 @@ import { type Fault, faultPhrase, reachedSentence } from '../../player/check-wor
 import type { AnyTrace } from '../../player/contract';
 import type { StepNote } from '../../scenario/write-acts';
 import { tell } from '../../story/telling';
+import type { FoundRun } from './found-run';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
 import { foundName, ownText, plain, ruleOffText } from './words';
@@ -19,14 +20,24 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
   const { entry, question } = plan;
   const answer = question?.goal ? reachedSentence(question.goal) : null;
   const found = { entry, run: finding.run };
-  const past = plan.prepared.disks === undefined || plan.isSettled ? '' : ruleOffText(found, 'disks', t);
+  const [past] = pastNotes(plan, finding.run, t);
   const rows = writtenRun(found, answer, {
     missedIn: (trace) => missedIn(plan, trace, t),
     newsIn: (trace) => [...confirmationIn(plan, trace), ...endOfOpening(plan)],
     settled: plan.isSettled ? (question?.start.steps ?? 0) : 0,
     t,
   });
-  return rows.map((row, i) => (i === 0 && past !== '' ? { ...row, says: plain(past) } : row));
+  return rows.map((row, i) => (i === 0 && past ? { ...row, says: plain(past.text) } : row));
+}
+
+/** Where the entries come from with which the servers start, if the rule has a text for that. */
+export function pastNotes(
+  { entry, prepared, isSettled }: Planned,
+  run: FoundRun['run'],
+  t: Translate,
+): readonly StepNote[] {
+  const text = prepared.disks === undefined || isSettled ? '' : ruleOffText({ entry, run }, 'disks', t);
+  return text === '' ? [] : [{ step: run.setup.processes.length - 1, text }];
 }
 
 /** If the story itself tells the step that lacks the rule, that line must stand out. `why` replaces a reason about something else. */

@@ -27,7 +27,7 @@ import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
 import type { Alike } from './look-alike';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
-import { confirmationNotes } from './row-words';
+import { confirmationNotes, pastNotes } from './row-words';
 import { dangerText, foundName, ownText, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
@@ -43,7 +43,12 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   const name = foundName(plan, what, t);
   if (blamesRule(plan, run))
     return [
-      { ...found, crux: cruxOf(plan, run, t), notes: confirmationNotes(plan, repeat(plan.entry.protocol, run), t) },
+      {
+        ...found,
+        crux: cruxOf(plan, run, t),
+        past: pastNotes(plan, run, t),
+        notes: confirmationNotes(plan, repeat(plan.entry.protocol, run), t),
+      },
       rulesTitle(found, 'without', t),
     ];
   if (goal === null) return [found, t('check.run.broken', { name })];
@@ -85,7 +90,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
         summary: t('check.run.saves'),
-        notes: (whole) => twinNotes(found, whole, t),
+        notes: (whole) => [...(found.past ?? []), ...twinNotes(found, whole, t)],
       });
       const made = runOfScenario(twin, workshop, player.getState());
       if (made.ok) {
@@ -138,13 +143,13 @@ const leadIn = 3;
 /** A shorter beginning is played whole, because it introduces the processes. */
 const longBeginning = 8;
 
-function startBefore({ crux, run }: FoundRun, state: PlayerState): Instant {
+function startBefore({ crux, run, past }: FoundRun, state: PlayerState): Instant {
   const { telling, opening } = toldRun(state);
   // An audience has not read the list, so it must see every act.
   const point = presenting.get().isOn ? run.acts[0] : (crux ?? opening);
   const before = toArray(telling.scenes).filter(
     ({ step }) => step < Math.min(point?.step ?? 0, crux?.step ?? run.steps),
   );
-  const first = before.length > longBeginning ? before.at(-leadIn) : undefined;
+  const first = before.length > longBeginning && !past?.length ? before.at(-leadIn) : undefined;
   return instant(Math.max(lastBootOf(state), first?.at ?? 0));
 }
