@@ -68,12 +68,16 @@ function SmallCard({ name, label, place }: CardProps): JSX.Element {
   // After “voted S1”, a bare number would look like a count of votes.
   const id = `${place.cells.find(({ where }) => where === 'disk')?.called?.id}.row`;
   const heading = ownText(id, t) === '' ? [] : [{ id, values: {} }];
+  // After “leads”, it would look like a term.
+  const isSaving = place.cells.some(
+    ({ where, called }) => where === 'memory' && ownText(`${called?.id}.row`, t) !== '',
+  );
   const status = word === null || place.life === 'off' ? rest : [word, ...rest];
   return (
     <div role="img" aria-label={label} className={`${cardClass(place)} ${eraClass(place.era)}`}>
       <div>
         <b>{name}</b>
-        <Parts parts={[...status, ...log('memory')]} />
+        <Parts parts={[...status, ...(isSaving ? [{ id: 'check.saving', values: {} }] : []), ...log('memory')]} />
       </div>
       <div>
         <Parts parts={[...(place.kept ?? []), ...heading, ...log('disk', 'missing')]} />
