@@ -8,11 +8,11 @@ import { origin } from '../../player/show-alone';
 import { hasEnded } from '../../player/transport';
 import { usePlayer, usePlayerStore } from '../../player/use-player';
 import { leadToDecision } from '../../player/way-back';
-import { presenterActionOf } from '../presenter/presenter-keys';
 import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
 import { knownSentence, onlySentence, useDeciding, useDecision } from './decision';
 import { glance, patience, type StartJob } from './job';
+import { useClicker } from './use-clicker';
 import './run-line.css';
 
 /** The page asks by itself only in small clusters without a leader. The others have too many runs. */
@@ -85,19 +85,4 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
       )}
     </aside>
   );
-}
-
-/** A link to a run of the checker opens outside the talk, but its speaker already holds a clicker. */
-function useClicker(isOn: boolean): void {
-  const player = usePlayerStore();
-  useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      const action = isOn && presenterActionOf(event, document.activeElement);
-      if (action !== 'next' && action !== 'previous') return;
-      event.preventDefault();
-      player.getState()[`${action}Scene`]();
-    };
-    document.addEventListener('keydown', press);
-    return () => document.removeEventListener('keydown', press);
-  }, [player, isOn]);
 }
