@@ -1,15 +1,11 @@
 import type { Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
-import { repeat } from '../kernel/run';
 import { at, last } from '../kernel/vector';
 import { sharedSteps } from '../player/branches';
-import { decisionIn, lastDecision } from '../player/checking';
 import type { AnyTrace, PlayerState } from '../player/contract';
-import { madeRunOf } from '../player/made-run';
 import { actsAfter } from '../player/own-acts';
 import { currentTrace } from '../player/selectors';
 import { origin } from '../player/show-alone';
-import { lastStep } from '../player/timeline';
 import { sceneAt, toldRun } from '../player/told-run';
 import type { Scene } from '../story/telling';
 import { isLocal } from '../views/share/is-local';
@@ -49,16 +45,15 @@ export function otherBranches(state: PlayerState, t: Translate): readonly OtherB
   });
 }
 
-/** How the run could have gone otherwise. Empty unless the user has come from “When was it decided?”. */
-export function otherOutcome(state: PlayerState, t: Translate): readonly OtherBranch[] {
-  const { scenario, isAtDecision } = origin.getState();
-  const decided = isAtDecision && scenario === state.scenario ? decisionIn(state, lastDecision.getState()) : null;
-  if (decided?.type !== 'decided' || !decided.other?.run) return [];
-  const { entry } = state;
-  const [trace, title] = [repeat(entry.protocol, decided.other.run), t('check.decided.otherwise')];
-  const run = toldRun({ ...state, ...madeRunOf(trace, entry, title) });
-  const end = at(run.telling.scenes, sceneAt(run, lastStep(trace)));
-  return end === undefined ? [] : [{ title, trace, run, entry, after: decided.step - 1, end }];
+/** The runs that belong to the same answer of the checker, each from its first note to its last command. */
+export function sequelsOf({ scenario }: PlayerState): readonly OtherBranch[] {
+  const { scenario: opened, sequels = [] } = origin.getState();
+  return (opened === scenario ? sequels : []).flatMap((state) => {
+    const { title, entry, notes, scriptEnd } = state;
+    const run = toldRun(state);
+    const end = at(run.telling.scenes, sceneAt(run, scriptEnd));
+    return end ? [{ title, trace: currentTrace(state), run, entry, after: (notes[0]?.step ?? 0) - 1, end }] : [];
+  });
 }
 
 /** The run beside this one, told from its opening. Empty if it is a branch of this one, because those are told anyway. */

@@ -3,7 +3,7 @@ export { headingOf } from '../player/own-acts';
 export { animate } from './animation';
 export { openEasel } from './easel';
 export { handout } from './handout';
-export { onPaper, otherBranches, otherOutcome, runBeside, typedLink } from './handout-texts';
+export { onPaper, otherBranches, runBeside, sequelsOf, typedLink } from './handout-texts';
 export { rasterOf } from './raster';
 export { ruleHandout } from './rule-handout';
 export { stagePainter } from './stage-svg';

@@ -82,12 +82,14 @@ export function linesOf({ run: { chapters }, trace, entry }: StagePart): readonl
   const scenes = chapters.flatMap((chapter) => chapter.scenes);
   const [heads, isFirst] = [headsOf(chapters, trace), isFirstIn(scenes)];
   const acts = [...slice(trace.interventions)];
+  const isAct = (scene: Scene): boolean => acts.some(({ step }) => step === scene.step);
   const told = scenes
-    .filter((scene) => heads.includes(scene) || isFirst(scene) || acts.some(({ step }) => step === scene.step))
+    .filter((scene) => heads.includes(scene) || isFirst(scene) || isAct(scene))
     .map((scene) => ({
       step: scene.step,
       says: scene.claim.says,
-      because: isFirst(scene) ? scene.claim.because : null,
+      // A note on an act says why that act matters.
+      because: isFirst(scene) || (isAct(scene) && scene.claim.says.id === 'story.plain') ? scene.claim.because : null,
     }));
   // The story passes over a request or a crash if it has something more important to say. It sums up acts on links by itself.
   const untold = acts.flatMap(({ act, step }) => {

@@ -21,7 +21,9 @@ interface Origin extends Partial<Pick<PlayerState, 'scenario' | 'dialog'>> {
   /** The step at which the run has made its point, although it goes on. */
   readonly point?: number;
   /** Whether the dialog has led to the deciding step. */
-  readonly isAtDecision?: true;
+  readonly isAtDecision?: boolean;
+  /** The other runs of the same answer, for a handout. */
+  readonly sequels?: readonly PlayerState[];
 }
 
 /** The last run that was shown alone, and the dialog that opened it. */

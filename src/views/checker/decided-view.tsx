@@ -1,6 +1,7 @@
 import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import type { Decided } from '../../checker/decided';
 import { usualRun } from '../../checker/question';
+import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import { type StepIndex, stepIndex } from '../../kernel/ids';
 import { repeat } from '../../kernel/run';
@@ -22,12 +23,13 @@ import { Link } from './bounds-text';
 import { decidedRows } from './decided-rows';
 import { assumptionsOf, type Decision, onlySentence, said, useDeciding, useDecision } from './decision';
 import { loneWrite, lostWrite } from './disk-change';
+import type { FoundRun } from './found-run';
 import { type Checker, longPatience } from './job';
 import { lossNotes } from './missing-rule';
 import { reachOf, type Subject, subjectOf } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
-import { usePlay } from './use-play';
+import { addSequels, usePlay } from './use-play';
 import { cardsText, ownCheckText, signsText } from './words';
 
 /** The moment after which the outcome of the current run could no longer change. */
@@ -141,16 +143,12 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
   const player = usePlayerStore();
   const play = usePlay(checker);
   if (!other?.run) return null;
-  const { run, outcome } = other;
+  const { run } = other;
   const id = 'check.decided.otherwise';
   const open = (): void => {
     // A split has an alarm that tells its end.
     if (!decision?.step) return play({ entry, run, goal: {} }, t(id), 'alone');
-    const trace = repeat(entry.protocol, run);
-    const notes = [lostWrite, loneWrite]
-      .flatMap((why) => lossNotes(entry, trace, t, why))
-      .filter(({ step }) => step >= decision.step);
-    play({ entry, run, goal: {}, notes, answer: t(said('otherEnd', { outcome, first: decision.outcome })) }, t(id));
+    play(otherRun(entry, decision, run, t), t(id));
     stopWithNote(player, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })), true);
   };
   const act = (): void => {
@@ -159,6 +157,28 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
     origin.setState({ about, ...(decision && { point: run.steps - 1 }) });
   };
   return <Link {...{ id, act, isMain }} />;
+}
+
+/** The run that ends otherwise, with notes that say where it parts, what it loses and why that is safe. */
+function otherRun(
+  entry: Subject['entry'],
+  { step, outcome, other }: Decision,
+  run: FoundRun['run'],
+  t: Translate,
+): FoundRun {
+  const trace = repeat(entry.protocol, run);
+  const losses = [lostWrite, loneWrite].flatMap((why) => lossNotes(entry, trace, t, why));
+  const notes = [
+    { step: step - 1, text: t(said('parting', { outcome })) },
+    ...losses.filter((each) => each.step >= step),
+  ];
+  return {
+    entry,
+    run,
+    goal: {},
+    notes,
+    answer: t(said('otherEnd', { outcome: other?.outcome ?? '', first: outcome })),
+  };
 }
 
 /** Opens a run of a protocol that has an outcome, and asks again. */
@@ -222,6 +242,12 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   };
   const save = (offer: Offer): void => {
     goThere();
+    // Preparing a link must not move a talk on.
+    origin.setState({ isAtDecision: wasThere });
+    if (other?.run)
+      addSequels(player, checker, [
+        { found: otherRun(entry, decision, other.run, t), title: t('check.decided.otherwise.from') },
+      ]);
     offerAndReturn(player, offer);
   };
   return (

@@ -45,6 +45,11 @@ export interface FoundRun {
   readonly crux?: Crux | null;
 }
 
+export interface Titled {
+  readonly found: FoundRun;
+  readonly title: string;
+}
+
 export function scenarioOf(
   { entry, run, goal, answer, crux, past = [], notes: more = [] }: FoundRun,
   title: string,

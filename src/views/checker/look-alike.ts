@@ -7,16 +7,11 @@ import { advanceTo, intervene, repeat, rewind, runTo } from '../../kernel/run';
 import { isRunning, nameIn } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { foresee } from '../../player/foresee';
-import type { FoundRun } from './found-run';
+import type { FoundRun, Titled } from './found-run';
 import type { Subject } from './plan';
 
 /** By this many steps, the crash can come later. */
 const mostSteps = 20;
-
-export interface Alike {
-  readonly found: FoundRun;
-  readonly title: string;
-}
 
 function after(trace: AnyTrace, act: Act<ProtocolTypes>, when?: Instant): AnyTrace {
   const done = intervene(trace, act, when);
@@ -30,7 +25,11 @@ const survivorsIn = ({ head }: AnyTrace): string =>
  * Why blocked processes may not guess: their run, and one with a later crash that leaves each of them in the same state. Once the
  * dead process is back, the two have different outcomes. Null if no moment of the crash gives such a run.
  */
-export function lookAlikes({ entry, model }: Subject, { run }: FoundRun, t: Translate): readonly [Alike, Alike] | null {
+export function lookAlikes(
+  { entry, model }: Subject,
+  { run }: FoundRun,
+  t: Translate,
+): readonly [Titled, Titled] | null {
   const crash = run.acts.at(-1);
   // If several have died, no single disk has the outcome.
   if (crash?.act.type !== 'crash' || run.acts.some((each) => each !== crash && each.act.type === 'crash')) return null;

@@ -23,8 +23,7 @@ import { usePlayerStore } from '../../player/use-player';
 import { tell } from '../../story/telling';
 import { putBeside } from '../lock-step/put-beside';
 import { isStartByHand } from '../open-and-play';
-import { type FoundRun, scenarioOf, withRulesOn } from './found-run';
-import type { Alike } from './look-alike';
+import { type FoundRun, scenarioOf, type Titled, withRulesOn } from './found-run';
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
 import { confirmationNotes, pastNotes } from './row-words';
@@ -105,6 +104,12 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
   };
 }
 
+/** Adds runs to the handout of the one that is shown. */
+export function addSequels(player: PlayerStore, workshop: Workshop, runs: readonly Titled[]): void {
+  const made = runs.map(({ found, title }) => runOfScenario(scenarioOf(found, title), workshop, player.getState()));
+  origin.setState({ sequels: made.flatMap((each) => (each.ok ? each.run.getState() : [])) });
+}
+
 let stopWatching = (): void => {};
 
 /** No alarm points at the answer to a question, so playing would rush past it. */
@@ -118,7 +123,7 @@ function pauseAt(player: PlayerStore, answer: Instant): void {
 }
 
 /** Shows two runs at the moment when nobody can tell them apart. */
-export function showAlike(player: PlayerStore, workshop: Workshop, t: Translate, [ours, theirs]: Two<Alike>): void {
+export function showAlike(player: PlayerStore, workshop: Workshop, t: Translate, [ours, theirs]: Two<Titled>): void {
   playIn(player, workshop, t)(ours.found, ours.title);
   const made = runOfScenario(
     { ...scenarioOf(theirs.found, theirs.title), id: `${foundId}-alike` },

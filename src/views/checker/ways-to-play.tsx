@@ -8,7 +8,7 @@ import { Link } from './bounds-text';
 import type { Checker } from './job';
 import { lookAlikes } from './look-alike';
 import type { Planned } from './plan';
-import { showAlike, type toPlay, usePlay } from './use-play';
+import { addSequels, showAlike, type toPlay, usePlay } from './use-play';
 
 interface WaysProps {
   readonly plan: Planned;
@@ -37,6 +37,7 @@ export function WaysToPlay({ plan, checker, finding, played, count }: WaysProps)
   };
   const save = (offer: Offer): void => {
     play(...played);
+    addSequels(player, checker, alike?.toReversed() ?? []);
     offerAndReturn(player, offer);
   };
   return (

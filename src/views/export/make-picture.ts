@@ -92,7 +92,7 @@ async function aboutHandout({ t, ...source }: Source, pictures: typeof import('.
   const typed = made.ok && made.isShipped ? pictures.typedLink(state, made.link.replace(/#.*/s, '')) : null;
   const { pair } = lockStep.getState();
   const beside = pictures.runBeside(state, pair?.runs[otherSide(pair.side)].getState(), t);
-  const others = [...beside, ...pictures.otherOutcome(state, t), ...pictures.otherBranches(state, t)];
+  const others = [...beside, ...pictures.sequelsOf(state), ...pictures.otherBranches(state, t)];
   const { title, summary: text } = pictures.headingOf(state, t);
   // Under the question of the scenario, the acts alone would read as its answer.
   const summary = text === state.summary ? text : t('export.handout.changed', { text });

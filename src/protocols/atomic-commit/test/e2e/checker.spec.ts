@@ -147,15 +147,15 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
   await page.getByRole('button', { name: 'Handout and files' }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Handout, pictures and files');
-  const handoutHas = async (markup: string): Promise<boolean> => {
+  const handoutHas = async (markup: RegExp): Promise<boolean> => {
     const saved = page.waitForEvent('download');
     await page
       .getByRole('button', { name: /Download/ })
       .first()
       .click();
-    return readFileSync(await (await saved).path(), 'utf8').includes(markup);
+    return markup.test(readFileSync(await (await saved).path(), 'utf8'));
   };
-  expect(await handoutHas('<td>With this rule</td>')).toBe(true);
+  expect(await handoutHas(/<td>With this rule/)).toBe(true);
   await page.keyboard.press('Escape');
   await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
@@ -166,7 +166,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Handout and files' }).click();
-  expect(await handoutHas('<h2>How it could have gone otherwise</h2>')).toBe(true);
+  expect(await handoutHas(/otherwise, from one step.*was not on its disk yet/s)).toBe(true);
   await page.keyboard.press('Escape');
   await page.getByRole('dialog').getByRole('button', { name: 'Present' }).click();
   await page.getByRole('button', { name: 'Go to that step' }).click();
@@ -238,7 +238,7 @@ test('a question from the list is asked afresh', async ({ page }) => {
   await page.goto('/');
   const press = (name: string) => page.getByRole('button', { name }).last().press('Enter');
   for (const name of ['Checker', 'When was it decided?']) await press(name);
-  await expect(page.getByRole('dialog')).toContainText('The run: An example without faults');
+  await expect(page.getByRole('dialog')).toContainText('A small example');
   await page.getByRole('combobox').press('PageDown');
   await expect(page.getByRole('combobox')).toHaveValue('zookeeper');
   for (const name of ['Questions', 'be blocked?', 'Show the run']) await press(name);
