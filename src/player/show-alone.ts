@@ -22,6 +22,8 @@ interface Origin extends Partial<Pick<PlayerState, 'scenario' | 'dialog'>> {
   readonly point?: number;
   /** Whether the dialog has led to the deciding step. */
   readonly isAtDecision?: boolean;
+  /** Whether the user has returned from the end of the run. */
+  readonly wasTold?: boolean;
   /** The other runs of the same answer, for a handout. */
   readonly sequels?: readonly PlayerState[];
 }

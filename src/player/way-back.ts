@@ -36,6 +36,7 @@ export function returnToOpener(player: PlayerStore): void {
   const { scenario, dialog = null, about } = origin.getState();
   const { setup } = currentTrace(first.getState());
   lookAt(0);
+  origin.setState({ wasTold: isFindingTold(player) });
   if (first.getState().scenario !== scenario) return openCheck(first, setup, setup.rulesOff[0] ?? null);
   const isAbout = (run: Pick<PlayerState, 'scenario'>): boolean => run.scenario === about;
   while (!isAbout(first.getState()) && first.getState().undoable.some(({ run }) => isAbout(run)))
@@ -45,15 +46,13 @@ export function returnToOpener(player: PlayerStore): void {
 
 /** Brings back the run that `returnToOpener` has put aside. */
 export function restoreFinding(player: PlayerStore): void {
-  const { scenario, dialog } = origin.getState();
-  const before = player.getState().scenario;
+  const { scenario, dialog, wasTold } = origin.getState();
   const isAside = (state: PlayerState): boolean =>
     state.dialog === dialog &&
     state.scenario !== scenario &&
     state.redoable.some(({ run }) => run.scenario === scenario);
-  while (isAside(player.getState())) player.getState().redo();
-  // The speaker has left it backwards, at its beginning.
-  if (before !== player.getState().scenario && !isFindingTold(player)) returnToOpener(player);
+  // Otherwise the speaker has left it backwards, at its beginning.
+  while (wasTold && isAside(player.getState())) player.getState().redo();
 }
 
 /** The way back from this run is “When was it decided?”, which then offers the other outcome. */

@@ -13,6 +13,7 @@ import {
   timersSentence,
 } from '../../player/check-words';
 import type { Inquiry } from '../../player/checking';
+import { usePresenting } from '../../player/presenting';
 import { useMeasures } from '../story/measures';
 import type { Planned } from './plan';
 import { preparedIn } from './row-words';
@@ -38,8 +39,9 @@ export const commonBounds = ({ bounds = {} }: Inquiry): Partial<Bounds> =>
 export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element {
   const t = useWords();
   const [isWhole, setWhole] = useState(false);
-  // Buttons for a thumb would push the answer off the screen.
-  const isFolded = useMeasures(false).kind === 'phone' && !isWhole;
+  const isPresenting = usePresenting(({ isOn }) => isOn);
+  // Buttons for a thumb would push the answer off the screen, and a slide would look like a form.
+  const isFolded = (useMeasures(false).kind === 'phone' || isPresenting) && !isWhole;
   const { bounds, model, isSettled } = plan;
   const bound = (changes: Partial<Bounds>): void => change({ bounds: { ...inquiry.bounds, ...changes } });
   // A number that the user has set to zero must not vanish under the pointer.

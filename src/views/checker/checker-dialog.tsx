@@ -55,7 +55,7 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
       label={t('story.checker')}
       title={t('story.checker')}
       first="h1"
-      main=".checker-primary"
+      main=":not([data-end]) > .checker-primary"
       choices={
         <nav aria-label={t('story.checker')}>
           {tabs.map((tab) => (

@@ -227,7 +227,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const asked = useMemo(() => at(trace.head.world.requests, model.stake?.(trace)?.request ?? -1), [model, trace]);
   const assumptions = useMemo(() => assumptionsOf(decision, trace, model), [decision, trace, model]);
   // A clicker presses the main button: first that of the step, and then that of the other run.
-  const { scenario, isAtDecision } = origin.getState();
+  const { scenario, isAtDecision, about, wasTold } = origin.getState();
   const wasThere = isAtDecision === true && scenario === player.getState().scenario && other?.run != null;
   const goThere = (): void => {
     leadToDecision(player);
@@ -270,7 +270,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
           <small>{assumptions.map((each) => t(each)).join(' ')}</small>
         </p>
       </details>
-      <footer data-next>
+      <footer data-next data-end={wasTold && about === player.getState().scenario ? t('check.end') : undefined}>
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
         {offers.map((offer) => (
           <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />

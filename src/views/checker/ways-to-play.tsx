@@ -1,7 +1,9 @@
 import { type JSX, useMemo } from 'react';
 import type { Finding } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
+import { lastInquiry } from '../../player/checking';
 import { presenting } from '../../player/presenting';
+import { origin } from '../../player/show-alone';
 import { usePlayerStore } from '../../player/use-player';
 import { type Offer, offerAndReturn, offers } from '../../player/way-back';
 import { Link } from './bounds-text';
@@ -30,6 +32,8 @@ export function WaysToPlay({ plan, checker, finding, played, count }: WaysProps)
   const isBlocked = plan.question?.goal === 'blocked' && count === 0;
   const alike = useMemo(() => (isBlocked ? lookAlikes(plan, played[0], t) : null), [isBlocked, plan, played, t]);
   const isAlikeNext = alike !== null && shown.get(finding) === 'run';
+  const isOver =
+    shown.has(finding) && !isAlikeNext && origin.getState().wasTold && lastInquiry.getState()?.scenarios.length !== 1;
   const show = (both?: typeof alike): void => {
     if (presenting.get().isOn) shown.set(finding, both ? 'alike' : 'run');
     if (both) showAlike(player, checker, t, both);
@@ -41,7 +45,7 @@ export function WaysToPlay({ plan, checker, finding, played, count }: WaysProps)
     offerAndReturn(player, offer);
   };
   return (
-    <footer data-next={isAlikeNext || !shown.has(finding) || undefined}>
+    <footer data-next={isAlikeNext || !shown.has(finding) || undefined} data-end={isOver ? t('check.end') : undefined}>
       {offers.map((offer) => (
         <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
       ))}

@@ -247,6 +247,15 @@ test('a question from the list is asked afresh', async ({ page }) => {
   await expect(page.locator('.presenter-back')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('story')).toContainText('must not guess');
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('[data-end]')).toBeVisible({ timeout: 200 });
+  }).toPass({ intervals: [0], timeout: 60_000 });
+  await expect(page).toHaveTitle(/has saved no commit/);
+  for (let more = 0; more < 4; more++) await page.keyboard.press('PageDown');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.keyboard.press('s');
   await press('Back to the checker');
   await page
