@@ -42,15 +42,17 @@ export function alignedStops(
   // Later, the first run might look healthy again under its alarm.
   const ourEnd = last?.isAlarm ? last.at : instant(Math.max(end, last?.at ?? 0));
   const theirEnd = instant(Math.max(end, ...shared.map(([, there]) => there)));
+  const harm = moments.find(({ kind }) => kind === 'harm')?.at;
   const own = (side: Side, stops: readonly Stop[]) =>
     stops.flatMap(({ at }): readonly Two<Instant>[] => {
       const other = otherSide(side);
       const [before, after] = [shared.findLast((each) => each[side] <= at), shared.find((each) => each[side] > at)];
       if (before?.[side] === at) return [];
-      const lag = before ? Math.max(0, before[1] - before[0]) : 0;
+      // At the harm, the second run can be at a much later answer. The first must not fall behind by that.
+      const paced = shared.findLast((each) => each[side] <= at && each !== harm);
+      const lag = paced ? Math.max(0, paced[1] - paced[0]) : 0;
       const shifted = Math.max(side === 0 ? at + lag : at - lag, before?.[other] ?? 0);
-      // The harm must not wait for the later answer of the second run. Otherwise only the rule would seem to elect a leader.
-      const isHarm = side === 1 && moments.some((each) => each.kind === 'harm' && each.at === after);
+      const isHarm = side === 1 && after === harm;
       const there = instant(
         Math.min(shifted, (after?.[other] ?? Infinity) - (isHarm ? 0 : 1), side === 0 ? theirEnd : ourEnd),
       );

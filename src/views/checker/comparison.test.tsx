@@ -281,3 +281,8 @@ it('begins both runs of Figure 8 with the origin of their entries', () =>
   expect(compare('raft', 'commits-own-term').runs.map((run) => claimIn(run.getState()))).toEqual(
     Array(2).fill('Earlier, S1 led term 1 and S3 led term 2.'),
   ));
+
+it('erases the entry of Figure 8 in both runs with the same press', () => {
+  const runs = pressed(compare('raft', 'commits-own-term')).find(([, run]) => claimIn(run).includes('erases'));
+  expect(runs?.[0].playhead).toBe(runs?.[1].playhead);
+});
