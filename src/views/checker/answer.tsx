@@ -220,7 +220,6 @@ function Found({
   const isBlamed = useMemo(() => run !== null && blamesRule(plan, run), [plan, run]);
   const danger = run !== null && isBlamed ? dangerText({ entry, run }, t) : '';
   const played = useMemo(() => run && toPlay(plan, what, run, t), [plan, what, run, t]);
-  const delays = run?.acts.filter(({ act }) => act.type === 'delay').length ?? 0;
   const promise =
     question?.goal === null &&
     t('check.promise', { name: foundName(plan, what, t), text: t(invariantText(entry, what)) });
@@ -244,9 +243,7 @@ function Found({
           </details>
         )}
       </div>
-      <small>
-        {signsText(entry, rows, t)} {delays > (plan.bounds.detours ?? delays) && t('check.order.replayed')}
-      </small>
+      <small>{signsText(entry, rows, t)}</small>
       {run === null ? (
         <p>{t('check.notPlayable')}</p>
       ) : (

@@ -77,7 +77,7 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
         />{' '}
         <Link id={isWhole ? 'check.less' : 'check.more'} act={() => setWhole(!isWhole)} />
       </p>
-      {(isWhole || !isAnyOrder) && (
+      {isWhole && (
         <p>
           {isAnyOrder ? (
             t(orderSentence(bounds))
