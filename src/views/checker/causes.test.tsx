@@ -190,3 +190,8 @@ it('allows the crash of an opening that another size skips', () => {
   const inquiry = { protocol: 'zookeeper', rule: 'open-proposals-wait', own: null, goal: null, sizes: { servers: 7 } };
   expect(planned(searched('zookeeper', inquiry.rule)[0], inquiry).bounds).toMatchObject({ crashes: 1, restarts: 1 });
 });
+
+it('sends a write if another size has no prepared disks', () => {
+  const inquiry = { protocol: 'zookeeper', rule: 'current-epoch-last', own: null, goal: null, sizes: { servers: 7 } };
+  expect(planned(searched('zookeeper', 'open-proposals-wait')[0], inquiry).requests).toHaveLength(1);
+});

@@ -71,6 +71,8 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const plan = {
     ...usual,
     goal: goal ?? usual.goal ?? null,
+    // Without its prepared disks, a trial can lack the write that gets lost.
+    ...(disks !== undefined && !isUsual && { requests: usual.requests ?? model.usual?.requests ?? model.requests }),
     opening,
     isSettled,
     bounds: { ...(isUsual ? usual.bounds : withOpening(usual)), ...inquiry.bounds, growth },
