@@ -195,3 +195,10 @@ it('sends a write if another size has no prepared disks', () => {
   const inquiry = { protocol: 'zookeeper', rule: 'current-epoch-last', own: null, goal: null, sizes: { servers: 7 } };
   expect(planned(searched('zookeeper', 'open-proposals-wait')[0], inquiry).requests).toHaveLength(1);
 });
+
+it('does not call the last server cut off', () => {
+  const places = linesOf(...searched('raft', 'commits-own-term', { goal: 'lost-write' }), t).flatMap(
+    (row) => row.places[1],
+  );
+  expect(JSON.stringify(places)).not.toContain('check.cutOff');
+});

@@ -125,9 +125,11 @@ export function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: 
       const place = entry.story.place(process, world);
       // The stage draws a cut between the cards. A line has only the cards that have changed.
       const links = world.links[position]?.toSpliced(position, 1) ?? [];
-      return links.length > 0 && links.every(({ cut }) => cut)
-        ? { ...place, stance: [...place.stance, cutOff] }
-        : place;
+      // If all others are cut off, the last one reaches nobody either.
+      const isNamed = toArray(trace.interventions).some(
+        ({ act }) => act.type === 'partition' && act.groups.flat().includes(process.id),
+      );
+      return isNamed && links.every(({ cut }) => cut) ? { ...place, stance: [...place.stance, cutOff] } : place;
     });
     return { ...line, places };
   });
