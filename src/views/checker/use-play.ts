@@ -45,7 +45,8 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
       {
         ...found,
         crux: cruxOf(plan, run, t),
-        past: pastNotes(plan, run, t),
+        // An opening is too long to play from its beginning.
+        past: plan.hasOpening ? [] : pastNotes(plan, run, t),
         notes: confirmationNotes(plan, repeat(plan.entry.protocol, run), t),
       },
       rulesTitle(found, 'without', t),

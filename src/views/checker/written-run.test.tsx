@@ -364,7 +364,9 @@ it('points at the message that is late', () => {
 });
 
 it('names a voter that is in both majorities of one term', () =>
-  expect(reasonsOf(rowsOf('raft', 'one-vote-a-term'))).toContain('Each counted a majority, and S1 voted for both.'));
+  expect(reasonsOf(rowsOf('raft', 'one-vote-a-term'))).toContain(
+    'Each counted a majority, and S1 voted for itself and for its rival.',
+  ));
 
 const reaching = models.flatMap(({ protocol, trials }) =>
   Object.entries(trials).flatMap(([rule, trial]) =>

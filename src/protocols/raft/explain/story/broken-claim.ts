@@ -68,7 +68,7 @@ function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: 
   if (['one-vote-a-term', 'vote-on-disk'].includes(rule) && invariant === 'election-safety') {
     const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
     const voter = first.find((each) => second.includes(each));
-    return voter ? say('because.twoMajorities', { voter }) : null;
+    return voter ? say('because.twoMajorities', { voter, isRival: Object.values(names).includes(voter) }) : null;
   }
   if (rule === 'changes-after-own-commit' && invariant === 'leader-completeness')
     return say('because.otherList', { ...names, voters: electorsOf(past, facts.process as ProcessId, step) });

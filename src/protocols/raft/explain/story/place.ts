@@ -71,11 +71,13 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
 
 /** The voters that a server counts. A narrow card has no room for both these and its vote. */
 function listOn(server: Server, world: World<Raft>): Sentence {
-  const [saved, used] = [server.disk.stable, stableOf(server)].map(({ log }) =>
-    votersOf(newestMembership(log).members)
-      .map((id) => nameIn(world, id))
-      .join(' '),
-  );
+  const [saved, used] = [server.disk.stable, stableOf(server)].map(({ log }) => {
+    const { outgoing, voters } = newestMembership(log).members;
+    return [outgoing, voters]
+      .map((ids) => ids.map((id) => nameIn(world, id)).join(' '))
+      .filter(Boolean)
+      .join(' + ');
+  });
   return say('kept.list', { voters: `${saved === used ? '' : '→ '}${used}` });
 }
 
