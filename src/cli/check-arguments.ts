@@ -13,7 +13,7 @@ export interface CheckRequest {
   readonly isSettled: boolean;
   /** Whether it searches where the table of rules does, for the first rule that is off. */
   readonly isTrial: boolean;
-  /** Whether the user has named neither a bound nor a goal. */
+  /** Whether the user has named no bound, goal or trial. */
   readonly isPlain: boolean;
   readonly seconds: number;
   readonly format: 'text' | 'json';
@@ -58,7 +58,7 @@ export function readCheck(
     faults: Object.fromEntries(faults.flatMap((name) => (name in numbers ? [[name, numbers[name]]] : []))),
     more: { timers: values['any-time'] === true ? 'anyTime' : 'inTime', ...(detours === undefined ? {} : { detours }) },
     isTrial: values.trial === true,
-    isPlain: bound === undefined && goal === null,
+    isPlain: bound === undefined && goal === null && values.trial !== true,
     isSettled: values.settled === true,
   };
 }

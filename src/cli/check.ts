@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { check as explore, type Finding, type Question } from '../checker/check';
 import { mostOfEach } from '../checker/moves';
 import { questionFor, smallSetup, trialFor, trialsOf, widened } from '../checker/question';
@@ -6,7 +5,7 @@ import type { Searching } from '../checker/search';
 import { createTranslator, type Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
 import type { Asked, Model, Plan } from '../kernel/model';
-import type { ProtocolTypes, RuleId } from '../kernel/protocol';
+import type { ProtocolTypes } from '../kernel/protocol';
 import {
   askSentence,
   checkedSentences,
@@ -24,11 +23,11 @@ import {
 } from '../player/check-words';
 import { foundText } from '../player/found-text';
 import { packages } from '../protocols/packages';
-import { cutScenario } from '../scenario/front-matter';
 import { readScript } from '../scenario/read-script';
 import type { Script } from '../scenario/script';
 import { type Answer, firstOf } from './answer';
 import type { CheckRequest } from './check-arguments';
+import { type Hint, hintIn } from './counterexample';
 import { entries } from './entries';
 import { readScenario } from './read-source';
 import { refuse } from './refuse';
@@ -56,15 +55,10 @@ export async function check(request: CheckRequest): Promise<Answer> {
     return refuse(language, 'cli.badGoal', { found: goal, goals: goals.join(', ') });
   const idle = idleOption(request, model);
   if (idle !== null) return refuse(language, 'cli.idleOption', { found: idle, protocol: model.protocol.id });
-  const isAgain = request.isPlain && !request.isTrial && isCounterexample(read.script);
+  const hint = request.isPlain ? hintIn(source.source, read.script, model) : null;
   const search = request.isTrial
     ? trialOf(model, read.script, request)
-    : {
-        script: read.script,
-        plan: isAgain
-          ? planAgain(request, model, read.script, rulesIn(source.source))
-          : planOf(request, model, read.script),
-      };
+    : { script: read.script, plan: hint?.trial ?? planOf({ ...request, ...hint?.options }, model, read.script) };
   if (search === null) return refuse(language, 'cli.noTrial', { file });
   const { script, plan } = search;
   const question = questionFor(entry, model, script.setup, plan);
@@ -79,7 +73,7 @@ export async function check(request: CheckRequest): Promise<Answer> {
     isSettled: plan.isSettled === true,
     hasOpening: plan.opening !== undefined,
   };
-  const told = { script, model, question, finding, words, scope, isAgain };
+  const told = { script, model, question, finding, words, scope, hint };
   const status = ({ never: 0, found: 1, stopped: 3 } as const)[finding.type];
   return { status, ...(request.format === 'json' ? asJson(told, seconds) : asText(told)) };
 }
@@ -97,40 +91,6 @@ function trialOf(model: Model, script: Script<ProtocolTypes>, request: CheckRequ
   if (!plan && trialFor(model, rulesOff, null)) return { script, plan: planOf(request, model, script) };
   const setup = plan && smallSetup(script.entry, model, plan, rulesOff);
   return plan && setup?.ok ? { script: { ...script, setup: setup.value }, plan } : null;
-}
-
-const isCounterexample = ({ commands }: Script<ProtocolTypes>): boolean =>
-  commands.some((each) => each.verb === 'expect' && each.expected.type === 'invariant' && !each.expected.holds);
-
-/** Also those that are on. Whoever turns a rule on again wants the same search. */
-function rulesIn(source: Parameters<typeof cutScenario>[0]): readonly RuleId[] {
-  const cut = cutScenario(source);
-  return Object.keys((cut.ok && cut.parts.fields.rules) || {});
-}
-
-const verbsOfFault = {
-  ...{ crashes: ['crash', 'die', 'restart'], restarts: ['start', 'restart'], losses: ['drop'] },
-  ...{ copies: ['duplicate'], cuts: ['partition', 'isolate', 'cut'] },
-};
-
-/** Without faults, a counterexample would seem to be harmless. So it gets the trial that has found it, or else as many faults as it has. */
-function planAgain(
-  request: CheckRequest,
-  model: Model,
-  script: Script<ProtocolTypes>,
-  rules: readonly RuleId[],
-): Plan<ProtocolTypes> {
-  const { entry, setup } = script;
-  const trial = trialFor(model, rules, null);
-  const small = trial && smallSetup(entry, model, trial, setup.rulesOff);
-  const clusterOf = ({ processes, config }: typeof setup) => [processes, config];
-  if (trial && small?.ok && isDeepStrictEqual(clusterOf(small.value), clusterOf(setup))) return trial;
-  const faults = faultsOf(model).map((fault) => {
-    const commands = script.commands.filter(({ verb }) => verbsOfFault[fault].includes(verb));
-    return [fault, Math.min(mostOfEach, commands.flatMap((each): unknown => ('who' in each ? each.who : each)).length)];
-  });
-  const timers = script.commands.some(({ verb }) => verb === 'skew') ? 'anyTime' : 'inTime';
-  return planOf({ ...request, more: { timers }, faults: Object.fromEntries(faults) }, model, script);
 }
 
 /** A goal brings its own bounds, unless the user names faults. Its requests need a cluster that has settled. */
@@ -199,8 +159,7 @@ interface Told {
   readonly finding: Finding;
   readonly words: Translate;
   readonly scope: Scope;
-  /** Whether the file has chosen the bounds, because it is a counterexample. */
-  readonly isAgain: boolean;
+  readonly hint: Hint | null;
 }
 
 function scenarioOf({ script: { entry }, model, question, finding, words }: Told): string | null {
@@ -237,7 +196,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
   const variant = script.entry.portrait.variant(script.setup);
   const [rounds = ''] = Object.keys(model.counters ?? {});
   const bounds = [
-    ...(told.isAgain ? [words('cli.again')] : []),
+    ...(told.hint ? [words('cli.again', { isTrial: 'trial' in told.hint })] : []),
     words('cli.processes', { names: script.setup.processes.map(({ name }) => name) }),
     ...(variant ? [words('cli.variant', { variant: say(variant) })] : []),
     rules.trim(),

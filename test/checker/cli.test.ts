@@ -37,6 +37,7 @@ describe('ensemble check', () => {
 
   it.each([
     ['---\nservers: 3\nrules: {sync-on-disk-first: off}\n---\n', ['--trial']],
+    ['---\nservers: 3\nrules: {current-epoch-last: off}\n---\n', ['--trial', '--goal', 'lost-write']],
     ['---\nprotocol: three-phase-commit\n---\n', ['--crashes', '1']],
   ])('finds its own counterexample again without options', async (cluster, options) => {
     const { output } = await ensemble('check', cluster, ...options);

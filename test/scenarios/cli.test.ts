@@ -180,7 +180,7 @@ describe('ensemble run', () => {
     );
     expect(status).toBe(1);
     expect(errors).toBe(
-      '-:6:1: found "run leaderElected", expected that it happens within 120s of virtual time from here\n',
+      '-:6:1: found "run leaderElected", expected that it happens within 120s of virtual time from here, but it did not\n',
     );
     expect(output).toContain('start S1');
   });
