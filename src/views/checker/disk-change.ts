@@ -69,14 +69,9 @@ export const loneWrite: typeof lostWrite = ({ story }, trace, { act, step }, t) 
   const world = worldAt(trace, step);
   const own = world.processes.find((each) => each.id === id);
   if (own === undefined || second !== undefined) return null;
-  const valuesOn = (processes: typeof world.processes): ShownDisk => {
-    const disks = processes.map((each) => diskOf(story.place(each, world)));
-    return {
-      kept: disks.flatMap(({ kept }) => kept ?? []).filter(isToken),
-      cells: disks.flatMap(({ cells }) => cells),
-    };
-  };
-  const parts = addedTo(valuesOn(world.processes.filter((each) => each !== own)), valuesOn([own]), t);
+  const cellsOf = (process: typeof own) => diskOf(story.place(process, world)).cells;
+  const others = world.processes.filter((each) => each !== own).flatMap(cellsOf);
+  const parts = addedTo({ kept: [], cells: others }, { kept: [], cells: cellsOf(own) }, t);
   return parts.length === 0 ? null : { id: 'check.act.loneWrite', values: { parts, name: nameIn(trace, own.id) } };
 };
 
