@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { recipeOf } from '../../checker/check';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { stepIndex } from '../../kernel/ids';
@@ -201,4 +202,13 @@ it('does not call the last server cut off', () => {
     (row) => row.places[1],
   );
   expect(JSON.stringify(places)).not.toContain('check.cutOff');
+});
+
+it('folds the late messages of a random run', () => {
+  const [plan, finding] = searched('zookeeper', 'open-proposals-wait');
+  assert(finding.type === 'found', 'the search finds a run');
+  const text = `---\nservers: 5\n---\nrun until S5 sends vote\n${'delay vote by 1ms\nrun 100us\n'.repeat(12)}`;
+  const run = recipeOf(currentTrace(playerOf(text).getState()));
+  const late = linesOf(plan, { ...finding, run }, t).filter(({ kind }) => kind === 'act');
+  expect(late.map(({ says }) => says.id)).toEqual(['check.act.manyLate']);
 });

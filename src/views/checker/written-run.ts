@@ -82,8 +82,19 @@ export function writtenRun(
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
   const start = kept.findIndex(({ kind, step }) => kind !== 'news' || step >= settled);
   return withCommitsKept(
-    withPlaces(withTimeoutsJoined(kept.slice(Math.max(0, start - 1)), trace, t), entry, trace, end),
+    withPlaces(withDelaysFolded(withTimeoutsJoined(kept.slice(Math.max(0, start - 1)), trace, t)), entry, trace, end),
   );
+}
+
+/** A random run can have a hundred late messages. With more than these, none has a line of its own. */
+const mostDelays = 8;
+const isDelay = (line?: Line): boolean => /^check\.act\.(?:delay|deliverNow|reordered)$/.test(line?.says.id ?? '');
+
+function withDelaysFolded(lines: readonly Line[]): readonly Line[] {
+  if (lines.filter(isDelay).length <= mostDelays) return lines;
+  const first = lines.find(isDelay);
+  const says = { id: 'check.act.manyLate', values: {} };
+  return lines.flatMap((line) => (line === first ? { ...line, says } : isDelay(line) ? [] : line));
 }
 
 /** A timer that an act ends, and what its process then does, share a line. */
@@ -231,7 +242,9 @@ export function actSentence(entry: ProtocolEntry, trace: AnyTrace, { act, step }
     return message === undefined ? said('crash', { name }) : said('crashAfter', { name, message });
   }
   const done = at(trace.steps, step);
-  return messageAct(trace, step, entry) ?? (done && entry.portrait.narrate(trace, done)[0]) ?? null;
+  // The opening or the end of a connection has no name.
+  if ('message' in act) return messageAct(trace, step, entry) ?? said('reordered', {});
+  return (done && entry.portrait.narrate(trace, done)[0]) ?? null;
 }
 
 function sentJustBefore(trace: AnyTrace, step: number, process: number): string | undefined {
