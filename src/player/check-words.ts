@@ -163,7 +163,7 @@ export function uncheckedSentences(
   return [
     ...item('faults', true, { bounds: boundPhrases(scope).map(say), counters, isCut: counters.length > 0 }),
     ...item('progress', goal === null),
-    ...item('order', bounds.detours !== null, { count: bounds.detours }),
+    ...item('order', bounds.detours !== null),
     ...item('timers', bounds.timers === 'inTime', { ms: slack / 1000, isSuspecting: model.suspicions !== undefined }),
     ...item('steps'),
     ...item('broadcast', model.ownSteps === undefined && bounds.crashes > 0),

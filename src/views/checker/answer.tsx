@@ -11,6 +11,7 @@ import {
   faultsOf,
   idleSentences,
   meaningSentences,
+  orderSentence,
   rulesText,
   uncheckedSentences,
   verdictSentences,
@@ -123,7 +124,8 @@ function Unchecked({
   const [, ...counts] = verdictSentences(finding);
   const goal = plan.question?.goal ?? null;
   const price = otherHalves[goal ?? ''] ?? 'blocked';
-  const why = [...counts.slice(0, 1), ...idleSentences(plan, goal)];
+  const order = plan.bounds.detours === null ? [] : [orderSentence(plan.bounds)];
+  const why = [...order, ...counts.slice(0, 1), ...idleSentences(plan, goal)];
   const checked = [...counts.slice(1), ...checkedSentences(plan, goal, t)];
   return (
     <>

@@ -127,7 +127,7 @@ describe('the words of an answer', () => {
     expect(unchecked('two-phase-commit')).not.toMatch(/connections|orders/);
     expect(unchecked('two-phase-commit', { bounds: { timers: 'anyTime' } })).not.toContain('slower');
     expect(unchecked('two-phase-commit', {}, { start: 'none' })).not.toContain('start late');
-    expect(unchecked('raft')).toMatch(/Most orders.*1 exception.*at any moment/);
+    expect(unchecked('raft')).toMatch(/Other orders.*at any moment/);
     expect(unchecked('zookeeper', { goal: 'two-lead' })).toMatch(/cuts that heal.*dies without closing/);
   });
 
