@@ -83,7 +83,8 @@ function conditionsFor<P extends ProtocolTypes>({ trace, milestones }: Stretch<P
   const name = nameIn(trace, actor);
   const sends = effects.flatMap((effect) => (effect.type === 'send' ? [`${name} sends ${effect.message.type}`] : []));
   const reached = effects.flatMap((effect) =>
-    milestones && effect.type === 'reach' ? [`${effect.milestone} ${name}`] : [],
+    // “synced S1” would look like a mistake next to “S1 synced”, which waits for a disk.
+    milestones && effect.type === 'reach' && effect.milestone !== 'synced' ? [`${effect.milestone} ${name}`] : [],
   );
   if (occurrence.type !== 'event') return occurrence.type === 'boot' ? [`${name} boots`] : [];
   const { event } = occurrence;
