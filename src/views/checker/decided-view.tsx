@@ -156,7 +156,7 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
     open();
     origin.setState({ about, ...(decision && { point: run.steps - 1 }) });
   };
-  return <Link {...{ id, act, isMain }} />;
+  return <Link id={isMain ? 'check.decided.next' : id} {...{ act, isMain }} />;
 }
 
 /** The run that ends otherwise, with notes that say where it parts, what it loses and why that is safe. */

@@ -138,7 +138,7 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
     const reports = entry.protocol.rules.filter((each) => each.id === id).flatMap(reportsOf);
     const variant =
       model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : reportsText(reports, t);
-    return variant === '' ? name : t('check.variant', { name, variant });
+    return name.includes(variant) ? name : t('check.variant', { name, variant });
   };
   const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);
   const rules = [...new Set([...(own?.rulesOff ?? []), ...switches])];

@@ -116,7 +116,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.getByTestId('decided-line').click();
   // A clicker does not page through the same answer twice.
   await page.setViewportSize({ width: 1280, height: 720 });
-  await expect(page.locator('.checker-primary')).toHaveText('How it could have gone otherwise');
+  await expect(page.locator('.checker-primary')).toHaveText('Next: how it could have gone otherwise');
   for (const key of ['s', 'PageDown']) await page.keyboard.press(key);
   await expect(page.getByTestId('claim')).toHaveText('Nothing is decided yet.');
   await expect(page).toHaveTitle(/otherwise/);
