@@ -50,6 +50,7 @@ describe('ensemble check', () => {
 
   it('keeps the search of a counterexample if its rule is turned on again', async () => {
     const { output } = await ensemble('check', '---\nservers: 3\nrules: {current-epoch-last: off}\n---\n', '--trial');
+    expect((await ensemble('run', output)).output).toContain('= 1.2 was committed, but S1 was elected without it.');
     const mended = await ensemble('check', output.replace(/(epoch-last"?: "?)off/, '$1on'), '--seconds', '30');
     expect(mended).toMatchObject({ status: 0, output: expect.stringMatching(/All rules are on.*hand-written/s) });
   });
