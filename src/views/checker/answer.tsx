@@ -257,7 +257,9 @@ function Found({
       )}
       {danger !== '' && (
         <p>
-          {promise} {ownCheckText(entry, `after.${what}`, t)}
+          {promise}
+          <br />
+          {ownCheckText(entry, `after.${what}`, t)}
         </p>
       )}
       {played !== null && <WaysToPlay {...{ plan, checker, finding, played }} count={isBlamed ? off.length : 0} />}

@@ -212,3 +212,9 @@ it('folds the late messages of a random run', () => {
   const late = linesOf(plan, { ...finding, run }, t).filter(({ kind }) => kind === 'act');
   expect(late.map(({ says }) => says.id)).toEqual(['check.act.manyLate']);
 });
+
+it('tells the past of the disks only if the run has those disks', () => {
+  const firstOf = (goal: string | null) =>
+    t(linesOf(...searched('zookeeper', 'current-epoch-last', { goal }), t)[0]?.says ?? '');
+  expect([null, 'lost-write'].map((goal) => firstOf(goal).includes('1.2'))).toEqual([true, false]);
+});

@@ -1,4 +1,5 @@
 import type { Finding } from '../../checker/check';
+import { trialFor } from '../../checker/question';
 import type { Translate } from '../../i18n/translator';
 import { toArray } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
@@ -32,11 +33,13 @@ export function linesOf(plan: Planned, finding: Finding | null, t: Translate): r
 
 /** Where the entries come from with which the servers start, if the rule has a text for that. */
 export function pastNotes(
-  { entry, prepared, isSettled }: Planned,
+  { entry, model, prepared, isSettled }: Planned,
   run: FoundRun['run'],
   t: Translate,
 ): readonly StepNote[] {
-  const text = prepared.disks === undefined || isSettled ? '' : ruleOffText({ entry, run }, 'disks', t);
+  // A question can have other disks than the rule.
+  const fits = !isSettled && prepared.disks === trialFor(model, run.setup.rulesOff, null)?.fields?.disks;
+  const text = fits ? ruleOffText({ entry, run }, 'disks', t) : '';
   return text === '' ? [] : [{ step: run.setup.processes.length - 1, text }];
 }
 

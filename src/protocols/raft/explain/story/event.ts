@@ -68,7 +68,7 @@ export function unlessOff(
   const off = setup.rulesOff.find((rule) => needed?.some((each) => each === rule) ?? !answerRules.includes(rule));
   if (off === undefined) return say(`because.${id}`, values);
   return withWeakForm.includes(id)
-    ? say(`because.${id}`, { ...values, isWeak: true, isUnsaved: off === 'vote-on-disk' })
+    ? say(`because.${id}`, { ...values, isWeak: true, isUnsaved: setup.rulesOff.join() === 'vote-on-disk' })
     : say('because.ruleOff', { rule: off });
 }
 

@@ -32,6 +32,6 @@ it('does not say that a follower has the same log while its disk lacks a write',
   const said = toldIn(...restart, 'S2 create /b', 'run settled');
   expect(said.slice(-2)).toEqual([
     'S1 follows S5.',
-    'Now it serves clients. The newest writes are only in its memory.',
+    'Now it serves clients. It began before its disk had the newest writes.',
   ]);
 });
