@@ -218,3 +218,15 @@ it('tells the past of the disks only if the run has those disks', () => {
     t(linesOf(...searched('zookeeper', 'current-epoch-last', { goal }), t)[0]?.says ?? '');
   expect([null, 'lost-write'].map((goal) => firstOf(goal).includes('1.2'))).toEqual([true, false]);
 });
+
+it('shows a voter beside its vote, and nobody beside a late message', () => {
+  const rule = 'changes-after-own-commit';
+  opened('raft', rule);
+  const list = renderToStaticMarkup(<RunList rows={rowsOf('raft', rule)} names={['S1', 'S2', 'S3']} known="" />);
+  const hasCard = (text: string) =>
+    list
+      .split('<li ')
+      .find((row) => row.includes(text))
+      ?.includes('<b>S1</b>');
+  expect(['S3 to S2 is late', 'S1 votes for S3'].map(hasCard)).toEqual([false, true]);
+});

@@ -8,7 +8,7 @@ import { statusOf } from '../story/stage/card-memory';
 import { describeCard } from '../story/stage/describe-card';
 import { eraClass, Mark, markWidth } from '../story/stage/mark';
 import { ownText } from './words';
-import type { Row } from './written-run';
+import { isDelay, type Row } from './written-run';
 import './run-list.css';
 
 interface ListProps {
@@ -20,14 +20,20 @@ interface ListProps {
   readonly isWhole?: boolean;
 }
 
-/** A run that is written out. Next to each line are the processes that have changed, and next to the last line all of them. */
+/** A run that is written out. Next to each line are its subject and the processes that have changed, and next to the last line all of them. */
 export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element {
   const t = useWords();
   const reasons = rows.map(({ because }) => (because === null ? '' : t(because)));
   const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
+  // Beside a late message, a card would seem to have changed because of it.
+  const isShown = (row: Row, n: number, i: number): boolean => {
+    const before = rows.slice(0, n).findLastIndex((each) => !isDelay(each));
+    return !isDelay(row) && (cards[n]?.[i] !== cards[before]?.[i] || t(row.says).startsWith(`${names[i]} `));
+  };
   return (
     <ol className="run-list" style={{ gridTemplateColumns: `minmax(36%, 1fr) repeat(${names.length}, auto)` }}>
-      {rows.map(({ step, kind, says, places }, n) => {
+      {rows.map((row, n) => {
+        const { step, kind, says, places } = row;
         const reason = reasons[n] ?? '';
         // The line before the alarm is its cause, so it can repeat a reason.
         const isNew = n > 0 && (reasons.indexOf(reason) === n || rows[n + 1]?.kind === 'alarm' || kind === 'missing');
@@ -38,7 +44,7 @@ export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element
               <span>{t(says)}</span> {isNews && <small>{reason}</small>}
             </p>
             {places.map((place, i) =>
-              isWhole || n === rows.length - 1 || cards[n]?.[i] !== cards[n - 1]?.[i] ? (
+              isWhole || n === rows.length - 1 || isShown(row, n, i) ? (
                 <SmallCard key={names[i]} name={names[i]} label={cards[n]?.[i]} place={place} />
               ) : (
                 <i key={names[i]} />

@@ -88,7 +88,7 @@ export function writtenRun(
 
 /** A random run can have a hundred late messages. With more than these, none has a line of its own. */
 const mostDelays = 8;
-const isDelay = (line?: Line): boolean => /^check\.act\.(?:delay|deliverNow|reordered)$/.test(line?.says.id ?? '');
+export const isDelay = (line: Line): boolean => /^check\.act\.(?:delay|deliverNow|reordered)$/.test(line.says.id);
 
 function withDelaysFolded(lines: readonly Line[]): readonly Line[] {
   if (lines.filter(isDelay).length <= mostDelays) return lines;
