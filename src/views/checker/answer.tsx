@@ -237,7 +237,11 @@ function Found({
         {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>
       <div className="checker-legend">
-        <h3>{t(verdictSentences(finding)[0])}</h3>
+        <h3>
+          {t(
+            plan.bounds.detours !== null && finding.walks === 0 ? 'check.found.inOrder' : verdictSentences(finding)[0],
+          )}
+        </h3>
         {run !== null && (
           <details className="checker-checked">
             <summary>{t('check.cards.how')}</summary>

@@ -124,7 +124,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
     <Stepper
       key={kind}
       least={1}
-      phrase={{ id: `check.size.${kind}`, values: { count } }}
+      phrase={{ id: `check.size.${kind === 'servers' && plan.prepared.learners ? 'voters' : kind}`, values: { count } }}
       set={(next) => change({ sizes: { ...inquiry.sizes, [kind]: next } })}
     />
   ));
