@@ -266,7 +266,7 @@ function Found({
           {ownCheckText(entry, `after.${what}`, t)}
         </p>
       )}
-      {played !== null && <WaysToPlay {...{ plan, checker, finding, played }} count={isBlamed ? off.length : 0} />}
+      {played !== null && <WaysToPlay {...{ plan, checker, played }} count={isBlamed ? off.length : 0} />}
     </>
   );
 }

@@ -80,7 +80,7 @@ export function planned({ entry, model }: Subject, inquiry: Inquiry) {
   const question = setup && questionFor(entry, model, setup, plan);
   const { bounds, requests } = question ?? { bounds: { ...noFaults, ...plan.bounds }, requests: [] };
   return {
-    ...{ entry, model, setup, question, bounds, requests, isSettled, sizes, isOwn, isOwnLarge },
+    ...{ inquiry, entry, model, setup, question, bounds, requests, isSettled, sizes, isOwn, isOwnLarge },
     start: question?.start,
     first: question === null ? undefined : onCards(model, repeat(entry.protocol, question.start).head.world),
     /** The rules that are off, unless the user turns them on for this check. */

@@ -1,7 +1,6 @@
 import { type JSX, useMemo } from 'react';
-import type { Finding } from '../../checker/check';
 import { useWords } from '../../i18n/use-words';
-import { lastInquiry } from '../../player/checking';
+import type { Inquiry } from '../../player/checking';
 import { presenting } from '../../player/presenting';
 import { origin } from '../../player/show-alone';
 import { usePlayerStore } from '../../player/use-player';
@@ -15,37 +14,39 @@ import { addSequels, showAlike, type toPlay, usePlay } from './use-play';
 interface WaysProps {
   readonly plan: Planned;
   readonly checker: Checker;
-  readonly finding: Finding;
   readonly played: ReturnType<typeof toPlay>;
   /** The rules that are to blame. */
   readonly count: number;
 }
 
-/** What a talk has shown last of each finding. */
-const shown = new WeakMap<Finding, 'run' | 'alike'>();
+/** What a talk has shown last of each answer. A question that is asked again, after a rehearsal, begins afresh. */
+const shown = new WeakMap<Inquiry, 'run' | 'alike'>();
 
 /** The buttons below a run that the checker has found. A clicker plays the run first, because the list would give its end away. */
-export function WaysToPlay({ plan, checker, finding, played, count }: WaysProps): JSX.Element {
+export function WaysToPlay({ plan, checker, played, count }: WaysProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const play = usePlay(checker);
   const isBlocked = plan.question?.goal === 'blocked' && count === 0;
   const alike = useMemo(() => (isBlocked ? lookAlikes(plan, played[0], t) : null), [isBlocked, plan, played, t]);
-  const isAlikeNext = alike !== null && shown.get(finding) === 'run';
-  const isOver =
-    shown.has(finding) && !isAlikeNext && origin.getState().wasTold && lastInquiry.getState()?.scenarios.length !== 1;
+  const isAlikeNext = alike !== null && shown.get(plan.inquiry) === 'run';
+  const isOver = shown.has(plan.inquiry) && !isAlikeNext && origin.getState().wasTold;
   const show = (both?: typeof alike): void => {
-    if (presenting.get().isOn) shown.set(finding, both ? 'alike' : 'run');
+    if (presenting.get().isOn) shown.set(plan.inquiry, both ? 'alike' : 'run');
     if (both) showAlike(player, checker, t, both);
     else play(...played);
   };
   const save = (offer: Offer): void => {
     play(...played);
+    // The run that aborts ends last, with the conclusion.
     addSequels(player, checker, alike?.toReversed() ?? []);
     offerAndReturn(player, offer);
   };
   return (
-    <footer data-next={isAlikeNext || !shown.has(finding) || undefined} data-end={isOver ? t('check.end') : undefined}>
+    <footer
+      data-next={isAlikeNext || !shown.has(plan.inquiry) || undefined}
+      data-end={isOver ? t('check.end') : undefined}
+    >
       {offers.map((offer) => (
         <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
       ))}
