@@ -5,6 +5,7 @@ import { VitePWA } from 'vite-plugin-pwa';
 import { contentSecurityPolicy } from './scripts/content-security-policy.mjs';
 import { offline } from './scripts/offline.mjs';
 import { compiledCatalogues, joinedCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
+import { reactNames } from './scripts/vite-react-names.mjs';
 import { scenarioParts } from './scripts/vite-scenarios.mjs';
 import { shell } from './scripts/vite-shell.mjs';
 import { uncited } from './scripts/vite-uncited.mjs';
@@ -36,6 +37,7 @@ const wordsOfProtocol = /[/\\]src[/\\]protocols[/\\][^/\\]+[/\\](?:entries|expla
 export default defineConfig({
   plugins: [
     react(),
+    reactNames(),
     scenarioParts(),
     compiledCatalogues(),
     joinedCatalogues(),

@@ -6,7 +6,7 @@ import { runnerImport } from 'vite';
  * all rules, so it needs no text about a broken one, a lost disk, a cut, groups, observers, an old leader, or a server that drops out.
  */
 const firstTexts =
-  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join|cut|cutOff|noSide|groups|committedByGroups|noWeight|noCandidate|byEpoch|oldLeader|lateAcks|hole|ranOver|trustsLog|answeredEarly|observes|disconnects)\b))\./;
+  /^(?:name|story(?!\.(?:claim\.|because\.)?(?:broken|off|rules?Off|unsafe|wiped|heal|lastAcks|join|cut|cutOff|noSide|groups|committedByGroups|noWeight|noCandidate|byEpoch|oldLeader|lateAcks|hole|ranOver|trustsLog|answeredEarly|observes|disconnects|left|exits|stepsDown)\b))\./;
 const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json(?:\?(first|later|all))?$/;
 
 /**
