@@ -190,7 +190,7 @@ function asJson(told: Told, seconds: number): Omit<Answer, 'status'> {
 function asText(told: Told): Omit<Answer, 'status'> {
   const { script, model, question, finding, words, scope } = told;
   const say = (sentence: Sentence): string => words(sentence);
-  const verdict = verdictSentences(finding).map(say);
+  const verdict = verdictSentences(finding, scope).map(say);
   const { rulesOff } = script.setup;
   const rules = `${words('check.ruleOff', { count: rulesOff.length })} ${rulesText(script.entry, rulesOff, say)}`;
   const variant = script.entry.portrait.variant(script.setup);

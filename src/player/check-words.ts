@@ -48,7 +48,7 @@ export const meaningSentences = (goal: string | null, rulesOff: readonly RuleId[
 /** A stream cannot lose one message. It breaks, with all that is in flight. */
 export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count: number): Sentence =>
   said(`bound.${fault === 'losses' && hasStreams(model) ? 'breaks' : fault}`, { count });
-/** Nothing was found, although a rule is off. `isRule`: the search has used the plan for that rule. */
+/** Nothing was found, although a rule is off. */
 export const doubtSentences = (rulesOff: readonly RuleId[]): readonly Sentence[] =>
   rulesOff.length > 0 ? [said('never.ruleOff')] : [];
 /** The bound of a counter. It is the highest number if `first` says where the search begins. */
@@ -122,11 +122,16 @@ export const scopeSentences = (scope: Scope, say: Say): readonly Sentence[] => [
 ];
 
 /** The result, and how far a search got that has found nothing. `isRule`: it answers “What does this break?”. */
-export function verdictSentences(verdict: Verdict, isRule = false): readonly [Sentence, ...Sentence[]] {
+export function verdictSentences(
+  verdict: Verdict,
+  { bounds, isRule = false }: Pick<Scope, 'bounds'> & { readonly isRule?: boolean },
+): readonly [Sentence, ...Sentence[]] {
   const { states, standsFor: count, isReduced, depth, walks, stoppedBy } = verdict;
-  if (verdict.type === 'found') return [said('found', { isShortest: walks === 0 })];
+  const orders = bounds.detours === null ? 'all' : 'some';
+  if (verdict.type === 'found') return [said('found', { orders: walks > 0 ? 'random' : orders })];
   const folded = states < count ? [said('folded', { states })] : [];
-  if (verdict.type === 'never') return [said('never', { isRule }), said('never.why', { count, isReduced }), ...folded];
+  if (verdict.type === 'never')
+    return [said('never', { isRule }), said('never.why', { count, isReduced, orders }), ...folded];
   return [said('stopped', { count }), said('stopped.why', { by: stoppedBy, depth, walks }), ...folded];
 }
 

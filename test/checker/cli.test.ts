@@ -148,7 +148,7 @@ describe('ensemble check', () => {
     const disks = 'disks: {S1: {log: [1.1]}, S2: {log: [1.1]}, S3: {log: [1.1..1.3], snapshot: [1.1..1.2]}}';
     const [late, together] = [`---\nservers: 3\n${disks}\nstart: none\n---\n`, `---\nservers: 3\n${disks}\n---\n`];
     const { status, output, errors } = await ensemble('check', late, '--detours', '0');
-    expect(errors).toMatch(/shortest run within these bounds.*Each process starts at any moment/s);
+    expect(errors).toMatch(/shortest of the runs that the search has tried.*Each process starts at any moment/s);
     expect([status, (await ensemble('run', output)).status, (await ensemble('check', together)).status]).toEqual([
       1, 0, 0,
     ]);
@@ -190,4 +190,9 @@ describe('ensemble check', () => {
       errors: expect.stringContaining(problem),
     });
   });
+});
+
+it('does not call a search complete that keeps one order', async () => {
+  const { output } = await ensemble('check', '---\nservers: 3\n---\n', '--detours', '0');
+  expect(output).toMatch(/did not try every order.*one fixed order/s);
 });

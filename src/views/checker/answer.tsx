@@ -79,7 +79,7 @@ export function Answer({ plan, checker, ask, bound, children }: PropsWithChildre
     if (finding !== null)
       return [
         finding.type,
-        t(verdictSentences(finding, plan.isRule)[0]),
+        t(verdictSentences(finding, plan)[0]),
         <Unchecked key="rest" {...{ plan, finding, ask, bound, children }} />,
       ];
     const about = (text: ReactNode, button: string): JSX.Element => (
@@ -121,7 +121,7 @@ function Unchecked({
   children,
 }: PropsWithChildren<Asking & { readonly plan: Planned; readonly finding: Finding }>): JSX.Element {
   const t = useWords();
-  const [, ...counts] = verdictSentences(finding);
+  const [, ...counts] = verdictSentences(finding, plan);
   const goal = plan.question?.goal ?? null;
   const price = otherHalves[goal ?? ''] ?? 'blocked';
   const order = plan.bounds.detours === null ? [] : [orderSentence(plan.bounds)];
@@ -237,11 +237,7 @@ function Found({
         {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>
       <div className="checker-legend">
-        <h3>
-          {t(
-            plan.bounds.detours !== null && finding.walks === 0 ? 'check.found.inOrder' : verdictSentences(finding)[0],
-          )}
-        </h3>
+        <h3>{t(verdictSentences(finding, plan)[0])}</h3>
         {run !== null && (
           <details className="checker-checked">
             <summary>{t('check.cards.how')}</summary>

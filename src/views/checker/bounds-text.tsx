@@ -82,7 +82,10 @@ export function BoundsText({ plan, inquiry, change }: BoundsProps): JSX.Element 
           {isAnyOrder ? (
             t(orderSentence(bounds))
           ) : (
-            <Stepper phrase={orderSentence(bounds)} set={(detours) => bound({ detours })} />
+            <Stepper
+              phrase={{ ...orderSentence(bounds), id: 'check.order.turns' }}
+              set={(detours) => bound({ detours })}
+            />
           )}{' '}
           <Link
             id={`check.to.${isAnyOrder ? 'fixedOrder' : 'anyOrder'}`}
