@@ -35,12 +35,14 @@ import { refuse } from './refuse';
 const limits = { states: 100_000_000, bytes: 2 ** 30, walks: 100_000 };
 /** The random runs after a limit get this share of the time. */
 const shareOfWalks = 0.1;
+/** After this time, a silent command seems to hang. */
+const silenceMs = 3000;
 
 export const allModels = async (): Promise<readonly Model[]> =>
   (await Promise.all(packages.map(({ explain }) => explain()))).flatMap(({ models = [] }) => models);
 
-/** Explores every run of the cluster of a scenario. It does not follow the order of its commands. */
-export async function check(request: CheckRequest): Promise<Answer> {
+/** Explores every run of the cluster of a scenario. It does not follow the order of its commands. `notify` gets a line if that takes long. */
+export async function check(request: CheckRequest, notify?: (line: string) => void): Promise<Answer> {
   const { file, language, goal } = request;
   const words = createTranslator(language);
   const source = readScenario(file);
@@ -64,7 +66,9 @@ export async function check(request: CheckRequest): Promise<Answer> {
   const question = questionFor(entry, model, script.setup, plan);
   if (question.requests.length > mostOfEach) return refuse(language, 'cli.manyRequests', { file, most: mostOfEach });
   const start = performance.now();
-  const finding = within(request.seconds, explore(model, question, limits));
+  const finding = within(request.seconds, explore(model, question, limits), () =>
+    notify?.(words('cli.searching', { seconds: request.seconds })),
+  );
   const seconds = Math.round(performance.now() - start) / 1000;
   const scope = {
     ...question,
@@ -138,12 +142,17 @@ function requestsFor(model: Model, { setup }: Script<ProtocolTypes>, isSettled: 
 }
 
 /** Tells the search when its time is over, and then the random runs. */
-function within(seconds: number, searching: Searching<Finding>): Finding {
+function within(seconds: number, searching: Searching<Finding>, onSlow: () => void): Finding {
+  let slow = performance.now() + silenceMs;
   let end = performance.now() + seconds * 1000;
   let part = searching.next();
   while (part.done !== true) {
     const now = performance.now();
     const isLate = now > end;
+    if (now > slow && !isLate && part.value.stoppedBy === null) {
+      slow = Number.POSITIVE_INFINITY;
+      onSlow();
+    }
     const endOfWalks = now + Math.max(1, seconds * shareOfWalks) * 1000;
     if (isLate) end = endOfWalks;
     else if (part.value.stoppedBy !== null) end = Math.min(end, endOfWalks);

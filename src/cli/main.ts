@@ -30,7 +30,7 @@ async function main(): Promise<void> {
 }
 
 function answerTo(request: Request): Answer | Promise<Answer> {
-  if (request.type === 'check') return check(request);
+  if (request.type === 'check') return check(request, (line) => process.stderr.write(`${line}\n`));
   if (request.type === 'grade') return grade(request);
   if (request.type !== 'console') return answer(request);
   return runConsole(request, { input: process.stdin, output: process.stdout, errors: process.stderr });

@@ -17,7 +17,7 @@ import {
   verdictSentences,
 } from '../../player/check-words';
 import { Link } from './bounds-text';
-import type { Checker } from './job';
+import { type Checker, patience } from './job';
 import type { Planned } from './plan';
 import { flawText, harmText, linesOf, withCruxMarked } from './row-words';
 import { RunList } from './run-list';
@@ -86,6 +86,7 @@ export function Answer({ plan, checker, ask, bound, children }: PropsWithChildre
       <>
         <p>{text}</p>
         {(progress?.states ?? 0) > manyStates && !plan.isRule && <Doubt plan={plan}>{children}</Doubt>}
+        {button === 'cancel' && progress?.stoppedBy === null && <p>{t('check.limit', patience)}</p>}
         {button === 'again' && <Gaps plan={plan} />}
         {toggle(button)}
       </>
