@@ -6,6 +6,7 @@ import { createTranslator, type Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
 import type { Asked, Model, Plan } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
+import { repeat } from '../kernel/run';
 import {
   askSentence,
   checkedSentences,
@@ -29,6 +30,7 @@ import { type Answer, firstOf } from './answer';
 import type { CheckRequest } from './check-arguments';
 import { type Hint, hintIn } from './counterexample';
 import { entries } from './entries';
+import { harmIn } from './harm';
 import { readScenario } from './read-source';
 import { refuse } from './refuse';
 
@@ -220,6 +222,9 @@ function asText(told: Told): Omit<Answer, 'status'> {
       output: [scenario ?? ''],
       errors: [
         what,
+        ...(finding.run && question.goal === null
+          ? harmIn(repeat(model.protocol, finding.run), script.entry, words)
+          : []),
         ...meaningSentences(question.goal, rulesOff).map(say),
         ...verdict,
         ...bounds,

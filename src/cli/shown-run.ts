@@ -1,15 +1,14 @@
-import { createTranslator, type Translate } from '../i18n/translator';
+import { createTranslator } from '../i18n/translator';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { rewind } from '../kernel/run';
 import type { Trace } from '../kernel/trace';
-import { at } from '../kernel/vector';
 import { notesIn, type Performance } from '../scenario/play';
 import type { Script } from '../scenario/script';
 import { inLanguage, stepLines, transcript } from '../scenario/transcript';
 import { clipped, wholeRun } from '../trace-formats/step-range';
 import { writeRun } from '../trace-formats/write-run';
 import type { Showing } from './arguments';
+import { harmIn } from './harm';
 
 export interface Shown<P extends ProtocolTypes> extends Showing {
   readonly title: string;
@@ -35,19 +34,7 @@ export function* shownRun<P extends ProtocolTypes>(
   }
   const lines =
     scenes !== null && steps === wholeRun
-      ? transcript(scenes.script, scenes.performance, { language, words })
+      ? transcript(scenes.script, scenes.performance, { language, words }, harmIn(trace, entry, words))
       : stepLines(trace, clipped(trace, steps), entry, words);
-  const end = lines.findIndex((line) => line.startsWith('= '));
-  for (const line of end < 0 ? lines : lines.toSpliced(end, 0, ...harmIn(trace, entry, words))) yield `${line}\n`;
-}
-
-/** What has gone wrong first, in the words of the page. The summary has only the ids of invariants. */
-function harmIn<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  { story }: ProtocolEntry<P>,
-  words: Translate,
-): readonly string[] {
-  const first = at(trace.violations, 0);
-  const alarm = first && story.claims(rewind(trace, first.step)).find(({ tone }) => tone === 'broken');
-  return alarm ? [`= ${words(alarm.says)}`] : [];
+  for (const line of lines) yield `${line}\n`;
 }

@@ -140,7 +140,8 @@ const tooLong = <P extends ProtocolTypes>(command: Command<P>): Outcome =>
   unreached(command, { id: 'scenario.stepLimit', values: { what: runLimits.steps } });
 
 const atLimit = <P extends ProtocolTypes>(command: Command<P>, goal: RunGoal<P>, wasReached: boolean): Outcome => {
-  const text = wasReached ? 'reachedBefore' : 'reached';
+  const awaitsHarm = goal.type !== 'duration' && goal.condition.type === 'broken';
+  const text = wasReached ? 'reachedBefore' : awaitsHarm ? 'unbroken' : 'reached';
   return isForTime(goal)
     ? { type: 'done' }
     : unreached(command, expectedSentence(`scenario.${text} ${runLimits.patience / 1_000_000}s`));

@@ -14,11 +14,12 @@ export interface Voice {
   readonly words: Words;
 }
 
-/** The transcript of a scenario: each command, followed by a line for each of its steps. */
+/** The transcript of a scenario: each command, followed by a line for each of its steps. Its summary begins with `remarks`. */
 export function transcript<P extends ProtocolTypes>(
   script: Script<P>,
   performed: Performance<P>,
   voice: Voice,
+  remarks: readonly string[] = [],
 ): readonly string[] {
   const { summary, entry } = script;
   const { trace } = performed;
@@ -26,7 +27,7 @@ export function transcript<P extends ProtocolTypes>(
     .filter((text) => text !== '')
     .map((text) => `# ${text}`);
   const scenes = performed.scenes.flatMap((scene) => ['', ...sceneLines(trace, scene, entry, voice)]);
-  return [...header, ...scenes, '', ...endLines(performed, voice)];
+  return [...header, ...scenes, '', ...[...remarks, ...endLines(performed, voice)].map((line) => `= ${line}`)];
 }
 
 /** A run that answers a question has that question as its name, also on the page. */
@@ -65,6 +66,8 @@ function sceneLines<P extends ProtocolTypes>(
 
 /** The mistake without its place. */
 export function problemText({ found, expected }: Diagnostic, words: Words): string {
+  // The line has no mistake. Usually, somebody has turned the rule of a counterexample on again.
+  if (expected.id === 'scenario.unbroken') return words(expected.id, expected.values);
   const shown = found.length > longestFound ? `${found.slice(0, longestFound)}…` : found;
   const what = found === '' ? words('scenario.foundNothing') : JSON.stringify(shown);
   return words('scenario.problem', { found: what, expected: words(expected.id, expected.values) });
@@ -106,7 +109,7 @@ function endLines<P extends ProtocolTypes>(
   const broken = brokenInvariants.map((id) => words('scenario.end.broken', { invariant: id }));
   const kept = trace.violations.length > 0 ? 'asExpected' : 'hold';
   return [
-    `= ${words('scenario.end.summary', { time, steps: trace.steps.length })}`,
-    ...(broken.length > 0 ? broken : [words(`scenario.end.${kept}`)]).map((line) => `= ${line}`),
+    words('scenario.end.summary', { time, steps: trace.steps.length }),
+    ...(broken.length > 0 ? broken : [words(`scenario.end.${kept}`)]),
   ];
 }

@@ -35,7 +35,7 @@ describe('run until', () => {
     ['run settled\nS1 create /a "x"\nrun until committed 1.1', / S5 <- S\d ACK 1\.1/],
     ['run settled\nS1 create /a "x"\nrun until request 1 ok', / S1 .*answers request 1: ok/],
     ['run settled\ncrash leader\nrun until not leader S5', / S5 crash|crash S5/],
-    ['run until broken', /^scenario\.reached$/],
+    ['run until broken', /^scenario\.unbroken$/],
   ])('%s', (text, expected) => {
     expect(endOf(text)).toMatch(expected);
   });

@@ -1,0 +1,17 @@
+import type { Translate } from '../i18n/translator';
+import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolTypes } from '../kernel/protocol';
+import { rewind } from '../kernel/run';
+import type { Trace } from '../kernel/trace';
+import { at } from '../kernel/vector';
+
+/** What has gone wrong first, in the words of the page. The name of an invariant says too little. */
+export function harmIn<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  { story }: ProtocolEntry<P>,
+  words: Translate,
+): readonly string[] {
+  const first = at(trace.violations, 0);
+  const alarm = first && story.claims(rewind(trace, first.step)).find(({ tone }) => tone === 'broken');
+  return alarm ? [words(alarm.says)] : [];
+}
