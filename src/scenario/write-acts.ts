@@ -92,5 +92,6 @@ function conditionsFor<P extends ProtocolTypes>({ trace, milestones }: Stretch<P
   const own = event.kind === 'message' || event.kind === 'timer' ? words[event.kind] : eventName(event);
   // With other rules, the same write can be done long before these messages leave.
   const first = !milestones && event.kind === 'synced' ? [`${name} ${own}`] : [];
-  return [...first, ...sends, ...reached, `${name} ${own}`];
+  // The page names the last message of a step.
+  return [...first, ...sends.toReversed(), ...reached, `${name} ${own}`];
 }
