@@ -11,6 +11,7 @@ import { Cover } from '../modal/cover';
 import { Chevron } from '../story/talk/chevron';
 import { chosenProtocol, keepProtocol, useKeptProtocol } from './chosen-protocol';
 import { DecidedView, obstacleIn, useExample } from './decided-view';
+import { FamousBugs } from './famous-bugs';
 import { InquiryView } from './inquiry-view';
 import type { Checker } from './job';
 import { modelsWith, subjectOf } from './plan';
@@ -130,6 +131,7 @@ function Questions({ checker, show }: { readonly checker: Checker; show(id: Over
           </button>
         </li>
       </ul>
+      <FamousBugs checker={checker} />
     </>
   );
 }

@@ -14,8 +14,7 @@ import type { Checker } from './job';
 import { NoModel } from './no-model';
 import { inquiryAbout, modelsWith, planned, type Subject, subjectOf, suitsRule, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
-import { reportsOf } from './rule-rows';
-import { reportsText, ruleText, variantText } from './words';
+import { bugsText, ruleText, variantText } from './words';
 
 interface InquiryViewProps {
   readonly dialog: OverviewId;
@@ -64,13 +63,14 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
     <>
       <div className="checker-head">
         <h1 tabIndex={-1}>
-          {t(
-            isAboutRule && off.length > 0
-              ? 'check.show.rule'
-              : isAboutRule && sought === null
-                ? 'check.show.rulesOn'
-                : askSentence(sought),
-          )}
+          {(isAboutRule && off.length === 1 && entry && bugsText(entry, off, t)) ||
+            t(
+              isAboutRule && off.length > 0
+                ? 'check.show.rule'
+                : isAboutRule && sought === null
+                  ? 'check.show.rulesOn'
+                  : askSentence(sought),
+            )}
         </h1>
         <ProtocolChoice
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
@@ -135,9 +135,8 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
   // Another variant may not have this rule. An engineer knows a bug by its number.
   const nameOf = (id: RuleId): string => {
     const [name, trial = {}] = [t(ruleText(entry, id)), model.trials[id]];
-    const reports = entry.protocol.rules.filter((each) => each.id === id).flatMap(reportsOf);
     const variant =
-      model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : reportsText(reports, t);
+      model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : bugsText(entry, [id], t);
     return name.includes(variant) ? name : t('check.variant', { name, variant });
   };
   const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);

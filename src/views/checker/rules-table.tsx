@@ -13,9 +13,9 @@ import { NoModel } from './no-model';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
 import { givenText, harmText, linesOf, needsText } from './row-words';
-import { type RuleRow, reportsOf } from './rule-rows';
+import type { RuleRow } from './rule-rows';
 import { knownFinding, startSearch } from './use-search';
-import { dangerText, ownCheckText, reportsText, ruleText } from './words';
+import { bugsText, dangerText, ownCheckText, ruleText } from './words';
 
 interface TableProps {
   readonly checker: Checker;
@@ -52,7 +52,6 @@ export function RulesTable({ checker, sought }: TableProps): JSX.Element {
 
 interface Row {
   readonly rule: RuleId;
-  readonly bugs: readonly string[];
   /** Null if the model says why it cannot show this rule. */
   readonly plan: Planned | null;
 }
@@ -99,7 +98,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ rule, bugs, plan }) => (
+        {rows.map(({ rule, plan }) => (
           <tr
             key={rule}
             ref={rule === marked ? markedRow : null}
@@ -107,7 +106,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
             data-testid={`rule-${rule}`}
           >
             <th scope="row">
-              {t(ruleText(entry, rule))} <small>{reportsText(bugs, t)}</small>
+              {t(ruleText(entry, rule))} <small>{bugsText(entry, [rule], t)}</small>
             </th>
             <td data-heading={t('check.table.without')}>
               {plan?.question ? (
@@ -135,14 +134,10 @@ const inquiryFor = ({ protocol }: ProtocolEntry, rule: RuleId): Inquiry => ({
 const rowsOf = (subject: Subject): readonly Row[] =>
   subject.entry.protocol.rules
     .filter(({ isSwitch }) => isSwitch)
-    .map((each) => {
-      const rule = each.id;
-      return {
-        rule,
-        bugs: reportsOf(each),
-        plan: whyNot(subject.model, rule) === null ? planned(subject, inquiryFor(subject.entry, rule)) : null,
-      };
-    });
+    .map(({ id: rule }) => ({
+      rule,
+      plan: whyNot(subject.model, rule) === null ? planned(subject, inquiryFor(subject.entry, rule)) : null,
+    }));
 
 function reportOn(question: Question, reports: ReadonlyMap<Question, Report>): Report | undefined {
   const finding = knownFinding(question);

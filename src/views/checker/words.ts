@@ -8,6 +8,7 @@ import { reachedSentence, rulesText } from '../../player/check-words';
 import { describeDisk } from '../story/stage/describe-card';
 import type { FoundRun } from './found-run';
 import type { Planned, Subject } from './plan';
+import { reportsOf } from './rule-rows';
 import type { Row } from './written-run';
 
 type Run = Pick<FoundRun, 'entry'> & { readonly run: Pick<FoundRun['run'], 'setup'> };
@@ -79,6 +80,11 @@ export const ownText = (id: string, t: Translate, values: Facts = {}): string =>
 
 export const plain = (text: string): Sentence => ({ id: 'story.plain', values: { text } });
 
-/** The bugs that a rule prevents. A number such as ZOOKEEPER-4394 needs no translation. */
-export const reportsText = (reports: readonly string[], t: Translate): string =>
-  reports.map((each) => (each === 'membership bug' ? t('check.table.membership') : each)).join(', ');
+/** The bugs that these rules prevent. A number such as ZOOKEEPER-4394 needs no translation. */
+export const bugsText = ({ protocol }: ProtocolEntry, rules: readonly RuleId[], t: Translate): string =>
+  protocol.rules
+    .filter(({ id }) => rules.includes(id))
+    .flatMap(reportsOf)
+    .map((each) => ownText(`check.famous.${each.toLowerCase().replace(' ', '-')}`, t) || each)
+    .join(', ')
+    .replace(/, [A-Z]+-/g, ', ');

@@ -1,0 +1,41 @@
+import type { JSX } from 'react';
+import { useWords } from '../../i18n/use-words';
+import { openInquiry } from '../../player/checking';
+import { usePlayerStore } from '../../player/use-player';
+import { Chevron } from '../story/talk/chevron';
+import type { Checker } from './job';
+import { subjectOf } from './plan';
+import { ruleRows } from './rule-rows';
+import { bugsText, ruleText } from './words';
+
+/** The rules that people know by the name of a bug. The protocol with the fewest comes first, or nobody would see them. */
+export function FamousBugs({ checker }: { readonly checker: Checker }): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const rows = checker.models
+    .map((model) => ruleRows([model]).filter(({ reports }) => reports.length > 0))
+    .sort((a, b) => a.length - b.length)
+    .flat();
+  return (
+    <>
+      <h2>{t('check.famous')}</h2>
+      <ul className="checker-questions" data-testid="famous-bugs">
+        {rows.map(({ id, protocol, rule }) => {
+          const entry = subjectOf(checker, protocol)?.entry;
+          return (
+            entry && (
+              <li key={id}>
+                <button type="button" onClick={() => openInquiry(player, { protocol, rule, own: null, goal: null })}>
+                  <span>
+                    {bugsText(entry, [rule], t)} <Chevron />
+                  </span>
+                  <small>{t(ruleText(entry, rule))}</small>
+                </button>
+              </li>
+            )
+          );
+        })}
+      </ul>
+    </>
+  );
+}
