@@ -203,7 +203,6 @@ it.each([
   ['the disk that the rule has saved', /This time “term 1, voted S1” is on its disk(.*stroke-width="2.5"){2}/s],
   ['the votes behind the alarm', /were both elected.*Votes for S3.*Votes for S3/s],
   ['a shared step once', /colspan.*S2 restarts/],
-  ['the first entry as a shared step', /colspan.*begins with an empty entry/],
   ['why a candidate wins without the rule', /votes are enough\..*and no server votes twice/],
   ['different steps next to each other', /asks for votes in term 1.*timeout.*asks for votes in term 1/],
   ['the sentence of a picture once', /does not vote/],

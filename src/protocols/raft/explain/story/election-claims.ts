@@ -2,7 +2,7 @@ import type { Sentence } from '../../../../kernel/describe';
 import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
 import { actorOf, arrivalIn, worldAt } from '../../../../kernel/run';
-import type { Claim } from '../../../../kernel/story';
+import { type Claim, lifeOf } from '../../../../kernel/story';
 import { at, slice, toArray } from '../../../../kernel/vector';
 import { hasCutLink, nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
@@ -11,7 +11,7 @@ import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
-import { type Event, unlessOff } from './event';
+import { type Event, isOneLeaderATerm, unlessOff } from './event';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { say } from './say';
 import { aboutRemoved, afterSuccess, remedy, whyVain } from './situation';
@@ -72,11 +72,22 @@ export function toldCampaign(event: Event, term: number): Claim {
       (cause && membersOf(world, actor).outgoing.length === 0 ? ownList(world, actor, 'vain') : null) ??
       vain ??
       unprotected ??
+      (last?.facts.term === term - 1 ? lostTerm(world, actor, term - 1) : null) ??
       ownList(world, actor, 'able') ??
       (isHurried(event) ? say('because.hurried') : unlessOff(world, 'campaigns', { first })),
     next: vain && remedy(world),
     terms: [say('term.roles')],
   });
+}
+
+/** A candidate could not win its last term, because too many votes were gone. */
+function lostTerm(world: World<Raft>, id: ProcessId, old: number): Sentence | null {
+  const free = world.processes.flatMap((each) => {
+    const { term, votedFor } = stableOf(each);
+    return term === old && votedFor !== null && votedFor !== id ? [] : [each.id];
+  });
+  const isLost = isOneLeaderATerm(world) && !areEnough(membersOf(world, id), free);
+  return isLost ? say('because.lostTerm', { old }) : null;
 }
 
 /** The page counts other voters than this candidate, which could be one that was removed. */
@@ -271,7 +282,7 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
     return claim(say('claim.leads', { name, term }), news, { ...more, because, terms, isKey: true });
   }
   if (hasFirstEntry(world, id))
-    return claim(say('claim.firstEntry', { name }), news, { ...more, because: say('because.firstEntry'), terms });
+    return claim(say('claim.firstEntry', { name }), news, { ...more, because: unlessOff(world, 'firstEntry'), terms });
   const values = { need: majority(voters.length), count: voters.length };
   const because = outgoing.length > 0 ? unlessOff(world, 'leadsJoint') : unlessOff(world, 'leads', values);
   return claim(say('claim.leads', { name, term }), news, { ...more, because, terms, isKey: true });
@@ -279,15 +290,20 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
 
 /**
  * Whether the disk of a leader ends with the entry with which its term began. Then the page explains that entry. After older entries,
- * that is news only until it is committed.
+ * that is news only until it is committed. Without older entries, it would only distract from a crash.
  */
-export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId | undefined): boolean {
+export function hasFirstEntry({ processes }: World<Raft>, id: ProcessId | undefined): boolean {
   const server = processes.find((each) => each.id === id);
-  if (server === undefined || setup.rulesOff.includes('commits-own-term')) return false;
+  if (server === undefined) return false;
   const { log, term } = server.disk.stable;
   const index = lastIndex(log);
   const isFirst = termAt(log, index) === term && termAt(log, index - 1) !== term;
-  return isFirst && (index === 1 || index > (contextOf(server)?.commitIndex ?? index));
+  return (
+    isFirst &&
+    (index === 1
+      ? processes.every((each) => lifeOf(each) !== 'down')
+      : index > (contextOf(server)?.commitIndex ?? index))
+  );
 }
 
 /** A server has a newer log than a candidate. */

@@ -35,6 +35,7 @@ const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
   enoughVotes: ['one-vote-a-term', 'vote-on-disk', 'newer-log-wins'],
   leads: oneLeaderATerm,
   leadsJoint: [],
+  firstEntry: ['commits-own-term'],
   rivals: oneLeaderATerm,
   proposes: ['entries-on-disk', 'match-what-was-sent'],
   nextChange: ['one-change-at-a-time'],
@@ -49,7 +50,7 @@ const reliesOn: Readonly<Record<string, readonly SafetyRule[]>> = {
 };
 
 /** These steps are the same without their rules. Then their reasons only say less. */
-const withWeakForm = ['campaigns', 'leads', 'session', 'numbered'];
+const withWeakForm = ['campaigns', 'leads', 'firstEntry', 'session', 'numbered'];
 
 export const isOneLeaderATerm = ({ setup }: World<Raft>): boolean =>
   oneLeaderATerm.every((rule) => !setup.rulesOff.includes(rule));

@@ -1,4 +1,5 @@
-import { contextOf, isCut, leads, reachesEnough, stateOf } from './observed';
+import { stableOf } from '../../explain/cluster';
+import { contextOf, isCut, leads, membersNow, named, reachesEnough, stateOf } from './observed';
 import { inWorld, milestones, type Truth } from './truths';
 
 /** What must be true when the page begins to tell an election that changes nothing. */
@@ -8,6 +9,17 @@ export const futileTruths: Readonly<Record<string, Truth>> = {
     (world, { name, term }) =>
       stateOf(world, name) === 'leader' && contextOf(world, name)?.stable.term === term && !leads(world, name),
   ),
+  'raft.story.because.lostTerm': inWorld((world, { name, old }) => {
+    const id = named(world, name)?.id;
+    const gone = world.processes.filter((each) => {
+      const { term, votedFor } = stableOf(each);
+      return term === old && ![null, id].includes(votedFor);
+    });
+    const { voters, outgoing } = membersNow(world, id);
+    return [voters, outgoing].some(
+      (all) => all.length > 0 && 2 * gone.filter((each) => all.includes(each.id)).length >= all.length,
+    );
+  }),
   'raft.story.claim.keepFailing': (moment) => {
     const { world } = moment.past.head;
     const tried = milestones(moment, 'campaigned');

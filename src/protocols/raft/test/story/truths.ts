@@ -128,7 +128,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
   },
   'because.committed': (moment, { need }) =>
     areOn(moment, 'newer-log-wins', 'entries-on-disk') && need === majorityIn(moment.past.head.world),
-  'because.firstEntry': relyOn('commits-own-term'),
+  'because.firstEntry': inWorld(({ setup }, { isWeak }) => setup.rulesOff.includes('commits-own-term') === !!isWeak),
   'because.older': relyOn('newer-log-wins', 'commits-own-term'),
   'because.proposes': relyOn('entries-on-disk'),
   'because.unansweredRead': relyOn('reads-confirm-leader'),
