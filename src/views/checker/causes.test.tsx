@@ -82,7 +82,7 @@ it('tells an entry with members from an empty one', () => {
   const rule = 'changes-after-own-commit';
   opened('raft', rule);
   const list = renderToStaticMarkup(<RunList rows={rowsOf('raft', rule)} names={['S1', 'S2', 'S3']} known="" />);
-  expect([list.includes('1: S1 S2 S3'), list.includes('2: term 2')]).toEqual([true, false]);
+  expect([list.includes('S1 S2 S3 (term 1)'), list.includes('2: term 2')]).toEqual([true, false]);
 });
 
 it('ends a blocked run once, with the sentence of the story', () => {

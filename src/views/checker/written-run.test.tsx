@@ -85,7 +85,7 @@ describe('a run that is written out', () => {
       .split('<b>')
       .slice(1);
     expect(cards.map((card) => card.includes('>cut off<'))).toEqual([true, false, false]);
-    expect(cards[1]).toContain('>2: x = 1<');
+    expect(cards[1]).toContain('>x = 1 (term 2)<');
   });
 
   it.each([

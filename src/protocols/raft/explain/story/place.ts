@@ -20,9 +20,12 @@ import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster
 import { entryName, writeText } from './entry-name';
 import { committedIn, learnedBy, type Overview, overviewOf } from './overview';
 import { say } from './say';
+import { dataAfter } from './session-claims';
 import { showsLists } from './two-lists';
 
 const shownCells = 8;
+/** More cards have no room for a counter. */
+const wideCards = 3;
 
 const cached = placeCache<Raft>();
 
@@ -69,6 +72,15 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   };
 }
 
+/** If a log ends with an increment, the value of its key so far. Otherwise `none`. The entries do not show how often a server has executed it. */
+function counterOn(server: Server, world: World<Raft>): string {
+  const { log } = stableOf(server);
+  const command = entryAt(log, lastIndex(log))?.command;
+  return world.processes.length <= wideCards && writeIn(command)?.type === 'increment'
+    ? dataAfter(world, server.id, command)
+    : 'none';
+}
+
 /** The voters that a server counts. A narrow card has no room for both these and its vote. */
 function listOn(server: Server, world: World<Raft>): Sentence {
   const [saved, used] = [server.disk.stable, stableOf(server)].map(({ log }) => {
@@ -86,10 +98,12 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
   const { term } = stableOf(server);
   if (context === null) return { role: 'plain', era: term === 0 ? 'none' : term, stance: [] };
   const { role, leader } = context;
+  const data = counterOn(server, world);
+  const counter = data === 'none' ? [] : [{ id: 'story.plain', values: { text: data } }];
   if (role.type === 'leader')
     return overview.stale.includes(server.id)
       ? { role: 'stale', era: term, called: say('called.stale'), stance: [say('stance.stale')] }
-      : { role: 'leads', era: term, stance: [say('stance.leads')], onLane: say('lane.leads', { term }) };
+      : { role: 'leads', era: term, stance: [say('stance.leads'), ...counter], onLane: say('lane.leads', { term }) };
   if (role.type === 'candidate') {
     const votes = Object.values(role.votes).filter((granted) => granted).length;
     const stance = stateOf(server) === 'preCandidate' ? 'asksFirst' : 'asks';
@@ -97,7 +111,10 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
   }
   if (term === 0) return { role: 'looking', era: 'vacant', stance: [say('stance.waits')] };
   // A follower has the colour of its term, even before it hears who leads it.
-  const stance = leader === null ? say('stance.waits') : say('stance.follows', { leader: nameIn(world, leader) });
+  const stance =
+    leader === null
+      ? say('stance.waits')
+      : say(data === 'none' ? 'stance.follows' : 'followsWith', { leader: nameIn(world, leader), data });
   return { role: 'follows', era: term, stance: [stance] };
 }
 
@@ -139,7 +156,11 @@ function cellsOf(server: Server, committed: number, world: World<Raft>): Pick<Pl
       ...{ slot: index - 1, label: String(term), era: term },
       where: agreeAt(server.disk.stable.log, log, index) ? 'disk' : 'memory',
       committed: index <= known,
-      called: say('block', { ...entryName(command, term), voters: voters.join(' ') }),
+      called: say('block', {
+        ...entryName(command, term),
+        voters: voters.join(' '),
+        ...(command?.type === 'session' && { kind: 'session' }),
+      }),
       ...(write === null ? {} : { writes: writeText(write) }),
     };
   });
