@@ -3,7 +3,6 @@ import type { Sentence } from '../../kernel/describe';
 import type { ProtocolEntry } from '../../kernel/entry';
 import { type Instant, instant, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Model } from '../../kernel/model';
-import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { actorOf, eventName, repeat, worldAt } from '../../kernel/run';
 import { at, last, slice, toArray } from '../../kernel/vector';
 import { isRunning, nameIn, processOf } from '../../kernel/world';
@@ -19,7 +18,7 @@ import { type Scene, tell } from '../../story/telling';
 import { keptBy, lostWrite } from './disk-change';
 import { type Crux, eventsIn, type FoundRun, obeyedIn, type ProcessStep } from './found-run';
 import type { Planned } from './plan';
-import { ownText, ruleOffText, ruleText } from './words';
+import { ownText, plainIn, ruleOffText, ruleText } from './words';
 import { actSentence } from './written-run';
 
 interface Missed extends ProcessStep {
@@ -210,6 +209,3 @@ function decisiveOf(all: readonly Missed[], trace: AnyTrace): readonly Missed[] 
     );
   });
 }
-
-const plainIn = (message: ProtocolTypes['message']): Facts =>
-  Object.fromEntries(Object.entries(message).filter(([, value]) => typeof value !== 'object'));

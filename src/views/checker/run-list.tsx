@@ -20,18 +20,33 @@ interface ListProps {
   readonly isWhole?: boolean;
 }
 
+/** The names with which a sentence begins. */
+const subjects = /^\w+(?:(?:, |、)\w+)* /;
+
 /** A run that is written out. Next to each line are its subject and the processes that have changed, and next to the last line all of them. */
 export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element {
   const t = useWords();
-  const reasons = rows.map(({ because }) => (because === null ? '' : t(because)));
+  const reasons = rows.map(({ because }) => (because === null ? '' : ownText(`${because.id}.inList`, t) || t(because)));
   const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
-  // Beside a late message, a card would seem to have changed because of it.
+  const isAbout = (row: Row | undefined, i: number): boolean =>
+    row !== undefined &&
+    subjects
+      .exec(t(row.says))?.[0]
+      .match(/\w+/g)
+      ?.includes(names[i] ?? '') === true;
   const isShown = (row: Row, n: number, i: number): boolean => {
+    // Beside a late message, a card would seem to have changed because of it.
     const before = rows.slice(0, n).findLastIndex((each) => !isDelay(each));
-    return !isDelay(row) && (cards[n]?.[i] !== cards[before]?.[i] || t(row.says).startsWith(`${names[i]} `));
+    const next = rows.slice(n + 1).find((each) => !isDelay(each));
+    // A process begins to save an answer before the story tells it.
+    const isEarly = n > 0 && next?.kind === 'news' && isAbout(next, i) && names.some((_, other) => isAbout(row, other));
+    return !isDelay(row) && ((cards[n]?.[i] !== cards[before]?.[i] && !isEarly) || isAbout(row, i));
   };
   return (
-    <ol className="run-list" style={{ gridTemplateColumns: `minmax(36%, 1fr) repeat(${names.length}, auto)` }}>
+    <ol
+      className="run-list"
+      style={{ gridTemplateColumns: `minmax(${names.length > 5 ? 26 : 36}%, 1fr) repeat(${names.length}, auto)` }}
+    >
       {rows.map((row, n) => {
         const { step, kind, says, places } = row;
         const reason = reasons[n] ?? '';

@@ -88,3 +88,7 @@ export const bugsText = ({ protocol }: ProtocolEntry, rules: readonly RuleId[], 
     .map((each) => ownText(`check.famous.${each.toLowerCase().replace(' ', '-')}`, t) || each)
     .join(', ')
     .replace(/, [A-Z]+-/g, ', ');
+
+/** The fields of a message that a text can use. */
+export const plainIn = (message: ProtocolTypes['message']): Facts =>
+  Object.fromEntries(Object.entries(message).filter(([, value]) => typeof value !== 'object'));

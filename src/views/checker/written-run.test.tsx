@@ -47,9 +47,9 @@ describe('a run that is written out', () => {
     ]));
 
   it('keeps the last news before an act, and leaves out earlier ones', () => {
-    const texts = textsOf(rowsOf('paxos', 'accepting-promises')).join('\n');
-    expect(texts).toMatch(/A2 replaces.*\n.*P2 knows that y is chosen/);
-    expect(texts).not.toContain('backs off');
+    const texts = textsOf(rowsOf('zookeeper', 'current-epoch-last')).join('\n');
+    expect(texts).toMatch(/already have its log.*\n.*S3 leads epoch 2/);
+    expect(texts).not.toContain('S3 is elected');
   });
 
   it('ends with the answer to the question if no alarm does', () =>

@@ -12,6 +12,7 @@ import { messageAct } from '../../player/message-act';
 import { type Scene, tell } from '../../story/telling';
 import { type Done, lostWrite } from './disk-change';
 import type { FoundRun } from './found-run';
+import { withUntoldSteps } from './untold-steps';
 import { plain } from './words';
 
 type Run = Pick<FoundRun, 'entry' | 'run'>;
@@ -29,6 +30,8 @@ export type Row = Line & { readonly places: readonly Place[] };
 
 /** Of the news between two acts, these last ones lead to the second act. Of the others, only key moments remain. */
 const mostNews = 3;
+/** A story with so few sentences keeps all of them. */
+const shortStory = 16;
 
 type Remarks = (trace: AnyTrace) => readonly Pick<Line, 'step' | 'says'>[];
 
@@ -57,6 +60,7 @@ export function writtenRun(
     const next = run.acts.find((act) => act.step >= step)?.step ?? Number.POSITIVE_INFINITY;
     const isNeeded =
       i === 0 ||
+      scenes.length <= shortStory ||
       claim.tone === 'broken' ||
       claim.isKey ||
       claim.contest !== null ||
@@ -81,9 +85,8 @@ export function writtenRun(
     .sort((a, b) => a.step - b.step)
     .filter((line, i, all) => !isRepeated(line, all.slice(0, i)));
   const start = kept.findIndex(({ kind, step }) => kind !== 'news' || step >= settled);
-  return withCommitsKept(
-    withPlaces(withDelaysFolded(withTimeoutsJoined(kept.slice(Math.max(0, start - 1)), trace, t)), entry, trace, end),
-  );
+  const joined = withDelaysFolded(withTimeoutsJoined(kept.slice(Math.max(0, start - 1)), trace, t));
+  return withCommitsKept(withPlaces(withUntoldSteps(joined, entry, trace, t), entry, trace, end));
 }
 
 /** A random run can have a hundred late messages. With more than these, none has a line of its own. */
@@ -130,17 +133,17 @@ function losesEntry({ story }: ProtocolEntry, trace: AnyTrace, step: number): bo
 /** Adds how the processes look after each line. The first line shows them once they have started, and the last one at `end`. */
 export function withPlaces(lines: readonly Line[], entry: ProtocolEntry, trace: AnyTrace, end: number): readonly Row[] {
   const begin = toArray(trace.steps).findIndex(({ occurrence }) => occurrence.type !== 'boot') - 1;
+  // If all others are cut off, the last one reaches nobody either. So only these count as cut off.
+  const named = toArray(trace.interventions).flatMap(({ act }) => (act.type === 'partition' ? act.groups.flat() : []));
   return lines.map((line, i) => {
     const world = worldAt(trace, i === lines.length - 1 ? end : Math.max(begin, line.step));
     const places = world.processes.map((process, position) => {
       const place = entry.story.place(process, world);
       // The stage draws a cut between the cards. A line has only the cards that have changed.
       const links = world.links[position]?.toSpliced(position, 1) ?? [];
-      // If all others are cut off, the last one reaches nobody either.
-      const isNamed = toArray(trace.interventions).some(
-        ({ act }) => act.type === 'partition' && act.groups.flat().includes(process.id),
-      );
-      return isNamed && links.every(({ cut }) => cut) ? { ...place, stance: [...place.stance, cutOff] } : place;
+      return named.includes(process.id) && links.every(({ cut }) => cut)
+        ? { ...place, stance: [...place.stance, cutOff] }
+        : place;
     });
     return { ...line, places };
   });
