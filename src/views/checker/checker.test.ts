@@ -263,7 +263,7 @@ describe('a counterexample', () => {
       'decided.beyond',
     ]);
     const last = decision(on, null);
-    expect(t(knownSentence({ ...last, step: stepIndex(last.known - 2) }, on))).toMatch(/2 steps and .* ms later/);
+    expect(t(knownSentence({ ...last, step: stepIndex(last.known - 2) }, on))).toMatch(/2 steps and .*\sms later/);
   });
 
   it('has the same acts with the rule on', () => {

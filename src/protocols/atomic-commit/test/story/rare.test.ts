@@ -37,7 +37,7 @@ describe('the story of a transaction after rare crashes', () => {
 
   it.each([
     ['run settled', 'A participant has committed, but without a record C would wrongly answer abort.'],
-    ['run 1ms', 'Without a record on its disk, its answer is abort.'],
+    ['run 1ms', 'It has no record, so it waits until somebody asks. Then its answer is abort.'],
   ])('says if the answer of a coordinator with an erased disk would be wrong: %s', (later, because) => {
     const skeen = 'protocol: three-phase-commit\nconfig: {variant: skeen}';
     expect(saidAfter(skeen, 'run until C receives ACK', 'wipe C', later, 'start C')).toContain(because);
