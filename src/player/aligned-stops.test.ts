@@ -40,6 +40,11 @@ describe('two runs of which a rule makes the second one late', () => {
     expect(alignedStops(runs, [], end).map(([here]) => here)).toEqual([0, 9000, end]);
   });
 
+  it('stop once for two answers to one question', () => {
+    const runs = [told({ 0: 'asks', 1000: 'votes' }), told({ 0: 'asks', 1500: 'refuses' })] as const;
+    expect(alignedStops(runs, [], end).map(([here]) => here)).toEqual([0, 1500, end]);
+  });
+
   it('leave the first run at its alarm while the second goes on', () =>
     expect(alignedStops([told({ 1000: 'alarm' }), told({ 9000: 'leads' })], [], end).slice(-2)).toEqual([
       [1000, 9000],

@@ -25,6 +25,9 @@ export const stopsOf = (state: PlayerState): readonly Stop[] =>
     }))
     .filter(({ says }, i, all) => says !== all[i - 1]?.says);
 
+/** In microseconds. */
+const soon = 2000;
+
 /**
  * The stops for the sentences of two runs, if a rule makes the second one late. The same sentence is one stop, and so is each of
  * the `moments`. In between, the second run stays as far behind as it was. The last stop is its `end`.
@@ -60,10 +63,14 @@ export function alignedStops(
     });
   const stops = inOrder([...shared, ...own(0, ours), ...own(1, theirs), [ourEnd, theirEnd]]);
   const [here, there] = [saidAt(stops, told, 0), saidAt(stops, told, 1)];
-  // If the second run only repeats a sentence of the first, one stop shows both.
-  const isEchoed = (i: number): boolean =>
-    there[i] === there[i - 1] && there[i] !== here[i] && here[i] === here[i + 1] && here[i] === there[i + 1];
-  return stops.filter((stop, i) => shared.includes(stop) || !isEchoed(i));
+  // If the first run has a new sentence, and the second repeats it or soon has its own, one stop shows both.
+  const isAnswered = (i: number): boolean =>
+    there[i] === there[i - 1] &&
+    there[i] !== there[i + 1] &&
+    here[i] !== there[i] &&
+    here[i] === here[i + 1] &&
+    (here[i] === there[i + 1] || Number(stops[i + 1]?.[0]) - Number(stops[i]?.[0]) < soon);
+  return stops.filter((stop, i) => shared.includes(stop) || !isAnswered(i));
 }
 
 const saidAt = (stops: readonly Two<Instant>[], told: Two<readonly Stop[]>, side: Side) =>

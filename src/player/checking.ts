@@ -17,6 +17,8 @@ export const checkDialogs = {
 
 /** The id of the scenario of a run that the checker has found. */
 export const foundId = 'found';
+/** That of a second run, which its processes cannot tell from the first. */
+export const alikeId = 'found-alike';
 
 /** All runs of the checker have one id, so their files are named after the protocol and the missing rule. */
 export function fileNameOf(state: PlayerState): string {

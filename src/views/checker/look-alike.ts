@@ -41,7 +41,7 @@ export function lookAlikes(
     const outcome = model.stake?.(whole)?.knownIn(whole.head.world)[0]?.outcome ?? '';
     const values = { outcome, name: nameIn(trace, process) };
     const notes = [{ step: trace.steps.length - 1, text: t('check.alike.same', values) }];
-    const found = { entry, run: recipeOf(whole), goal: {}, notes, answer: '' };
+    const found = { entry, run: recipeOf(whole), goal: {}, notes, answer: t('check.alike.one', values) };
     return { outcome, end: whole.head.world.now, found, title: t('check.alike.title', values) };
   };
   const ours = advanceTo(blocked, end);

@@ -41,7 +41,7 @@ it.each([0, 1, 2, 3])(
     expect(said()).toEqual(Array(2).fill('The participants cannot tell the two runs apart.'));
     expect(both.map(({ title }) => title)).toEqual(['C has saved no commit', 'C has saved commit']);
     player.getState().toEnd();
-    expect(said()).toContain('No guess fits both runs.');
+    expect(said()?.toSorted()).toEqual(['No guess fits both runs.', expect.stringContaining('This run ends in')]);
     expect(isFindingTold(player)).toBe(true);
   },
 );

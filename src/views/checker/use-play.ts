@@ -6,7 +6,7 @@ import { toArray } from '../../kernel/vector';
 import { stopsOf } from '../../player/aligned-stops';
 import { lastBootOf } from '../../player/beginning';
 import { askSentence } from '../../player/check-words';
-import { foundId, lastInquiry } from '../../player/checking';
+import { alikeId, lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import type { Two } from '../../player/differences';
 import { foresee } from '../../player/foresee';
@@ -126,11 +126,7 @@ function pauseAt(player: PlayerStore, answer: Instant): void {
 /** Shows two runs at the moment when nobody can tell them apart. */
 export function showAlike(player: PlayerStore, workshop: Workshop, t: Translate, [ours, theirs]: Two<Titled>): void {
   playIn(player, workshop, t)(ours.found, ours.title);
-  const made = runOfScenario(
-    { ...scenarioOf(theirs.found, theirs.title), id: `${foundId}-alike` },
-    workshop,
-    player.getState(),
-  );
+  const made = runOfScenario({ ...scenarioOf(theirs.found, theirs.title), id: alikeId }, workshop, player.getState());
   if (!made.ok) return;
   putBeside(player, made.run, workshop);
   player.getState().stopAt(instant(Math.max(...[player, made.run].map((run) => run.getState().notes[0]?.at ?? 0))));

@@ -1,6 +1,6 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { foundId } from '../../player/checking';
+import { alikeId, foundId } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import { momentsIn } from '../../player/lock-step';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
@@ -95,6 +95,7 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
   const branch = usePlayer(({ branches, branch }) =>
     branches.length === 1 ? undefined : branches.find(({ id }) => id === branch),
   );
+  const isFound = useRun(pair.runs[1], ({ scenario }) => scenario.id === alikeId);
   // The names tell the runs apart, so the rest is shown whole or not at all.
   if (hasProtocol && name !== theirName && branch === undefined)
     return (
@@ -107,6 +108,15 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
       </p>
     );
   if (pair.crux !== undefined && branch === undefined) return <RuleTitle {...{ side, pair }} />;
+  // Two runs of the checker have one protocol, and need the room for their titles.
+  if (isFound && branch === undefined)
+    return (
+      <p className="pair-title is-named">
+        <strong>
+          {t('lock-step.run', { number: side + 1 })} · {title}
+        </strong>
+      </p>
+    );
   return (
     <p className="pair-title">
       <strong>

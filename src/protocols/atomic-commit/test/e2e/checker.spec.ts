@@ -28,7 +28,6 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('run-1')).toContainText('One rule is off');
   await expect(page.getByTestId('run-2')).toContainText('blocked');
   await page.getByTestId('verdict').getByRole('button').click();
-  for (let stop = 0; stop < 2; stop++) await page.getByTestId('again').click();
   await expect(page.locator('.pair-run[data-silent]')).toHaveCount(1);
   while (await page.getByTestId('again').isVisible()) await page.getByTestId('again').click();
   await expect(page.getByTestId('run-2')).toContainText('The end.');
