@@ -4,6 +4,7 @@ import type { Bounds } from '../kernel/model';
 import type { ProtocolTypes, RuleId } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 import type { AnyTrace, OverviewId, PlayerState, ScenarioSource } from './contract';
+import { foundId } from './found-id';
 import type { PlayerStore } from './player';
 import { currentTrace } from './selectors';
 
@@ -14,11 +15,6 @@ export const checkDialogs = {
   rules: 'overview-check-rules',
   decided: 'overview-check-decided',
 } as const satisfies Record<string, OverviewId>;
-
-/** The id of the scenario of a run that the checker has found. */
-export const foundId = 'found';
-/** That of a second run, which its processes cannot tell from the first. */
-export const alikeId = 'found-alike';
 
 /** All runs of the checker have one id, so their files are named after the protocol and the missing rule. */
 export function fileNameOf(state: PlayerState): string {

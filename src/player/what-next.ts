@@ -5,6 +5,7 @@ import { type Claim, lifeOf, type Story, type WhatIf } from '../kernel/story';
 import { last } from '../kernel/vector';
 import { hasCutLink, nameIn } from '../kernel/world';
 import type { AnyWorld, PlayerState } from './contract';
+import { foundId } from './found-id';
 import { worldAtPlayhead } from './selectors';
 import { currentScene, toldRun } from './told-run';
 
@@ -12,6 +13,8 @@ import { currentScene, toldRun } from './told-run';
 export function nextQuestion(state: PlayerState): Claim['next'] {
   const scene = currentScene(state);
   if (scene === null || state.step + 1 >= runLimits.steps) return null;
+  // A run of the checker has its own next act.
+  if (state.scenario.id.startsWith(foundId) && state.step < state.scriptEnd) return null;
   return (
     scene.claim.next ??
     (scene === last(toldRun(state).telling.scenes) ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null)

@@ -1,8 +1,9 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { askSentence } from '../../player/check-words';
-import { checkDialogs, foundId, goalDialog, lastInquiry } from '../../player/checking';
+import { checkDialogs, goalDialog, lastInquiry } from '../../player/checking';
 import type { OverviewId } from '../../player/contract';
+import { foundId } from '../../player/found-id';
 import { isAsScripted } from '../../player/lock-step';
 import { presenting, usePresenting } from '../../player/presenting';
 import { currentTrace } from '../../player/selectors';

@@ -1,7 +1,8 @@
 import { type JSX, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
-import { canBeDecided, checkDialogs, foundId, openCheck } from '../../player/checking';
+import { canBeDecided, checkDialogs, openCheck } from '../../player/checking';
+import { foundId } from '../../player/found-id';
 import { usePair } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';

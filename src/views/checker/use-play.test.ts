@@ -8,6 +8,7 @@ import { installPlayer, type PlayerStore } from '../../player/player';
 import { playerOf, stillClock } from '../../player/player-fixture';
 import { currentScene } from '../../player/told-run';
 import { isFindingTold } from '../../player/way-back';
+import { nextQuestion } from '../../player/what-next';
 import { lookAlikes } from './look-alike';
 import { searched } from './search-fixture';
 import { playIn, showAlike, toPlay } from './use-play';
@@ -53,4 +54,11 @@ it('plays an answer from its beginning, and pauses when it is reached', () => {
   player.getState().play();
   for (let now = 0; player.getState().isPlaying; now += 100) workshop.clock.frame(now);
   expect(saidIn(player)).toBe('Two servers think that they lead.');
+});
+
+it('asks no question before a found run has reached its answer', () => {
+  const { player, workshop, played } = answered('raft', 'two-lead');
+  playIn(player, workshop, t)(...played);
+  for (; player.getState().step < played[0].run.steps - 1; player.getState().stepForward())
+    expect(nextQuestion(player.getState())).toBeNull();
 });

@@ -1,6 +1,6 @@
 import { sharedSteps } from '../../player/branches';
-import { foundId } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
+import { foundId } from '../../player/found-id';
 import { isAsScripted } from '../../player/lock-step';
 import { scenarioText } from '../../player/scenario-text';
 

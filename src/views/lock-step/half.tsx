@@ -1,7 +1,7 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { alikeId, foundId } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
+import { alikeId, foundId } from '../../player/found-id';
 import { momentsIn } from '../../player/lock-step';
 import { lookAt, otherSide, type Pair, type Side } from '../../player/pair';
 import { currentTrace } from '../../player/selectors';

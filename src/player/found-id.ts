@@ -1,0 +1,4 @@
+/** The id of the scenario of a run that the checker has found. */
+export const foundId = 'found';
+/** That of a second run, which its processes cannot tell from the first. */
+export const alikeId = 'found-alike';
