@@ -36,6 +36,11 @@ describe('the marks on the lanes', () => {
     expect(placeMarks([lane], scale, layout).map(({ token }) => token.label)).toEqual(['S3']);
   });
 
+  it('keep a vote off the cross of a crash', () =>
+    expect(placeMarks([laneOf([0, {}], [50, { life: 'down' }], [52, votesFor('S1', false)])], scale, layout)).toEqual(
+      [],
+    ));
+
   it('name the newest of the entries that are committed at once', () => {
     const log = (committed: boolean) => leadsWith({ committed }, { slot: 1, label: '1.2', committed });
     expect(placeMarks([laneOf([0, log(false)], [50, log(true)])], scale, layout)[0]?.token.label).toBe('1.2');

@@ -29,12 +29,16 @@ export function placeMarks(lanes: readonly Lane[], scale: TimeScale, layout: Tim
   const isReadable = ({ at }: Mark): boolean => at >= first && at <= last;
   return lanes.flatMap((lane, i) => {
     const taken: PlacedMark[] = [];
+    // A vote must not hide the cross of a crash.
+    const crosses = [...slice(lane.spans)].filter(({ place }) => isDown(place));
     const isFree = (x: number, width: number): boolean =>
       taken.every((other) => Math.abs(other.x - x) >= (other.width + width) / 2 + space);
     for (const mark of mostImportantFirst(marksOf(lane).filter(isReadable))) {
       const width = markWidth(mark, layout);
       const x = Math.min(Math.max(positionOf(scale, mark.at), layout.left + width / 2), layout.right - width / 2);
-      if (isFree(x, width)) taken.push({ ...mark, lane: i, x, width });
+      const hides =
+        mark.token.form === 'ballot' && crosses.some(({ at }) => Math.abs(positionOf(scale, at) - x) < width);
+      if (isFree(x, width) && !hides) taken.push({ ...mark, lane: i, x, width });
     }
     return taken;
   });
