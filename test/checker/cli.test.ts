@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
 import { check } from '../../src/cli/check';
@@ -9,11 +9,13 @@ import { check } from '../../src/cli/check';
 const folder = mkdtempSync(join(tmpdir(), 'ensemble-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+const notify = vi.fn();
+
 async function ensemble(command: 'check' | 'run', text: string, ...options: readonly string[]) {
   writeFileSync(join(folder, 'cluster.txt'), text);
   const request = readArguments([command, join(folder, 'cluster.txt'), ...options]);
   if (request.type === 'console' || request.type === 'grade') throw new Error('other tests have this command');
-  const { status, output, errors } = request.type === 'check' ? await check(request) : answer(request);
+  const { status, output, errors } = request.type === 'check' ? await check(request, notify) : answer(request);
   return { status, output: [...output].join(''), errors: errors.join('\n') };
 }
 
@@ -195,4 +197,13 @@ describe('ensemble check', () => {
 it('does not call a search complete that keeps one order', async () => {
   const { output } = await ensemble('check', '---\nservers: 3\n---\n', '--detours', '0');
   expect(output).toMatch(/did not try every order.*one fixed order/s);
+});
+
+it('says once that a slow search still runs', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => ++now * 2000);
+  notify.mockClear();
+  await ensemble('check', commit('participants: 6'), '--crashes', '2', '--seconds', '9');
+  clock.mockRestore();
+  expect(notify.mock.calls).toEqual([[expect.stringContaining('up to 9 seconds')]]);
 });
