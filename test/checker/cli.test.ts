@@ -207,3 +207,10 @@ it('says once that a slow search still runs', async () => {
   clock.mockRestore();
   expect(notify.mock.calls).toEqual([[expect.stringContaining('up to 9 seconds')]]);
 });
+
+it('tells the harm of a counterexample, and that the rule prevents it', async () => {
+  const { output, errors } = await ensemble('check', '---\nrules: {open-proposals-wait: off}\n---\n', '--trial');
+  expect(errors).toContain('S1 got a COMMIT');
+  const mended = await ensemble('run', output.replace(/^rules:.*\n(?: .*\n)*/m, ''));
+  expect(mended.errors).toMatch(/\d: This line waits for a broken property, but nothing broke/);
+});
