@@ -46,6 +46,11 @@ it.each([
   ['resign-before-rollover', 'S2 takes 2.0 for the start of an epoch.'],
   ['one-value-a-ballot', 'has sent two values', 'paxos'],
   ['quorums-meet', 'too few acceptors count', 'multi-paxos'],
+  ['current-epoch-last', 'S1 now gets the NEWLEADER that S2 sent before its crash.'],
+  ['commits-own-term', 'It could not win term 2', 'raft'],
+  ['commits-own-term', 'S1 begins with an empty entry', 'raft'],
+  ['keeps-promise', 'A2, A3 send their promises for ballot 2.', 'paxos'],
+  ['accepting-promises', 'P2 proposes y', 'paxos'],
   ['epoch-promise', 'A majority has promised epoch 1.'],
   ['remembers-answers', 'the server executed both. Now x\u00a0=\u00a02.', 'raft'],
   ['changes-after-own-commit', 'S3 won with S1, S3.', 'raft'],
@@ -230,3 +235,17 @@ it('shows a voter beside its vote, and nobody beside a late message', () => {
       ?.includes('<b>S1</b>');
   expect(['S3 to S2 is late', 'S1 votes for S3'].map(hasCard)).toEqual([false, true]);
 });
+
+const lineIn = (rule: string, says: string) =>
+  renderToStaticMarkup(<RunList rows={rowsOf('raft', rule)} names={['S1', 'S2', 'S3']} known="" />)
+    .split('<li')
+    .find((line) => line.includes(says));
+
+it('shows the new term of a voter only when the list tells its vote', () =>
+  expect(lineIn('changes-after-own-commit', 'S2 leads term 2')?.match(/<b>S\d/g)).toEqual(['<b>S2']));
+
+it('shows a session and the value of a counter on the cards', () =>
+  expect(lineIn('remembers-answers', 'committed at index 3')).toMatch(/>x\s=\s1<.*>session /));
+
+it('does not tell an empty entry between a lost vote and the second one', () =>
+  expect(lineIn('vote-on-disk', 'empty entry')).toBeUndefined());
