@@ -5,6 +5,7 @@ import { intervene, repeat, rewind, worldAfter, worldAt } from '../kernel/run';
 import type { Recipe, Trace } from '../kernel/trace';
 import { slice } from '../kernel/vector';
 import { hasCutLink, type World } from '../kernel/world';
+import { after } from './after';
 import { recipeOf } from './check';
 import type { Cluster } from './cluster';
 import { isWithin } from './counters';
@@ -88,10 +89,7 @@ function startsAt(trace: Trace<Any>, step: number): readonly Trace<Any>[] {
 function outagesAt(trace: Trace<Any>, step: number): readonly Trace<Any>[] {
   const ids = trace.setup.processes.map(({ id }) => id);
   const afterAll = (start: Trace<Any>, type: 'crash' | 'start', who: readonly ProcessId[]): Trace<Any> =>
-    who.reduce((before, process) => {
-      const done = intervene(before, { type, process });
-      return done.ok ? done.trace : before;
-    }, start);
+    who.reduce((before, process) => after(before, { type, process }), start);
   const dark = afterAll(startsAt(trace, step).at(-1) ?? trace, 'crash', ids);
   return ids.map((_, down) => afterAll(dark, 'start', ids.toSpliced(down, 1)));
 }

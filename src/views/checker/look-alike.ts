@@ -1,9 +1,8 @@
+import { after } from '../../checker/after';
 import { recipeOf } from '../../checker/check';
 import type { Translate } from '../../i18n/translator';
-import type { Act } from '../../kernel/act';
-import { type Instant, instant } from '../../kernel/ids';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import { advanceTo, intervene, repeat, rewind, runTo } from '../../kernel/run';
+import { instant } from '../../kernel/ids';
+import { advanceTo, repeat, rewind, runTo } from '../../kernel/run';
 import { isRunning, nameIn } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
 import { foresee } from '../../player/foresee';
@@ -12,11 +11,6 @@ import type { Subject } from './plan';
 
 /** By this many steps, the crash can come later. */
 const mostSteps = 20;
-
-function after(trace: AnyTrace, act: Act<ProtocolTypes>, when?: Instant): AnyTrace {
-  const done = intervene(trace, act, when);
-  return done.ok ? done.trace : trace;
-}
 
 const survivorsIn = ({ head }: AnyTrace): string =>
   JSON.stringify(head.world.processes.filter(isRunning).map(({ state }) => state));
