@@ -100,11 +100,13 @@ export function brokenClaims<P extends ProtocolTypes>(past: Past<P>): readonly C
   const process = found.facts.process as ProcessId;
   const wiped = [...slice(past.interventions)].flatMap(({ act }) => (act.type === 'wipe' ? [act.process] : []))[0];
   const reason = wiped === undefined ? say('because.broken') : say('because.wiped', { name: nameIn(past, wiped) });
-  const { participant } = found.facts;
+  const { participant, decision } = found.facts;
+  const opposed = [...slice(past.milestones)].find(({ facts }) => facts.decision && facts.decision !== decision);
   const values = {
     // The cards show an empty command as a dash, but in a sentence that looks like a mistake.
     ...Object.fromEntries(Object.entries(found.facts).map(([key, value]) => [key, value === '-' ? 'no-op' : value])),
     ...(typeof participant === 'number' && { participant: nameIn(past, participant) }),
+    ...(opposed && { opposed: nameIn(past, opposed.process) }),
     name: nameIn(past, process),
   };
   return [
