@@ -229,6 +229,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   // A clicker presses the main button: first that of the step, and then that of the other run.
   const { scenario, isAtDecision, about, wasTold } = origin.getState();
   const wasThere = isAtDecision === true && scenario === player.getState().scenario && other?.run != null;
+  const isOver = wasTold && about === player.getState().scenario;
   const goThere = (): void => {
     leadToDecision(player);
     origin.setState({ point: decision.known });
@@ -270,7 +271,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
           <small>{assumptions.map((each) => t(each)).join(' ')}</small>
         </p>
       </details>
-      <footer data-next data-end={wasTold && about === player.getState().scenario ? t('check.end') : undefined}>
+      <footer data-next={!isOver || undefined} data-end={isOver ? t('check.end') : undefined}>
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
         {offers.map((offer) => (
           <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />

@@ -45,7 +45,9 @@ export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element
   return (
     <ol
       className="run-list"
-      style={{ gridTemplateColumns: `minmax(${names.length > 5 ? 26 : 36}%, 1fr) repeat(${names.length}, auto)` }}
+      style={{
+        gridTemplateColumns: `minmax(${isWhole && names.length > 4 ? 26 : 36}%, 1fr) repeat(${names.length}, auto)`,
+      }}
     >
       {rows.map((row, n) => {
         const { step, kind, says, places } = row;
