@@ -225,7 +225,7 @@ function asText(told: Told): Omit<Answer, 'status'> {
         ...(finding.run && question.goal === null
           ? harmIn(repeat(model.protocol, finding.run), script.entry, words)
           : []),
-        ...meaningSentences(question.goal, rulesOff).map(say),
+        ...meaningSentences(script.entry, question.goal, rulesOff, say).map(say),
         ...verdict,
         ...bounds,
         ...(scenario === null ? [words('cli.notPlayed')] : []),

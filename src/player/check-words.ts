@@ -43,8 +43,19 @@ const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.${id}`,
 export const askSentence = (goal: string | null): Sentence => said(`ask.${goal ?? 'any'}`);
 export const reachedSentence = (goal: string): Sentence => said(`reached.${goal}`);
 /** What it means that a run reaches a goal. Without a rule, even a harmless goal can do harm. */
-export const meaningSentences = (goal: string | null, rulesOff: readonly RuleId[]): readonly Sentence[] =>
-  goal === null || rulesOff.length > 0 ? [] : [said(`means.${goal}`)];
+export const meaningSentences = (
+  entry: ProtocolEntry,
+  goal: string | null,
+  rulesOff: readonly RuleId[],
+  say: Say,
+): readonly Sentence[] => (goal === null || rulesOff.length > 0 ? [] : [ownOrUsual(entry, `means.${goal}`, say)]);
+
+/** A protocol can replace a text of the checker. */
+export function ownOrUsual({ portrait, protocol }: ProtocolEntry, id: string, say: Say): Sentence {
+  const own = { id: `${portrait.catalogue}.check.${protocol.id}.${id}`, values: {} };
+  return say(own) === own.id ? said(id) : own;
+}
+
 /** A stream cannot lose one message. It breaks, with all that is in flight. */
 export const faultPhrase = (model: Pick<Model, 'protocol'>, fault: Fault, count: number): Sentence =>
   said(`bound.${fault === 'losses' && hasStreams(model) ? 'breaks' : fault}`, { count });

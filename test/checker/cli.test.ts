@@ -214,3 +214,9 @@ it('tells the harm of a counterexample, and that the rule prevents it', async ()
   const mended = await ensemble('run', output.replace(/^rules:.*\n(?: .*\n)*/m, ''));
   expect(mended.errors).toMatch(/\d: This line waits for a broken property, but nothing broke/);
 });
+
+it('blames the acceptors if Paxos Commit blocks', async () => {
+  const cluster = '---\nprotocol: paxos-commit\nparticipants: 2\n---\n';
+  const { errors } = await ensemble('check', cluster, '--goal', 'blocked', '--crashes', '2', '--detours', '0');
+  expect(errors).toContain('reach no quorum of acceptors');
+});

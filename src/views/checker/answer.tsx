@@ -234,7 +234,7 @@ function Found({
       </p>
       <p className="checker-lesson">
         {run !== null && isBlamed && `${ruleOffText({ entry, run }, 'lesson', t)} `}
-        {meaningSentences(question?.goal ?? null, off).map((meaning) => `${t(meaning)} `)}
+        {meaningSentences(entry, question?.goal ?? null, off, t).map((meaning) => `${t(meaning)} `)}
         {ownCheckText(entry, `about.${question?.goal}`, t)}
       </p>
       <div className="checker-legend">

@@ -32,6 +32,7 @@ import { twinNotes } from './missing-rule';
 import { inquiryAbout, type Planned, planned, subjectOf, whyNot } from './plan';
 import { givenText, harmText, linesOf, needsText } from './row-words';
 import { searchAll } from './rules-table';
+import { searched } from './search-fixture';
 import { toPlay } from './use-play';
 import { rulesTitle, ruleText } from './words';
 import { actSentences } from './written-run';
@@ -154,7 +155,11 @@ describe('the words of an answer', () => {
   });
 
   it('call two leaders safe only with all rules on', () => {
-    expect([[], ['one-vote-a-term']].map((off) => meaningSentences('two-lead', off).length)).toEqual([1, 0]);
+    expect(
+      [[], ['one-vote-a-term']].map(
+        (off) => meaningSentences(searched('raft', 'vote-on-disk')[0].entry, 'two-lead', off, t).length,
+      ),
+    ).toEqual([1, 0]);
   });
 });
 

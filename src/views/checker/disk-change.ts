@@ -57,9 +57,11 @@ export function lostWrite(
     diskOf(story.place({ ...dead, disk: { ...dead.disk, stable } }, world)),
   );
   const parts = [...new Set([after, unsaved].flatMap((each) => addedTo(before, each, t)))];
+  // A block can have the name of the process whose vote it is. A sentence cannot quote that.
+  const count = trace.setup.processes.some(({ name }) => parts.includes(name)) ? 0 : parts.length;
   return {
     id: write ? 'check.act.lostWrite' : 'check.act.lostEntries',
-    values: { parts, count: parts.length, name: nameIn(trace, act.process) },
+    values: { parts, count, name: nameIn(trace, act.process) },
   };
 }
 

@@ -5,7 +5,7 @@ import { repeat } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { stopsOf } from '../../player/aligned-stops';
 import { lastBootOf } from '../../player/beginning';
-import { askSentence } from '../../player/check-words';
+import { askSentence, ownOrUsual } from '../../player/check-words';
 import { lastInquiry } from '../../player/checking';
 import type { PlayerState } from '../../player/contract';
 import type { Two } from '../../player/differences';
@@ -55,7 +55,8 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
   if (goal === null) return [found, t('check.run.broken', { name })];
   const answered = untilTold(found, goal.id) ?? {
     ...found,
-    answer: `${name} ${run.setup.rulesOff.length === 0 ? ownText(`check.why.${what}`, t) : ''}`.trim(),
+    answer:
+      `${name} ${run.setup.rulesOff.length === 0 ? ownText(ownOrUsual(plan.entry, `why.${what}`, t).id, t) : ''}`.trim(),
   };
   return [answered, t(askSentence(goal.id))];
 }

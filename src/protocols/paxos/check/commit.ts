@@ -62,6 +62,7 @@ function isBlocked(world: World<PaxosCommit>, participant: Running<PaxosCommit>)
   const ids = group.map(({ id }) => id);
   return (
     participant.state.places.participant === 'prepared' &&
+    participant.disk.stable.vote === 'prepared' &&
     !isEnough(world.setup.config, 'promise', ids) &&
     group.every(({ state }) => state.context.decision === null)
   );
@@ -103,13 +104,14 @@ export const commitModel: Model<PaxosCommit> = {
     {
       id: 'blocked',
       bounds: { crashes: 1, detours: 1 },
+      harder: { crashes: 2 },
       isAtRest: true,
       isReached: (world) =>
         participantsIn(world).length > 0 && participantsIn(world).every((each) => isBlocked(world, each)),
       expectations: (world) => participantsIn(world).map(({ id }) => `${nameIn(world, id)} prepared`),
     },
   ],
-  small: { participants: 2 },
+  small: { participants: 2, acceptors: 3 },
   trials: {
     'vote-on-disk': { bounds: { ...returns, growth: { ballots: 0, questions: 0 } } },
     'needs-all-prepared': {

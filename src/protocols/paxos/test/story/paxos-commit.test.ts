@@ -93,5 +93,5 @@ it('does not promise that too few acceptors can finish', () => {
   expect(said).toContain('P1 has said Yes. Its row stays locked.');
   expect(said.join()).not.toContain('can finish');
   // So the reader knows why A3 stays empty.
-  expect(said).toContain('Each vote goes only to the first two acceptors, because a quorum is enough.');
+  expect(said).toContain('Each vote goes only to the first two acceptors. A later ballot can use any quorum.');
 });
