@@ -249,3 +249,6 @@ it('shows a session and the value of a counter on the cards', () =>
 
 it('does not tell an empty entry between a lost vote and the second one', () =>
   expect(lineIn('vote-on-disk', 'empty entry')).toBeUndefined());
+
+it('exports the notes about a missing rule as comments', () =>
+  expect(exportedText(opened('raft', 'vote-on-disk'))).toMatch(/^# .*Here the rule is missing/m));

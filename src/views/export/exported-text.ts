@@ -8,5 +8,7 @@ import { scenarioText } from '../../player/scenario-text';
 export function exportedText(state: PlayerState): string {
   const { id, parts } = state.scenario;
   const isUnchanged = sharedSteps(state) === state.scriptEnd && isAsScripted(state);
-  return scenarioText(state, id === foundId && isUnchanged ? parts.lines : undefined);
+  // A reader will turn the rule on in the file. Then a note would tell what no longer happens.
+  const lines = parts.fields.rules ? parts.lines.map((line) => line.replace(/^note /, '# ')) : parts.lines;
+  return scenarioText(state, id === foundId && isUnchanged ? lines : undefined);
 }
