@@ -142,8 +142,8 @@ export function verdictSentences(
   if (verdict.type === 'found') return [said('found', { orders: walks > 0 ? 'random' : orders })];
   const folded = states < count ? [said('folded', { states })] : [];
   if (verdict.type === 'never')
-    return [said('never', { isRule }), said('never.why', { count, isReduced, orders }), ...folded];
-  return [said('stopped', { count }), said('stopped.why', { by: stoppedBy, depth, walks }), ...folded];
+    return [said('never', { isRule, orders }), said('never.why', { count, isReduced, orders }), ...folded];
+  return [said('stopped', { count }), said('stopped.why', { by: stoppedBy, depth, walks, orders }), ...folded];
 }
 
 /** What the search has checked, although the bounds do not say so. A search for a goal ignores the properties. */
