@@ -207,6 +207,10 @@ function Gaps({ plan, exceeded = [] }: { readonly plan: Planned; readonly exceed
   );
 }
 
+/** So many rows fill a screen. */
+const manyRows = 8;
+const scrollToCrux = (): void => document.querySelector('[data-line=missing]')?.scrollIntoView({ block: 'center' });
+
 function Found({
   plan,
   checker,
@@ -239,6 +243,9 @@ function Found({
       </p>
       <div className="checker-legend">
         <h3>{t(verdictSentences(finding, plan)[0])}</h3>
+        {rows.findIndex(({ kind }) => kind === 'missing') > manyRows && (
+          <Link id="lock-step.go.rule" act={scrollToCrux} />
+        )}
         {run !== null && (
           <details className="checker-checked">
             <summary>{t('check.cards.how')}</summary>

@@ -51,6 +51,7 @@ it.each([
   ['commits-own-term', 'S1 begins with an empty entry', 'raft'],
   ['keeps-promise', 'A2, A3 send their promises for ballot 2.', 'paxos'],
   ['accepting-promises', 'P2 proposes y', 'paxos'],
+  ['current-epoch-last', 'S1 now has “currentEpoch 3” on its disk.'],
   ['epoch-promise', 'A majority has promised epoch 1.'],
   ['remembers-answers', 'the server executed both. Now x\u00a0=\u00a02.', 'raft'],
   ['changes-after-own-commit', 'S3 won with S1, S3.', 'raft'],

@@ -1,9 +1,10 @@
 import type { Translate } from '../../i18n/translator';
 import type { ProtocolEntry } from '../../kernel/entry';
-import { actorOf, arrivalIn } from '../../kernel/run';
+import { actorOf, arrivalIn, isSave, worldAt } from '../../kernel/run';
 import { at, slice } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import type { AnyTrace } from '../../player/contract';
+import { keptBy } from './disk-change';
 import { ownText, plainIn } from './words';
 import type { Line } from './written-run';
 
@@ -18,7 +19,8 @@ export const withUntoldSteps = (
     // A line about a process tells its answer too.
     const isTold = t(line.says).startsWith(`${actorAt(trace, line.step)} `) && line.kind !== 'act';
     const range = [(lines[i - 1]?.step ?? line.step) + 1, line.step + (isTold ? 0 : 1)] as const;
-    return [...answersIn(entry, trace, range, t), ...lastWordsAt(trace, line), line];
+    const saved = lines[i - 1]?.kind === 'missing' ? savedBefore(entry, trace, range, t) : [];
+    return [...answersIn(entry, trace, range, t), ...saved, ...lastWordsAt(trace, line), line];
   });
 
 function actorAt(trace: AnyTrace, index: number): string {
@@ -58,4 +60,24 @@ function lastWordsAt(trace: AnyTrace, { kind, step }: Line): readonly Line[] {
   );
   const values = { name: actorAt(trace, step), from: nameIn(trace, arrival.from), message: arrival.message.type };
   return hasCrashed ? [{ step: step - 1, kind: 'news', says: { id: 'check.lastWords', values }, because: null }] : [];
+}
+
+/** If these steps end with a crash, what that process has still saved. The line of the crash tells only what it loses. */
+function savedBefore(
+  entry: ProtocolEntry,
+  trace: AnyTrace,
+  range: readonly [number, number],
+  t: Translate,
+): readonly Line[] {
+  const steps = [...slice(trace.steps, ...range)];
+  const end = steps.at(-1)?.occurrence;
+  if (end?.type !== 'act' || end.act.type !== 'crash') return [];
+  const { process } = end.act;
+  return steps
+    .filter((each) => isSave(each) && actorOf(each) === process)
+    .flatMap(({ index: step }) => {
+      const parts = keptBy(entry, process, [worldAt(trace, step - 1), worldAt(trace, step)], t);
+      const says = { id: 'check.decided.saved', values: { parts, name: nameIn(trace, process) } };
+      return parts.length === 0 ? [] : { step, kind: 'news', says, because: null };
+    });
 }

@@ -289,3 +289,12 @@ test('a phone folds the numbers, and Back returns to the row of a rule', async (
   await page.reload();
   await expect(alarm).toContainText('Now x = 2.', { timeout: 60_000 });
 });
+
+test('a famous bug opens by its name', async ({ page }) => {
+  await page.goto('/#scenario=main-two-phase');
+  await page.getByRole('button', { name: 'Checker' }).click();
+  await page.getByTestId('famous-bugs').getByRole('button', { name: 'ZOOKEEPER-4643' }).click();
+  await expect(page.getByRole('dialog').getByRole('heading', { level: 1 })).toHaveText('ZOOKEEPER-4643');
+  await page.getByRole('button', { name: 'Go to the missing rule' }).click({ timeout: 60_000 });
+  await expect(page.getByText('Here the rule is missing.')).toBeInViewport();
+});
