@@ -16,7 +16,7 @@ import type { Inquiry } from '../../player/checking';
 import { usePresenting } from '../../player/presenting';
 import { useMeasures } from '../story/measures';
 import type { Planned } from './plan';
-import { preparedIn } from './row-words';
+import { preparedIn, sizePhrase } from './row-words';
 import { protocolName, variantText } from './words';
 import { actSentences } from './written-run';
 import './bounds-text.css';
@@ -127,7 +127,7 @@ function ClusterText({ plan, inquiry, change }: BoundsProps): JSX.Element {
     <Stepper
       key={kind}
       least={1}
-      phrase={{ id: `check.size.${kind === 'servers' && plan.prepared.learners ? 'voters' : kind}`, values: { count } }}
+      phrase={sizePhrase(plan, kind, count)}
       set={(next) => change({ sizes: { ...inquiry.sizes, [kind]: next } })}
     />
   ));

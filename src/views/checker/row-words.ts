@@ -95,12 +95,18 @@ const faultOfAct: Readonly<Record<string, Fault>> = {
 
 const timingActs: readonly string[] = ['delay', 'deliverNow', 'timer', 'slowDisk'];
 
+/** “3 servers”. Next to learners, the number counts only the voters. */
+export const sizePhrase = ({ prepared }: Pick<Planned, 'prepared'>, kind: string, count: number) => ({
+  id: `check.size.${kind === 'servers' && prepared.learners ? 'voters' : kind}`,
+  values: { count },
+});
+
 /** “3 servers, 1 crash” */
-export function needsText({ model, sizes }: Planned, { run }: Found, t: Translate): string {
+export function needsText({ model, sizes, prepared }: Planned, { run }: Found, t: Translate): string {
   const faults = run?.acts.flatMap(({ act }) => faultOfAct[act.type] ?? []) ?? [];
   const isTimed = run?.acts.some(({ act }) => timingActs.includes(act.type));
   return t('check.table.after', {
-    sizes: Object.entries(sizes).map(([kind, count]) => t(`check.size.${kind}`, { count })),
+    sizes: Object.entries(sizes).map(([kind, count]) => t(sizePhrase({ prepared }, kind, count))),
     faults: [...new Set(faults)].map((fault) =>
       t(faultPhrase(model, fault, faults.filter((each) => each === fault).length)),
     ),

@@ -28,7 +28,7 @@ import { type FoundRun, scenarioOf, type Titled, withRulesOn } from './found-run
 import { cruxOf, momentsOf, twinNotes } from './missing-rule';
 import type { Planned } from './plan';
 import { confirmationNotes, pastNotes } from './row-words';
-import { dangerText, foundName, ownText, rulesTitle } from './words';
+import { dangerText, foundName, ownText, ruleOffText, rulesTitle } from './words';
 
 type Play = (found: FoundRun, title: string, company?: 'alone') => void;
 
@@ -91,7 +91,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     if (count > 0 && found.answer === undefined && company !== 'alone') {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
-        summary: t('check.run.saves'),
+        summary: (found.past?.length && ruleOffText(found, 'end', t)) || t('check.run.saves'),
         notes: (whole) => [...(found.past ?? []), ...twinNotes(found, whole, t)],
       });
       const made = runOfScenario(twin, workshop, player.getState());

@@ -33,7 +33,7 @@ export const dangerText = (found: Run, t: Translate): string => ruleOffText(foun
 /** A text about the rule that is off. Empty unless that is exactly one. */
 export function ruleOffText(
   { entry, run }: Run,
-  id: 'otherwise' | 'obeyed' | 'saves' | 'disks' | 'lesson' | 'crux',
+  id: 'otherwise' | 'obeyed' | 'saves' | 'disks' | 'lesson' | 'crux' | 'end',
   t: Translate,
   values: Facts = {},
 ): string {
