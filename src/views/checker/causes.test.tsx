@@ -8,6 +8,7 @@ import { worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { keyMoments } from '../../pictures/key-moments';
 import { fileNameOf } from '../../player/checking';
+import { foresee } from '../../player/foresee';
 import { installPlayer } from '../../player/player';
 import { playerOf, stillClock } from '../../player/player-fixture';
 import { currentTrace } from '../../player/selectors';
@@ -253,3 +254,11 @@ it('does not tell an empty entry between a lost vote and the second one', () =>
 
 it('exports the notes about a missing rule as comments', () =>
   expect(exportedText(opened('raft', 'vote-on-disk'))).toMatch(/^# .*Here the rule is missing/m));
+
+it('tells when a committed entry is overwritten', () => {
+  const state = opened('raft', 'commits-own-term');
+  const { scenes } = tell(foresee(currentTrace(state), state.entry), state.entry.story);
+  expect(toArray(scenes).map(({ claim }) => t(claim.because ?? ''))).toContain(
+    'Now that committed entry is overwritten on S1, S2.',
+  );
+});

@@ -53,12 +53,24 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
     lostDisk(past) ??
+    erasedSince(past, found) ??
     ownReason(past, found, { name, other: second }) ??
     ruleOff(missed === undefined ? rulesOff : [missed]) ??
     unlessOff(past, cause, { clock: clockOf(past.head.world, process as ProcessId) });
   return claim(say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {
     ...{ because, tone: 'broken', about: about(process as ProcessId) },
   });
+}
+
+/** The servers that have given up a committed entry since a leader was elected without it. */
+function erasedSince(past: Past<Raft>, broken: Broken): Sentence | null {
+  const entry = broken.invariant === 'leader-completeness' && missingEntry(past, broken);
+  const names = past.head.world.processes.flatMap((server) => {
+    const { log } = stableOf(server);
+    const isReplaced = entry && ![null, entry.term].includes(termAt(log, entry.index));
+    return isReplaced && hasEntry(logAt(past, broken.step, server.id), entry) ? nameIn(past, server.id) : [];
+  });
+  return names.length === 0 ? null : say('because.overwritten', { names });
 }
 
 /** What the only rule that is off has done, if its name does not say that. */
