@@ -262,3 +262,6 @@ it('tells when a committed entry is overwritten', () => {
     'Now that committed entry is overwritten on S1, S2.',
   );
 });
+
+it('shows an unsaved vote in the memory of its voter', () =>
+  expect(lineIn('vote-on-disk', 'before its vote is on disk')).toContain('S2</b><span>votes S1<'));

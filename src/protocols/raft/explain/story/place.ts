@@ -63,6 +63,7 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   const voted = isShown ? [isSaved ? say('kept.voted', { voted: nameIn(world, vote) }) : say('kept.voting')] : [];
   return {
     ...standing(server, world, overview),
+    ...(isShown && !isSaved && { stance: [say('stance.votes', { leader: nameIn(world, vote) })] }),
     life: lifeOf(server),
     kept: [
       say('kept.term', { term: isWriting ? `${term} → ${next}` : term }),
