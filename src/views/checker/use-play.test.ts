@@ -9,6 +9,7 @@ import { playerOf, stillClock } from '../../player/player-fixture';
 import { currentScene } from '../../player/told-run';
 import { isFindingTold } from '../../player/way-back';
 import { nextQuestion } from '../../player/what-next';
+import { silentSide } from '../lock-step/silent-side';
 import { lookAlikes } from './look-alike';
 import { searched } from './search-fixture';
 import { playIn, showAlike, toPlay } from './use-play';
@@ -41,6 +42,10 @@ it.each([0, 1, 2, 3])(
     const said = () => lockStep.getState().pair?.runs.map(saidIn);
     expect(said()).toEqual(Array(2).fill('The participants cannot tell the two runs apart.'));
     expect(both.map(({ title }) => title)).toEqual(['C has saved no commit', 'C has saved commit']);
+    const silent = new Set<number>();
+    for (const { pair } = lockStep.getState(); pair && !isFindingTold(player); player.getState().stepForward())
+      silent.add(silentSide(pair));
+    expect(silent).toContain(1);
     player.getState().toEnd();
     expect(said()?.toSorted()).toEqual(['No guess fits both runs.', expect.stringContaining('This run ends in')]);
     expect(isFindingTold(player)).toBe(true);

@@ -111,7 +111,7 @@ function RunTitle({ side, pair, hasProtocol = false }: RunTitleProps): JSX.Eleme
   // Two runs of the checker have one protocol, and need the room for their titles.
   if (isFound && branch === undefined)
     return (
-      <p className="pair-title is-named">
+      <p className="pair-title is-named is-found">
         <strong>
           {t('lock-step.run', { number: side + 1 })} · {title}
         </strong>
