@@ -26,7 +26,9 @@ const subjects = /^\w+(?:(?:, |、)\w+)* /;
 /** A run that is written out. Next to each line are its subject and the processes that have changed, and next to the last line all of them. */
 export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element {
   const t = useWords();
-  const reasons = rows.map(({ because }) => (because === null ? '' : ownText(`${because.id}.inList`, t) || t(because)));
+  // A sentence of the story can mislead without the motion around it.
+  const inList = (sentence: Sentence): string => ownText(`${sentence.id}.inList`, t, sentence.values) || t(sentence);
+  const reasons = rows.map(({ because }) => (because === null ? '' : inList(because)));
   const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
   const isAbout = (row: Row | undefined, i: number): boolean =>
     row !== undefined &&
@@ -58,7 +60,7 @@ export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element
         return (
           <li key={`${step} ${kind} ${says.id}`} data-line={kind}>
             <p>
-              <span>{t(says)}</span> {isNews && <small>{reason}</small>}
+              <span>{inList(says)}</span> {isNews && <small>{reason}</small>}
             </p>
             {places.map((place, i) =>
               isWhole || n === rows.length - 1 || isShown(row, n, i) ? (

@@ -91,7 +91,7 @@ export function playIn(player: PlayerStore, workshop: Workshop, t: Translate): P
     if (count > 0 && found.answer === undefined && company !== 'alone') {
       const twin = withRulesOn(found, source, {
         title: rulesTitle(found, 'with', t),
-        summary: (found.past?.length && ruleOffText(found, 'end', t)) || t('check.run.saves'),
+        summary: ruleOffText(found, 'end', t) || t('check.run.saves'),
         notes: (whole) => [...(found.past ?? []), ...twinNotes(found, whole, t)],
       });
       const made = runOfScenario(twin, workshop, player.getState());

@@ -264,7 +264,8 @@ function finalText(differences: readonly Difference[], t: Translate, say: Say): 
     const [known = [], alsoKnown = []] = places.map(({ cells }) => cells.filter(({ committed }) => committed));
     const [number, more] = known.length > alsoKnown.length ? [1, known] : [2, alsoKnown];
     const { called, label = '' } = more.at(-1) ?? {};
-    if (known.length !== alsoKnown.length) return say('knows', name, { number, entry: called ? t(called) : label });
+    if (known.length !== alsoKnown.length)
+      return say('knows', name, { number, isLog: called !== undefined, entry: called ? t(called) : label });
   }
   return null;
 }

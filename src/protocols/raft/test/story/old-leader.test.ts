@@ -91,7 +91,7 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
   const votes = all.filter((each) => each.includes('for S5.'));
   expect(votes.map((each) => each.replace(/.*for S5\. /, ''))).toEqual([
     'One more vote makes a majority.',
-    'The votes are on disk, but it has not counted them yet. Any three are enough.',
+    'The votes are on disk. The candidate leads once it has counted any three.',
   ]);
   expect(all.at(-1)).toBe(
     'S4 drops two entries that its leader lacks. That part was never committed. The clients learn that two requests are lost.',
