@@ -220,3 +220,11 @@ it('blames the acceptors if Paxos Commit blocks', async () => {
   const { errors } = await ensemble('check', cluster, '--goal', 'blocked', '--crashes', '2', '--detours', '0');
   expect(errors).toContain('reach no quorum of acceptors');
 });
+
+it('advises a test of a fix that fails with the bug', async () => {
+  const { output } = await ensemble('check', '---\nrules: {current-epoch-last: off}\n---\n', '--trial');
+  const withRule = (text: string): string => text.replace(/(?<=current-epoch-last: )\S*off\S*/, 'on');
+  const advice = /“(run \w+)”/.exec((await ensemble('run', withRule(output))).errors)?.[1];
+  const test = output.replace(/run until broken.*/s, `${advice}\n`);
+  expect([(await ensemble('run', test)).status, (await ensemble('run', withRule(test))).status]).toEqual([1, 0]);
+});
