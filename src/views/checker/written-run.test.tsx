@@ -62,7 +62,7 @@ describe('a run that is written out', () => {
 
   it('shows the vote that a crash loses while it is still being written', () => {
     const missing = rowsOf('raft', 'vote-on-disk').find(({ kind }) => kind === 'missing');
-    expect(missing?.places.map((place) => describeDisk(place, t))[1]).toEqual(['term 0 → 1', 'not saved yet']);
+    expect(missing?.places.map((place) => describeDisk(place, t))[1]).toEqual(['term 0 → 1', 'vote not saved']);
   });
 
   it('keeps a committed entry filled, even if the new leader lacks it', () =>
