@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import type { Translate } from '../../i18n/translator';
 import { useWords } from '../../i18n/use-words';
 import type { Sentence } from '../../kernel/describe';
 import type { Cell, Place, Token } from '../../kernel/story';
@@ -20,15 +21,17 @@ interface ListProps {
   readonly isWhole?: boolean;
 }
 
+/** A text of the story can mislead without the motion around it. Then it has a second form. */
+const inList = (sentence: Sentence, t: Translate): string =>
+  ownText(sentence.id.replace('.story.', '.list.'), t, sentence.values) || t(sentence);
+
 /** The names with which a sentence begins. */
 const subjects = /^\w+(?:(?:, |、)\w+)* /;
 
 /** A run that is written out. Next to each line are its subject and the processes that have changed, and next to the last line all of them. */
 export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element {
   const t = useWords();
-  // A sentence of the story can mislead without the motion around it.
-  const inList = (sentence: Sentence): string => ownText(`${sentence.id}.inList`, t, sentence.values) || t(sentence);
-  const reasons = rows.map(({ because }) => (because === null ? '' : inList(because)));
+  const reasons = rows.map(({ because }) => (because === null ? '' : inList(because, t)));
   const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
   const isAbout = (row: Row | undefined, i: number): boolean =>
     row !== undefined &&
@@ -60,7 +63,7 @@ export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element
         return (
           <li key={`${step} ${kind} ${says.id}`} data-line={kind}>
             <p>
-              <span>{inList(says)}</span> {isNews && <small>{reason}</small>}
+              <span>{inList(says, t)}</span> {isNews && <small>{reason}</small>}
             </p>
             {places.map((place, i) =>
               isWhole || n === rows.length - 1 || isShown(row, n, i) ? (
@@ -117,7 +120,7 @@ function Parts({ parts }: { readonly parts: readonly (Sentence | Omit<Token, 'wa
   const t = useWords();
   return parts.map((part, i) => {
     // biome-ignore lint/suspicious/noArrayIndexKey: two entries can look alike
-    if (!('form' in part)) return <span key={i}>{t(part)}</span>;
+    if (!('form' in part)) return <span key={i}>{inList(part, t)}</span>;
     const width = markWidth(part, height) + 2;
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: two entries can look alike

@@ -114,7 +114,7 @@ export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   const isJoint = members.outgoing.length > 0;
   const [learner = ''] = members.learners.map((each) => nameIn(world, each));
   const values = { name: nameIn(world, id), count: voters.length, learners: members.learners.length, isJoint };
-  return claim(say('claim.members', { ...values, learner }), news, {
+  return claim(say('claim.members', { ...values, ...changeBy(world, id), learner }), news, {
     because: isJoint
       ? say('because.joint')
       : say(canDiverge(world) ? 'because.askedChange' : 'because.changes', changeBy(world, id)),
