@@ -44,7 +44,8 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
     if (next === checkDialogs.decided && isUntouched && obstacleIn(currentTrace(state), subject))
       openExample(chosenProtocol(state));
   };
-  const sought = ruleRows(checker.models).find((each) => each.id === id);
+  // A famous bug is a question of its own.
+  const sought = ruleRows(checker.models).find((each) => each.id === id && each.reports.length === 0);
   const view = sought === undefined ? id : checkDialogs.rules;
   const views: Readonly<Record<OverviewId, ReactNode>> = {
     [checkDialogs.questions]: <Questions {...{ checker, show }} />,
@@ -86,14 +87,17 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
 function Questions({ checker, show }: { readonly checker: Checker; show(id: OverviewId): void }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
+  // The question as it stands in the list, and not what the user has made of it last time.
+  const askAfresh = (id: OverviewId): void => {
+    lastInquiry.setState(null);
+    show(id);
+  };
   // A click on the name of a protocol means that one.
   const ask = (goal: string, clicked: EventTarget): void => {
     const state = player.getState();
     if (clicked instanceof HTMLDataElement && clicked.value !== chosenProtocol(state))
       keepProtocol(state, clicked.value);
-    // The question as it stands in the list, and not what the user has made of it last time.
-    lastInquiry.setState(null);
-    show(goalDialog(goal));
+    askAfresh(goalDialog(goal));
   };
   const goals = new Set(checker.models.flatMap((model) => model.goals.map(({ id }) => id)));
   return (
@@ -132,7 +136,7 @@ function Questions({ checker, show }: { readonly checker: Checker; show(id: Over
           </button>
         </li>
       </ul>
-      <FamousBugs checker={checker} />
+      <FamousBugs checker={checker} show={askAfresh} />
     </>
   );
 }

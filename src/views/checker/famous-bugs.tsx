@@ -1,7 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { openInquiry } from '../../player/checking';
-import { usePlayerStore } from '../../player/use-player';
+import type { OverviewId } from '../../player/contract';
 import { Chevron } from '../story/talk/chevron';
 import type { Checker } from './job';
 import { subjectOf } from './plan';
@@ -9,9 +8,8 @@ import { ruleRows } from './rule-rows';
 import { bugsText, ruleText } from './words';
 
 /** The rules that people know by the name of a bug. The protocol with the fewest comes first, or nobody would see them. */
-export function FamousBugs({ checker }: { readonly checker: Checker }): JSX.Element {
+export function FamousBugs({ checker, show }: { readonly checker: Checker; show(id: OverviewId): void }): JSX.Element {
   const t = useWords();
-  const player = usePlayerStore();
   const rows = checker.models
     .map((model) => ruleRows([model]).filter(({ reports }) => reports.length > 0))
     .sort((a, b) => a.length - b.length)
@@ -25,7 +23,7 @@ export function FamousBugs({ checker }: { readonly checker: Checker }): JSX.Elem
           return (
             entry && (
               <li key={id}>
-                <button type="button" onClick={() => openInquiry(player, { protocol, rule, own: null, goal: null })}>
+                <button type="button" onClick={() => show(id)}>
                   <span>
                     {bugsText(entry, [rule], t)} <Chevron />
                   </span>

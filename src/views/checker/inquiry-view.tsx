@@ -15,6 +15,7 @@ import type { Checker } from './job';
 import { NoModel } from './no-model';
 import { inquiryAbout, modelsWith, planned, type Subject, subjectOf, suitsRule, whyNot } from './plan';
 import { ProtocolChoice } from './protocol-choice';
+import { ruleRows } from './rule-rows';
 import { bugsText, ruleText, variantText } from './words';
 
 interface InquiryViewProps {
@@ -174,6 +175,8 @@ const forget = (inquiry: Inquiry): void => lastInquiry.setState((last) => (last?
 function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerState): Inquiry {
   const last = lastInquiry.getState();
   if (last?.dialog === dialog && last.scenarios.includes(state.scenario)) return last.inquiry;
+  const bug = ruleRows(models).find(({ id }) => id === dialog);
+  if (bug) return { protocol: bug.protocol, own: null, goal: null, rule: bug.rule };
   const own = currentTrace(state).setup;
   if (dialog === checkDialogs.rule) return { protocol: own.protocol, own, goal: null, rule: own.rulesOff[0] ?? null };
   const goal = models.flatMap(({ goals }) => goals).find(({ id }) => goalDialog(id) === dialog);

@@ -4,7 +4,7 @@ import type { OverviewId } from '../../player/contract';
 
 /** A safety rule in the table of rules. */
 export interface RuleRow {
-  /** The dialog that shows its row. */
+  /** The dialog that shows its row, or its bug. */
   readonly id: OverviewId;
   readonly protocol: string;
   readonly rule: RuleId;
