@@ -18,11 +18,11 @@ import {
 } from '../../player/check-words';
 import { Link } from './bounds-text';
 import { type Checker, patience } from './job';
-import type { Planned } from './plan';
+import { type Planned, planned } from './plan';
 import { flawText, harmText, linesOf, withCruxMarked } from './row-words';
 import { RunList } from './run-list';
 import { blamesRule, toPlay } from './use-play';
-import { useSearch } from './use-search';
+import { knownFinding, useSearch } from './use-search';
 import { WaysToPlay } from './ways-to-play';
 import {
   argumentText,
@@ -124,9 +124,19 @@ function Unchecked({
   const t = useWords();
   const [, ...counts] = verdictSentences(finding, plan);
   const goal = plan.question?.goal ?? null;
+  // A reader may doubt that these bounds give the rule a chance to matter.
+  const findsBug = useMemo(() => {
+    const without = plan.inquiry.hasAllRules && planned(plan, { ...plan.inquiry, hasAllRules: false }).question;
+    return without && knownFinding(without)?.type === 'found';
+  }, [plan]);
   const price = otherHalves[goal ?? ''] ?? 'blocked';
   const order = plan.bounds.detours === null ? [] : [orderSentence(plan.bounds)];
-  const why = [...order, ...counts.slice(0, 1), ...idleSentences(plan, goal)];
+  const why = [
+    ...order,
+    ...counts.slice(0, 1),
+    ...(findsBug ? ['check.never.control'] : []),
+    ...idleSentences(plan, goal),
+  ];
   const checked = [...counts.slice(1), ...checkedSentences(plan, goal, t)];
   return (
     <>

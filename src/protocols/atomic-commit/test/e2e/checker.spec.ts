@@ -297,4 +297,6 @@ test('a famous bug opens by its name', async ({ page }) => {
   await expect(page.getByRole('dialog').getByRole('heading', { level: 1 })).toHaveText('ZOOKEEPER-4643');
   await page.getByRole('button', { name: 'Go to the missing rule' }).click({ timeout: 60_000 });
   await expect(page.getByText('Here the rule is missing.')).toBeInViewport();
+  await page.getByRole('button', { name: 'Check with all rules on' }).click();
+  await expect(page.getByTestId('check-answer')).toContainText('the same bounds were enough', { timeout: 60_000 });
 });
