@@ -25,7 +25,7 @@ export const stopsOf = (state: PlayerState): readonly Stop[] =>
     }))
     .filter(({ says }, i, all) => says !== all[i - 1]?.says);
 
-/** In microseconds. */
+/** In microseconds. Two sentences that are closer than this can share a stop. */
 const soon = 2000;
 
 /**

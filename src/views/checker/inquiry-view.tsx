@@ -61,19 +61,15 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const reason = subject && whyNot(subject.model, rule);
   const asked = plan?.setup ? plan.rulesAsked : rule === null ? [] : [rule];
   const off = inquiry.hasAllRules ? [] : asked;
+  const headline = (): string => {
+    if (isAboutRule && off.length > 0)
+      return (off.length === 1 && entry && bugsText(entry, off, t)) || t('check.show.rule');
+    return t(isAboutRule && sought === null ? 'check.show.rulesOn' : askSentence(sought));
+  };
   return (
     <>
       <div className="checker-head">
-        <h1 tabIndex={-1}>
-          {(isAboutRule && off.length === 1 && entry && bugsText(entry, off, t)) ||
-            t(
-              isAboutRule && off.length > 0
-                ? 'check.show.rule'
-                : isAboutRule && sought === null
-                  ? 'check.show.rulesOn'
-                  : askSentence(sought),
-            )}
-        </h1>
+        <h1 tabIndex={-1}>{headline()}</h1>
         <ProtocolChoice
           entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
           chosen={protocol}

@@ -25,8 +25,8 @@ interface ListProps {
 const inList = (sentence: Sentence, t: Translate): string =>
   ownText(sentence.id.replace('.story.', '.list.'), t, sentence.values) || t(sentence);
 
-/** The names with which a sentence begins. */
-const subjects = /^\w+(?:(?:, |、)\w+)* /;
+/** The names with which a sentence begins, or else its first word. */
+const subjectsOf = (text: string): readonly string[] => /^\w+(?:(?:, |、)\w+)*/.exec(text)?.[0].match(/\w+/g) ?? [];
 
 /** A run that is written out. Next to each line are its subject and the processes that have changed, and next to the last line all of them. */
 export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element {
@@ -34,11 +34,7 @@ export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element
   const reasons = rows.map(({ because }) => (because === null ? '' : inList(because, t)));
   const cards = rows.map(({ places }) => places.map((place, i) => describeCard(names[i] ?? '', place, t)));
   const isAbout = (row: Row | undefined, i: number): boolean =>
-    row !== undefined &&
-    subjects
-      .exec(t(row.says))?.[0]
-      .match(/\w+/g)
-      ?.includes(names[i] ?? '') === true;
+    row !== undefined && subjectsOf(t(row.says)).includes(names[i] ?? '');
   const isShown = (row: Row, n: number, i: number): boolean => {
     // Beside a late message, a card would seem to have changed because of it.
     const before = rows.slice(0, n).findLastIndex((each) => !isDelay(each));
@@ -47,13 +43,10 @@ export function RunList({ rows, names, known, isWhole }: ListProps): JSX.Element
     const isEarly = n > 0 && next?.kind === 'news' && isAbout(next, i) && names.some((_, other) => isAbout(row, other));
     return !isDelay(row) && ((cards[n]?.[i] !== cards[before]?.[i] && !isEarly) || isAbout(row, i));
   };
+  // The three lines of a decision must fit on one slide.
+  const textShare = isWhole && names.length > 4 ? '26%' : '36%';
   return (
-    <ol
-      className="run-list"
-      style={{
-        gridTemplateColumns: `minmax(${isWhole && names.length > 4 ? 26 : 36}%, 1fr) repeat(${names.length}, auto)`,
-      }}
-    >
+    <ol className="run-list" style={{ gridTemplateColumns: `minmax(${textShare}, 1fr) repeat(${names.length}, auto)` }}>
       {rows.map((row, n) => {
         const { step, kind, says, places } = row;
         const reason = reasons[n] ?? '';

@@ -53,11 +53,8 @@ export function toPlay(plan: Planned, what: string, run: FoundRun['run'], t: Tra
       rulesTitle(found, 'without', t),
     ];
   if (goal === null) return [found, t('check.run.broken', { name })];
-  const answered = untilTold(found, goal.id) ?? {
-    ...found,
-    answer:
-      `${name} ${run.setup.rulesOff.length === 0 ? ownText(ownOrUsual(plan.entry, `why.${what}`, t).id, t) : ''}`.trim(),
-  };
+  const why = run.setup.rulesOff.length === 0 ? ownText(ownOrUsual(plan.entry, `why.${what}`, t).id, t) : '';
+  const answered = untilTold(found, goal.id) ?? { ...found, answer: `${name} ${why}`.trim() };
   return [answered, t(askSentence(goal.id))];
 }
 

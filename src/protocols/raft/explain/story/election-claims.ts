@@ -298,12 +298,8 @@ export function hasFirstEntry({ processes }: World<Raft>, id: ProcessId | undefi
   const { log, term } = server.disk.stable;
   const index = lastIndex(log);
   const isFirst = termAt(log, index) === term && termAt(log, index - 1) !== term;
-  return (
-    isFirst &&
-    (index === 1
-      ? processes.every((each) => lifeOf(each) !== 'down')
-      : index > (contextOf(server)?.commitIndex ?? index))
-  );
+  if (index === 1) return isFirst && processes.every((each) => lifeOf(each) !== 'down');
+  return isFirst && index > (contextOf(server)?.commitIndex ?? index);
 }
 
 /** A server has a newer log than a candidate. */
