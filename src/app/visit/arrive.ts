@@ -52,7 +52,10 @@ const traceKey = '#trace=';
 
 async function arriveByLink(player: PlayerStore, linked: Linked): Promise<Arrival> {
   const opened = await openFound(linked);
-  return opened !== null && shown(player, opened) ? 'link' : 'nothing';
+  const isShown = opened !== null && shown(player, opened);
+  // An overview covers the page, so the link would seem to do nothing.
+  if (player.getState().dialog?.startsWith('overview-')) player.getState().openDialog(null);
+  return isShown ? 'link' : 'nothing';
 }
 
 /** Shows a run that replayed correctly. Otherwise reports the reason. */

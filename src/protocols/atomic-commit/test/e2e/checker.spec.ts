@@ -290,7 +290,7 @@ test('a phone folds the numbers, and Back returns to the row of a rule', async (
   await expect(alarm).toContainText('Now x = 2.', { timeout: 60_000 });
 });
 
-test('a famous bug opens by its name', async ({ page }) => {
+test('a famous bug opens by its name, and a link closes it', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
   await page.getByRole('button', { name: 'Checker' }).click();
   await page.getByTestId('famous-bugs').getByRole('button', { name: 'ZOOKEEPER-4643' }).click();
@@ -299,4 +299,6 @@ test('a famous bug opens by its name', async ({ page }) => {
   await expect(page.getByText('Here the rule is missing.')).toBeInViewport();
   await page.getByRole('button', { name: 'Check with all rules on' }).click();
   await expect(page.getByTestId('check-answer')).toContainText('the same bounds were enough', { timeout: 60_000 });
+  await page.goto('/#scenario=raft-election');
+  await expect(page.getByRole('dialog')).toBeHidden();
 });
