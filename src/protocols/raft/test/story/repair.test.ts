@@ -22,7 +22,7 @@ it.each([
   [
     '[1, 1, 3, 3]',
     [
-      'S2 refuses to copy from S1.',
+      'S2 tells S1 that their logs differ.',
       'The message names the entry before: index 4, term 4. S2 has term 3 there.',
       'S1 steps back to index 2, where it agrees with S2.',
       'After each refusal, it tries an earlier one. It began with index 4.',
@@ -32,7 +32,7 @@ it.each([
   [
     '[3]',
     [
-      'S2 refuses to copy from S1.',
+      'S2 tells S1 that their logs differ.',
       'The message names the entry before: index 1, term 1. S2 has term 3 there.',
       'S2 replaces an entry with five from its leader.',
     ],
@@ -40,7 +40,7 @@ it.each([
   [
     '[1, 1, 3]',
     [
-      'S2 refuses to copy from S1.',
+      'S2 tells S1 that their logs differ.',
       'The message names the entry before: index 3, term 2. S2 has term 3 there.',
       'S1 steps back to index 2, where it agrees with S2.',
       'After each refusal, it tries an earlier one. It began with index 4.',
