@@ -50,6 +50,13 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
     return { cells: both.map((text, side) => ([i - 1, pictured].some((k) => text === texts[k]?.[side]) ? '' : text)) };
   });
   const titles = ['without', 'with'].map((id) => t(`lock-step.${id}`, { count: rulesOff.length }));
+  // An alarm hides all later news of its run. An empty cell would say that they need the rule.
+  const alarm = claims.findIndex(([ours]) => ours?.tone === 'broken');
+  const untold = { cells: [`<div>${t('export.handout.untold')}</div>`, ''] };
+  if (alarm >= 0 && alarm < rows.length - 1) rows.splice(alarm + 1, 0, untold);
+  const lesson = rulesOff
+    .map((rule) => `${entry.portrait.catalogue}.rule.${rule}.lesson`)
+    .flatMap((id) => (t(id) === id ? [] : escaped(t(id))));
   const body = [...rows.reduce(joined, []), { cells: runs.map(({ summary }) => `<b>${escaped(summary)}</b>`) }]
     .map(markupOf)
     .join('');
@@ -59,7 +66,7 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
   );
   return [
     head(`“${rulesText(entry, rulesOff, t)}”`),
-    `<p>${t('export.handout.rule')}</p>\n`,
+    `<p>${lesson.join(' ')}</p>\n<p>${t('export.handout.rule')}</p>\n`,
     `<table>\n<thead>${sideBySide(titles)}</thead>\n${body}</table>\n`,
     `<p>${key.join(' ')}</p>\n`,
     termsOf(claims.flat(), worlds, body),

@@ -285,3 +285,10 @@ it('erases the entry of Figure 8 in both runs with the same press', () => {
   const runs = pressed(compare('raft', 'commits-own-term')).find(([, run]) => claimIn(run).includes('erases'));
   expect(runs?.[0].playhead).toBe(runs?.[1].playhead);
 });
+
+it('a handout has its lesson, and says that an alarm hides the later steps of its run', () => {
+  const pair = compare('raft', 'commits-own-term');
+  expect(ruleHandout(pair, handoutInput(pair.runs[0]), easel).join('')).toMatch(
+    /Figure 8.*tells only the harm.*logs differ/s,
+  );
+});
