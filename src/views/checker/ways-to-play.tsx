@@ -43,29 +43,32 @@ export function WaysToPlay({ plan, checker, played, count }: WaysProps): JSX.Ele
     offerAndReturn(player, offer);
   };
   return (
-    <footer
-      data-next={isAlikeNext || !shown.has(plan.inquiry) || undefined}
-      data-end={isOver ? t('check.end') : undefined}
-    >
-      {offers.map((offer) => (
-        <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
-      ))}
-      {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
-      {alike && (
-        <Link
-          id={{ id: 'check.alike', values: { isNext: isAlikeNext } }}
-          act={() => show(alike)}
-          isMain={isAlikeNext}
-        />
-      )}
-      <button
-        type="button"
-        className={isAlikeNext ? 'checker-link' : 'checker-primary'}
-        data-testid="play-found"
-        onClick={() => show()}
+    <>
+      {isAlikeNext && <h2>{t('check.alike', { isNext: true })}</h2>}
+      <footer
+        data-next={isAlikeNext || !shown.has(plan.inquiry) || undefined}
+        data-end={isOver ? t('check.end') : undefined}
       >
-        {t('check.play', { count })}
-      </button>
-    </footer>
+        {offers.map((offer) => (
+          <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
+        ))}
+        {count > 0 && <Link id="check.playAlone" act={() => play(...played, 'alone')} />}
+        {alike && (
+          <Link
+            id={{ id: 'check.alike', values: { isNext: isAlikeNext } }}
+            act={() => show(alike)}
+            isMain={isAlikeNext}
+          />
+        )}
+        <button
+          type="button"
+          className={isAlikeNext ? 'checker-link' : 'checker-primary'}
+          data-testid="play-found"
+          onClick={() => show()}
+        >
+          {t('check.play', { count })}
+        </button>
+      </footer>
+    </>
   );
 }
