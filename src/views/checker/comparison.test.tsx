@@ -292,3 +292,8 @@ it('a handout has its lesson, and says that an alarm hides the later steps of it
     /Figure 8.*tells only the harm.*logs differ/s,
   );
 });
+
+it('with the rule of Figure 8, the last leader tallies its own entry', () =>
+  expect(printed('raft', 'commits-own-term').find((row) => row.includes('this is safe'))).toContain(
+    'ACKs for a term-4',
+  ));

@@ -158,6 +158,12 @@ function copies(world: World<Raft>): readonly Tally[] {
   let index = Math.max(commitIndex, committedIn(overview, stable.log)) + 1;
   // Only the last entry of older terms matters, because a server that has it also has the others.
   while (isOldAt(index) && isOldAt(index + 1)) index++;
+  const isOld = isOldAt(index) && !world.setup.rulesOff.includes('commits-own-term');
+  // The page says that a majority has the old entry. No answer can commit it, so the tally counts disks.
+  const disks = isOld ? disksWith(world, stable.log, index) : [];
+  const isOnDisks = isOld && areEnough(members, disks);
+  // Until then, it shows what the leader counts: its own first entry.
+  if (isOld && !isOnDisks) index++;
   const term = termAt(stable.log, index);
   if (index > lastIndex(stable.log) || term === null) return [];
   const own = lastIndex(durable.log) >= index ? [leader.id] : [];
@@ -166,10 +172,6 @@ function copies(world: World<Raft>): readonly Tally[] {
     ...Object.entries(role.peers).flatMap(([id, { match }]) => (match >= index ? [Number(id)] : [])),
   ];
   const coming = sendersTo(world, leader.id, (message) => message.type === 'Appended' && message.match >= index);
-  const isOld = term !== stable.term && !world.setup.rulesOff.includes('commits-own-term');
-  // The page says that a majority has the old entry. No answer can commit it, so the tally counts disks too.
-  const disks = isOld ? disksWith(world, stable.log, index) : [];
-  const isOnDisks = isOld && areEnough(members, disks);
   const copied = isOnDisks ? { have: disks, coming: [] } : { have: have as ProcessId[], coming };
   const count = counted(members, copied, (id) =>
     finding(
@@ -188,9 +190,9 @@ function copies(world: World<Raft>): readonly Tally[] {
         value: null,
         era: term,
       },
-      note: isOld ? say(isOnDisks ? 'tally.over' : 'tally.old', { term }) : null,
+      note: isOnDisks ? say('tally.over', { term }) : null,
       ...count,
-      enough: count.enough && !isOld,
+      enough: count.enough && !isOnDisks,
     },
   ];
 }
