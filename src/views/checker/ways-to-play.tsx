@@ -1,7 +1,9 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
 import type { Inquiry } from '../../player/checking';
+import { foundId } from '../../player/found-id';
 import { presenting } from '../../player/presenting';
+import { currentTrace } from '../../player/selectors';
 import { origin } from '../../player/show-alone';
 import { usePlayerStore } from '../../player/use-player';
 import { type Offer, offerAndReturn, offers } from '../../player/way-back';
@@ -30,7 +32,14 @@ export function WaysToPlay({ plan, checker, played, count }: WaysProps): JSX.Ele
   const isBlocked = plan.question?.goal === 'blocked' && count === 0;
   const alike = useMemo(() => (isBlocked ? lookAlikes(plan, played[0], t) : null), [isBlocked, plan, played, t]);
   const isAlikeNext = alike !== null && shown.get(plan.inquiry) === 'run';
-  const isOver = shown.has(plan.inquiry) && !isAlikeNext && origin.getState().wasTold;
+  // A link opens the run without this page, which then asks about the cluster of that run.
+  const { wasTold } = origin.getState();
+  const wasShown =
+    shown.has(plan.inquiry) ||
+    (wasTold &&
+      player.getState().scenario.id === foundId &&
+      plan.inquiry.own === currentTrace(player.getState()).setup);
+  const isOver = wasShown && !isAlikeNext && wasTold;
   const show = (both?: typeof alike): void => {
     if (presenting.get().isOn) shown.set(plan.inquiry, both ? 'alike' : 'run');
     if (both) showAlike(player, checker, t, both);
@@ -45,10 +54,7 @@ export function WaysToPlay({ plan, checker, played, count }: WaysProps): JSX.Ele
   return (
     <>
       {isAlikeNext && <h2>{t('check.alike', { isNext: true })}</h2>}
-      <footer
-        data-next={isAlikeNext || !shown.has(plan.inquiry) || undefined}
-        data-end={isOver ? t('check.end') : undefined}
-      >
+      <footer data-next={isAlikeNext || !wasShown || undefined} data-end={isOver ? t('check.end') : undefined}>
         {offers.map((offer) => (
           <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
         ))}
