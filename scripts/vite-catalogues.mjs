@@ -32,8 +32,18 @@ export function compiledCatalogues() {
  * A module with all keys in one string and then all texts, because that compresses better.
  * @type {(texts: object) => string}
  */
-const apart = (texts) => `const texts = ${JSON.stringify(Object.values(texts))};
+const apart = (texts) => `const texts = ${listOf(Object.values(texts))};
 export default Object.fromEntries(${JSON.stringify(Object.keys(texts).join('|'))}.split('|').map((key, i) => [key, texts[i]]));`;
+
+/**
+ * The code of a list of compiled texts. The plain ones share one string, which has a gap for each of the others.
+ * @type {(texts: readonly unknown[]) => string}
+ */
+export function listOf(texts) {
+  const plain = texts.map((text) => (typeof text === 'string' && !text.includes('|') ? text : ''));
+  const others = texts.filter((_, i) => plain[i] === '');
+  return `((others) => ${JSON.stringify(plain.join('|'))}.split('|').map((text) => text || others.shift()))(${JSON.stringify(others)})`;
+}
 
 /**
  * Joins the page's later texts, which are in many files, so that their keys are apart too.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { cutScenario } from '../src/scenario/front-matter';
-import { compiled, joined } from './vite-catalogues.mjs';
+import { compiled, joined, listOf } from './vite-catalogues.mjs';
 import { moduleOf, studyModule, withTranslationsApart } from './vite-scenarios.mjs';
 import { withoutCitations, withoutSources } from './vite-uncited.mjs';
 
@@ -79,3 +79,8 @@ it('the worker keeps the ids of the rules, and loses their sources', () =>
   expect(withoutSources("  'a-b': 'BHG 7.4',\n  votes:\n    'GL',\n  ...safety,")).toBe(
     "  'a-b': '',\n  votes: '',\n  ...safety,",
   ));
+
+it('keeps each text of a catalogue in its place', () => {
+  const texts = ['plain', '', 'a | b', [['count', 'plural', {}]], 'last'];
+  expect(new Function(`return ${listOf(texts)}`)()).toEqual(texts);
+});
