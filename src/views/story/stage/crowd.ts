@@ -58,9 +58,9 @@ export function attachCrowd(
       );
     theme = present;
     for (const { flight, image, ...half } of signs) {
-      // A broadcast begins in one place, where its labels would cover each other.
+      // A broadcast begins in one place, where its labels would cover each other. But one of a few marks can be a late message.
       const { sentAt, at, way } = flight;
-      const isCrowded = flights.length > 1 && flight.tokens[0]?.form !== 'yes';
+      const isCrowded = flights.length > 3 && flight.tokens[0]?.form !== 'yes';
       if (isCrowded && (way.length * (now - sentAt)) / (at - sentAt) < 2 * half.width) continue;
       const { x, y } = placeOf(flight, now);
       context.drawImage(image, Math.round((x - half.width / 2) * scale), Math.round((y - half.height / 2) * scale));
