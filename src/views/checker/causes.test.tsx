@@ -259,7 +259,7 @@ it('tells when a committed entry is overwritten', () => {
   const state = opened('raft', 'commits-own-term');
   const { scenes } = tell(foresee(currentTrace(state), state.entry), state.entry.story);
   expect(toArray(scenes).map(({ claim }) => t(claim.because ?? ''))).toContain(
-    'Now that committed entry is overwritten on S1, S2.',
+    'S1 has overwritten it now. That does not lower its commit index.',
   );
 });
 

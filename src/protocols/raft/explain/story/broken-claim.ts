@@ -62,15 +62,15 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   });
 }
 
-/** The servers that have given up a committed entry since a leader was elected without it. */
+/** A server that has given up a committed entry since a leader was elected without it. */
 function erasedSince(past: Past<Raft>, broken: Broken): Sentence | null {
   const entry = broken.invariant === 'leader-completeness' && missingEntry(past, broken);
-  const names = past.head.world.processes.flatMap((server) => {
+  const loser = past.head.world.processes.find((server) => {
     const { log } = stableOf(server);
     const isReplaced = entry && ![null, entry.term].includes(termAt(log, entry.index));
-    return isReplaced && hasEntry(logAt(past, broken.step, server.id), entry) ? nameIn(past, server.id) : [];
+    return isReplaced && hasEntry(logAt(past, broken.step, server.id), entry);
   });
-  return names.length === 0 ? null : say('because.overwritten', { names });
+  return loser ? say('because.overwritten', { loser: nameIn(past, loser.id) }) : null;
 }
 
 /** What the only rule that is off has done, if its name does not say that. */

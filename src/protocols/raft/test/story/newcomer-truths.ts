@@ -114,11 +114,9 @@ export const newcomerTruths: Readonly<Record<string, Truth>> = {
   'raft.story.because.committedJoint': inWorld((world) =>
     world.processes.some(({ id }) => membersNow(world, id).outgoing.length > 0),
   ),
-  'raft.story.because.overwritten': inWorld((world, { names, index, entryTerm }) =>
-    `${names}`.split(',').every((name) => {
-      const { log } = contextOf(world, name)?.stable ?? named(world, name)?.disk.stable ?? {};
-      return log !== undefined && termAt(log, Number(index)) !== entryTerm;
-    }),
-  ),
+  'raft.story.because.overwritten': inWorld((world, { loser: name, index, entryTerm }) => {
+    const { log } = contextOf(world, name)?.stable ?? named(world, name)?.disk.stable ?? {};
+    return log !== undefined && termAt(log, Number(index)) !== entryTerm;
+  }),
   'raft.story.because.nextChange': relyOn('one-change-at-a-time'),
 };
