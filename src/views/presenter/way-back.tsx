@@ -12,7 +12,7 @@ export function WayBack(): JSX.Element | null {
   const isAtPoint = usePlayer(hasMadePoint);
   return (useIsOver() || isAtPoint) && way !== null ? (
     <button type="button" className="presenter-back button primary" onClick={way.go}>
-      {t(way.labelId)}
+      {t(way.labelId === 'check.back' ? 'check.onward' : way.labelId)}
     </button>
   ) : null;
 }
