@@ -267,4 +267,4 @@ it('shows an unsaved vote in the memory of its voter', () =>
   expect(lineIn('vote-on-disk', 'before its vote is on disk')).toContain('S2</b><span>votes S1<'));
 
 it('names a change of the members in its line', () =>
-  expect(lineIn('changes-after-own-commit', 'asked to remove S1')).toContain('S2 removes S1 from its voters.'));
+  expect(lineIn('changes-after-own-commit', 'asked to remove S1')).toContain('S2 removes S1 from its list.'));
