@@ -3,12 +3,13 @@ import type { AnyWorld } from '../../../player/contract';
 import type { ToldRun } from '../../../player/told-run';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { late } from '../../late/late';
+import { useReducedMotion } from '../../reduced-motion';
 import type { Measures } from '../measures';
 import { flightsIn, textsOf } from './flights';
 import { Messages } from './messages';
 import type { Row, Seat } from './row';
 import type { Sizes } from './sizes';
-import { useFlight } from './use-flight';
+import { shownInstant, useFlight } from './use-flight';
 import { waysOver } from './ways';
 
 /** It also draws cuts, which the first run does not have. Without it, messages only fly, so a failed download shows no error. */
@@ -31,7 +32,8 @@ interface SkyProps {
 /** The messages in flight, and those that wait at a cut. */
 export function Sky({ world, run, row, seats, steps, sizes, measures }: SkyProps): JSX.Element {
   const { story, dialect } = usePlayer(({ entry }) => entry);
-  const now = usePlayerStore().getState().playhead;
+  const state = usePlayerStore().getState();
+  const now = shownInstant(state, useReducedMotion() && state.isPlaying);
   const heights = useMemo(() => steps.split(' ').map(Number), [steps]);
   const wayOf = useMemo(() => waysOver(row, measures, heights), [row, measures, heights]);
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
