@@ -74,7 +74,7 @@ test('Check leads to the logs, where the user can cancel, hears of a wrong file,
   page,
 }) => {
   await open(page, '/#check');
-  await page.getByTestId('open-real-logs').click();
+  await page.getByRole('button', { name: 'Real logs' }).click();
   const chooser = page.locator('.real [type=file]');
   const wrong = { name: 'notes.log', mimeType: 'text/plain', buffer: Buffer.from('Dear diary') };
   // A worker that never arrives keeps the page reading.
@@ -94,12 +94,13 @@ test('Check leads to the logs, where the user can cancel, hears of a wrong file,
 
 test('the lesson about a dead leader ends with recorded logs', async ({ page }) => {
   await open(page, '/#lesson=the-leader-dies&stop=11');
-  await page.getByTestId('lesson-real-logs').click();
+  const offer = page.getByRole('button', { name: 'See it in the logs of real servers' });
+  await offer.click();
   await expect(page.getByTestId('history').getByRole('option')).toHaveCount(2);
   await page.getByTestId('history').getByRole('combobox').selectOption({ index: 1 });
   await expect(page.getByTestId('real-now')).toContainText('The connections of S3 closed.');
   await page.keyboard.press('Escape');
-  await expect(page.getByTestId('lesson-real-logs')).toBeAttached();
+  await expect(offer).toBeAttached();
 });
 
 test('the buttons of the history fit on a phone', async ({ page }) => {

@@ -6,13 +6,19 @@ import type { Registry } from '../runs/registry';
 import { CoursePage } from '../views/course/course-page';
 import type { Course } from '../views/course/use-course';
 import { lateData } from '../views/late/late';
+import type { AddOn } from './add-ons';
 import { browserClock } from './browser-clock';
 import { shippedLessons as lessons } from './lessons';
 import { keepLessons } from './offline/keep-lessons';
 import { shippedPages, shippedQuestions } from './study-files';
 import { browserStudyStore } from './study-storage';
 
-export function courseOver(main: PageStore, registry: Registry, Lectures: Course['Lectures']): () => JSX.Element {
+export function courseOver(
+  main: PageStore,
+  registry: Registry,
+  Lectures: Course['Lectures'],
+  addOns: readonly AddOn[],
+): () => JSX.Element {
   const library = { ...registry, questions: shippedQuestions };
   const lateLesson = lateData(async (id) => {
     const lesson = lessons.find((each) => each.id === id);
@@ -24,6 +30,7 @@ export function courseOver(main: PageStore, registry: Registry, Lectures: Course
     lessons,
     library,
     pages: shippedPages,
+    offers: addOns.map(({ offer }) => offer),
     store: browserStudyStore(window),
     lateLesson,
     lateTexts: () => lateTexts(''),

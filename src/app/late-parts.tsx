@@ -15,6 +15,7 @@ import { WaitingSearch } from './waiting-search';
 
 const views = () => import('./protocol-views');
 const protocolParts = () => import('./protocol-parts');
+const loadAddOns = async (page: PageStore) => (await loadVisit()).loadAddOns(page);
 
 export const Answer = late(async () => (await views()).ProtocolAnswer);
 export const EventList = late(async () => (await import('../views/events/event-list')).EventList);
@@ -73,14 +74,15 @@ async function pageBars(page: PageStore) {
 
 /** The entrance, with all scenarios and saved runs. */
 async function findPageOfAll(page: PageStore) {
-  const [{ ProtocolFind, prepareViews }, { loadOverviews }, { earlierRuns }, registry] = await Promise.all([
+  const [{ ProtocolFind, prepareViews }, { loadOverviews }, { earlierRuns }, registry, addOns] = await Promise.all([
     views(),
     protocolParts(),
     loadVisit(),
     loadProtocols(page),
+    loadAddOns(page),
   ]);
   const earlier = earlierRuns(page);
-  const [overviews] = await Promise.all([loadOverviews(registry), prepareViews(registry)]);
+  const [overviews] = await Promise.all([loadOverviews(registry, addOns), prepareViews(registry)]);
   const workshop = workshopOf(registry);
   const loadLibrary = async () => (await import('./search-library')).loadStudyLibrary();
   return () => <ProtocolFind typed={takeText} loadLibrary={loadLibrary} {...{ workshop, earlier, overviews }} />;
@@ -92,8 +94,12 @@ async function studyOfAll(page: PageStore) {
 }
 
 async function courseOfAll(page: PageStore) {
-  const [{ courseOver }, registry] = await Promise.all([import('./course'), loadProtocols(page)]);
-  return courseOver(page, registry, Lectures);
+  const [{ courseOver }, registry, addOns] = await Promise.all([
+    import('./course'),
+    loadProtocols(page),
+    loadAddOns(page),
+  ]);
+  return courseOver(page, registry, Lectures, addOns);
 }
 
 async function lecturesOfAll(page: PageStore) {
@@ -102,8 +108,12 @@ async function lecturesOfAll(page: PageStore) {
 }
 
 async function overviewOfAll(page: PageStore) {
-  const [{ loadOverviews }, registry] = await Promise.all([protocolParts(), loadProtocols(page)]);
-  const overviews = await loadOverviews(registry);
+  const [{ loadOverviews }, registry, addOns] = await Promise.all([
+    protocolParts(),
+    loadProtocols(page),
+    loadAddOns(page),
+  ]);
+  const overviews = await loadOverviews(registry, addOns);
   return ({ id }: { readonly id: OverviewId }) => {
     const Shown = overviews.find((each) => each.id === id)?.component;
     // After an update, the history can name an overview that no longer exists.

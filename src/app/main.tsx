@@ -123,13 +123,12 @@ async function startVisit(page: PageStore, hasFailed: boolean): Promise<void> {
   const stopTrying = followCurrentRun(page, ({ undoable, tell }, before) => {
     if (undoable !== before.undoable) loadVisit().catch(() => tell(missingNotice));
   });
-  const { arriveAgain, attachFileDrop, attachLogPaste, followHistory, forgetLink, keepRun, openFile } =
-    await loadedVisit;
+  const { addOns, arriveAgain, attachFileDrop, followHistory, forgetLink, keepRun, openFile } = await loadedVisit;
   stopTrying();
-  followHistory(page, window);
+  followHistory(page, window, addOns);
   keepRun(page, memory, window, { isStandIn: hasFailed, onFirstSave: () => forgetLink(window) });
   attachFileDrop(document, (...files) => void openFile(page, ...files));
-  attachLogPaste(document, page);
+  for (const { listen } of addOns) listen(document, page);
   window.addEventListener('hashchange', () => {
     if (window.location.hash.length > 1) void arriveAgain(page, window.location).then(() => forgetLink(window));
   });

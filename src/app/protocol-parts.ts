@@ -5,9 +5,9 @@ import { packages } from '../protocols/packages';
 import type { Measured } from '../runs/counted-write';
 import type { Registry } from '../runs/registry';
 import type { Overview } from '../views/inspector/panel';
+import type { AddOn } from './add-ons';
 import { checkerOverviews } from './checker/overviews';
 import { costsOverviews } from './costs/overview';
-import { realLogsOverview } from './real-logs/overview';
 
 export type ProtocolParts = Partial<Explanation> & ProtocolViews;
 
@@ -31,8 +31,11 @@ async function load(protocol: string): Promise<ProtocolParts> {
   return { ...none, ...explanation, ...panels };
 }
 
-/** The dialogs that compare many runs, of one family of protocols or of all, and the tools of each protocol. */
-export async function loadOverviews({ entries }: Registry): Promise<readonly Overview[]> {
+/** The dialogs that compare many runs, of one family of protocols or of all, and the tools of each protocol and add-on. */
+export async function loadOverviews(
+  { entries }: Registry,
+  addOns: readonly AddOn[] = [],
+): Promise<readonly Overview[]> {
   const parts = await Promise.all(entries.map(({ protocol }) => partsOf(protocol.id)));
   const measured = await loadMeasured({ entries });
   const own = parts.flatMap(({ overview, tools = [] }) => (overview === null ? tools : [overview, ...tools]));
@@ -40,7 +43,9 @@ export async function loadOverviews({ entries }: Registry): Promise<readonly Ove
   const models = explained
     .flatMap((each) => each.models ?? [])
     .filter((model) => entries.some(({ protocol }) => protocol.id === model.protocol.id));
-  return [...costsOverviews(measured), ...checkerOverviews(models, entries), realLogsOverview, ...new Set(own)];
+  const tabs = addOns.map(({ dialog, tabId }) => ({ id: dialog.id, labelId: tabId }));
+  const added = addOns.map(({ dialog }) => dialog);
+  return [...costsOverviews(measured), ...checkerOverviews({ models, tabs }, entries), ...added, ...new Set(own)];
 }
 
 /** By the id of the protocol. */

@@ -4,6 +4,7 @@ import { mostTasks } from '../study/most-tasks';
 import { type Topic, topics } from '../study/topics';
 import { type StepRange, wholeRun } from '../trace-formats/step-range';
 import type { RunFormat } from '../trace-formats/write-run';
+import { type AddOnRequest, addOns } from './add-ons';
 import { type CheckRequest, checkOptions, readCheck } from './check-arguments';
 import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 
@@ -48,12 +49,7 @@ type Command =
       readonly language: LanguageTag;
     }
   | { readonly type: 'find'; readonly words: string; readonly format: 'text' | 'json'; readonly language: LanguageTag }
-  | {
-      readonly type: 'logs';
-      readonly files: readonly string[];
-      readonly format: 'story' | 'json';
-      readonly language: LanguageTag;
-    }
+  | AddOnRequest
   | {
       readonly type: 'grade';
       readonly assignment: string;
@@ -65,9 +61,19 @@ type Command =
   | (Misuse & { readonly language: LanguageTag });
 
 /** The mistake: a text of the catalogue `cli`, and the wrong word. */
-type Misuse = { readonly type: 'misuse'; readonly id: string; readonly found: string; readonly command: string };
+type Misuse = {
+  readonly type: 'misuse';
+  readonly id: string;
+  readonly found: string;
+  readonly command: string | readonly string[];
+};
 
-const misuse = (id: string, found = '', command = ''): Misuse => ({ type: 'misuse', id: `cli.${id}`, found, command });
+const misuse = (id: string, found = '', command: Misuse['command'] = ''): Misuse => ({
+  type: 'misuse',
+  id: `cli.${id}`,
+  found,
+  command,
+});
 
 const options = {
   ...checkOptions,
@@ -113,13 +119,14 @@ export function readArguments(args: readonly string[]): Request {
 
 type Values = Readonly<Record<string, unknown>>;
 
-const printing = ['run', 'replay', 'check', 'console', 'list', 'lesson', 'find', 'logs', 'ask', 'grade', 'coverage'];
-const commands = [...printing, 'serve', 'site'];
+const added = addOns.map(({ name }) => name);
+const printing = ['run', 'replay', 'check', 'console', 'list', 'lesson', 'find', ...added, 'ask', 'grade', 'coverage'];
+const commands = ['serve', 'site', ...printing];
 
 /** The commands that accept an option. Options that are not listed work with all commands. */
 const takers: Readonly<Record<string, readonly string[]>> = {
   seed: ['run', 'ask'],
-  format: ['run', 'replay', 'check', 'ask', 'lesson', 'find', 'logs'],
+  format: ['run', 'replay', 'check', 'ask', 'lesson', 'find', ...added],
   topic: ['ask'],
   count: ['ask'],
   steps: ['run', 'replay'],
@@ -133,8 +140,8 @@ function readCommand(
   values: Values,
   language: LanguageTag,
 ): Command | Misuse {
-  if (command === undefined) return misuse('noCommand');
-  if (!commands.includes(command)) return misuse('unknownCommand', command);
+  if (command === undefined) return misuse('noCommand', '', commands);
+  if (!commands.includes(command)) return misuse('unknownCommand', command, commands);
   const stray = Object.entries(takers).find(([name, by]) => values[name] !== undefined && !by.includes(command));
   if (stray !== undefined) return misuse('optionOfRun', `--${stray[0]}`, stray[1].join(', '));
   if (command === 'list' || command === 'coverage')
@@ -148,10 +155,9 @@ function readCommand(
       ? { type: 'grade', assignment: file, answers: more, language }
       : misuse('noAnswers');
   if (command === 'find') return readFind([file, ...more].join(' ').trim(), values, language);
-  if (command === 'logs') {
-    const { format = 'story' } = values;
-    if (format !== 'story' && format !== 'json') return misuse('badLogsFormat', String(format));
-    return file === undefined ? misuse('noLogs') : { type: 'logs', files: [file, ...more], format, language };
+  if (added.includes(command)) {
+    const format = values.format === undefined ? null : String(values.format);
+    return { type: 'add-on', name: command, files: file === undefined ? [] : [file, ...more], format, language };
   }
   if (more[0] !== undefined) return misuse('extraArgument', more[0]);
   if (command === 'site') return file ? { type: 'site', folder: file, language } : misuse('noFolder');

@@ -1,6 +1,6 @@
 import type { Decided } from '../checker/decided';
 import { canBeDecided } from '../findings/can-be-decided';
-import { checkDialogs, goalDialog, realLogsDialog } from '../findings/check-dialogs';
+import { checkDialogs, goalDialog } from '../findings/check-dialogs';
 import { foundId } from '../findings/found-id';
 import type { Inquiry } from '../findings/inquiry';
 import type { ProtocolTypes, RuleId } from '../kernel/protocol';
@@ -9,7 +9,7 @@ import type { PlayerState } from '../player/contract';
 import { currentTrace } from '../runs/selectors';
 import type { Dialog, KnownDecision, PageStore } from './contract';
 
-export { checkDialogs, goalDialog, realLogsDialog };
+export { checkDialogs, goalDialog };
 
 /** All runs of the checker have one id, so their files are named after the protocol and the missing rule. */
 export function fileNameOf(state: PlayerState): string {

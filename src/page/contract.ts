@@ -63,8 +63,6 @@ export interface DialogOptions {
   readonly course?: CoursePlace;
   /** The place in the course whose link has led to this one. */
   readonly back?: CoursePlace | undefined;
-  /** The logs of a real cluster. Their dialog removes them when it begins to read. */
-  readonly logs?: readonly File[] | 'example';
   /** What the user asks the checker. */
   readonly inquiry?: Inquiry;
   /** The study mode removes it when it has begun. */
@@ -87,6 +85,8 @@ export interface Dialog extends DialogOptions {
 export interface Origin {
   readonly scenario: ScenarioSource;
   readonly dialog: Dialog | null;
+  /** The text of the way back, if the dialog has its own. */
+  readonly backId?: string;
   /** The run that the dialog was about, if it needs that run again. */
   readonly about?: ScenarioSource;
   /** The step at which the run has made its point, although it goes on. */

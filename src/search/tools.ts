@@ -1,4 +1,4 @@
-import { checkDialogs, goalDialog, realLogsDialog } from '../findings/check-dialogs';
+import { checkDialogs, goalDialog } from '../findings/check-dialogs';
 import { bugName, ruleRows } from '../findings/rule-rows';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { Model } from '../kernel/model';
@@ -15,14 +15,6 @@ export const costsTool = (measured: readonly ProtocolEntry[]): Tool => ({
   nameIds: measured.map(({ portrait, protocol }) => `${portrait.catalogue}.name.${protocol.id}`),
   phrases: phrases.costs,
 });
-
-/** The reader of real logs. */
-export const realLogsTool: Tool = {
-  id: realLogsDialog,
-  labelId: 'check.show.logs',
-  aboutId: 'check.about.logs',
-  phrases: phrases.logs,
-};
 
 /** The dialogs of the checker: its own, one for each goal, and one for each rule. */
 export function checkerTools(models: readonly Model[], entries: readonly ProtocolEntry[]): readonly Tool[] {

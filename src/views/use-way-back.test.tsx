@@ -10,15 +10,16 @@ import { useWayBack } from './use-way-back';
 const page = createPage(playerOf('---\nservers: 3\n---\n'));
 const Label = () => useWayBack()?.labelId;
 
-function labelOfWayTo(dialog): string {
+function labelOfWayTo(dialog, more = {}): string {
   const { where, go } = page.getState();
-  go({ origin: { scenario: where.scenario, dialog } });
+  go({ origin: { scenario: where.scenario, dialog, ...more } });
   return markupIn(page, <Label />);
 }
 
 it('names the dialog that has opened the run', () => {
-  const ids = ['study', 'overview-check-rules', 'overview-logs', 'overview-costs'];
-  expect(ids.map((id) => labelOfWayTo({ id }))).toEqual(['study.back', 'check.back', 'check.logs.back', 'costs.back']);
+  const ids = ['study', 'overview-check-rules', 'overview-costs'];
+  expect(ids.map((id) => labelOfWayTo({ id }))).toEqual(['study.back', 'check.back', 'costs.back']);
+  expect(labelOfWayTo({ id: 'overview-own' }, { backId: 'own.back' })).toBe('own.back');
 });
 
 it.each(languages)(

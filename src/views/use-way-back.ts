@@ -1,4 +1,3 @@
-import { realLogsDialog } from '../page/checking';
 import type { DialogId } from '../page/contract';
 import { sectionOf } from '../page/section';
 import { usePage, usePageStore } from '../page/use-page';
@@ -10,13 +9,15 @@ export function useWayBack(): { readonly labelId: string; go(): void } | null {
   const dialog = usePage(({ where }) => (sectionOf(where) === null ? openerOf(where) : null));
   const view = usePage(({ where }) => originOf(where)?.dialog?.course?.view);
   const isKnown = usePage(({ where }) => originOf(where) !== null);
+  const backId = usePage(({ where }) => originOf(where)?.backId);
   if (dialog === null) return null;
-  return { labelId: view ? `course.back.${view}` : labelOf(dialog, isKnown), go: () => returnToOpener(page) };
+  const labelId = backId ?? (view ? `course.back.${view}` : labelOf(dialog, isKnown));
+  return { labelId, go: () => returnToOpener(page) };
 }
 
 function labelOf(dialog: DialogId, isKnown: boolean): string {
   if (dialog === 'study') return 'study.back';
   // After a reload, the user's own question is forgotten.
   if (isChecker(dialog)) return isKnown ? 'check.back' : 'check.open';
-  return dialog === realLogsDialog ? 'check.logs.back' : 'costs.back';
+  return 'costs.back';
 }

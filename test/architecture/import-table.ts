@@ -21,7 +21,6 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'protocols/package': ['kernel', 'i18n', 'scenario', 'views'],
   // The list of protocols.
   protocols: ['protocols/package'],
-  'protocols/observed': ['logs', 'protocols'],
   'protocols/<p>': ['kernel', 'scenario', 'protocols/package', 'protocols/<p>'],
   'protocols/<p>/model': ['kernel', 'protocols/shared', 'xstate', '@noble/hashes'],
   'protocols/<p>/check': ['kernel', 'protocols/shared', 'protocols/<p>/model'],
@@ -79,10 +78,13 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'views/checker': [...belowViews, 'react', 'zustand'],
   'views/export': [...belowViews, 'trace-formats', 'pictures', 'react'],
   app: ['*'],
+  // It joins a feature to the page and to the command, which find its files by their names.
+  'add-ons': ['kernel', 'i18n', 'cli', 'logs', 'protocols', 'node:*'],
+  'add-ons/logs/page': ['*'],
   // Only the folders without a store.
   cli: [
     ...['kernel', 'protocols', 'scenario', 'runs', 'story', 'checker', 'findings'],
-    ...['class', 'relay', 'logs'],
+    ...['class', 'relay', 'add-ons'],
     ...['study', 'course', 'search', 'trace-formats', 'sharing', 'i18n', 'outside'],
   ],
 };

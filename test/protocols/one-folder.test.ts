@@ -1,11 +1,10 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { packages } from '../../src/protocols/packages';
 import { importViolations } from '../architecture/import-table';
 import { isCode, projectFiles } from '../architecture/project-files';
+import { copyWithout } from '../project-copy';
 
 const files = projectFiles();
 const [, ...others] = packages;
@@ -28,37 +27,17 @@ describe('a protocol is one folder and one line', () => {
 });
 
 describe('Ensemble with the example as its only protocol', () => {
-  const copy = mkdtempSync(join(tmpdir(), 'ensemble-'));
-  const run = (tool: string, ...args: readonly string[]): string =>
-    execFileSync(process.execPath, [join('node_modules', tool), ...args], {
-      cwd: copy,
-      encoding: 'utf8',
-      stdio: 'pipe',
-    });
-  const ensemble = (...args: readonly string[]): string => run('tsx/dist/cli.mjs', 'src/cli/main.ts', ...args);
+  const { copy, node, build } = copyWithout(packages.map(({ name }) => `src/protocols/${name}`));
+  const ensemble = (...args: readonly string[]): string =>
+    node('node_modules/tsx/dist/cli.mjs', 'src/cli/main.ts', ...args);
 
   beforeAll(() => {
-    for (const path of [
-      'src',
-      'scripts',
-      'public',
-      'index.html',
-      'LICENSE',
-      'package.json',
-      'tsconfig.json',
-      'vite.config.ts',
-    ])
-      cpSync(path, join(copy, path), { recursive: true });
-    for (const { name } of packages) rmSync(join(copy, 'src/protocols', name), { recursive: true });
     cpSync('test/protocols/ping-pong', join(copy, 'src/protocols/ping-pong'), { recursive: true });
-    symlinkSync(join(process.cwd(), 'node_modules'), join(copy, 'node_modules'), 'junction');
     writeFileSync(join(copy, 'src/protocols/index.ts'), "export { pingPong } from './ping-pong';\n");
   });
-  afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
   it('builds a page that shows it', () => {
-    // The size does not matter here.
-    run('vite/bin/vite.js', 'build', '--logLevel', 'error', '--minify', 'false');
+    build();
     // The build renders the first picture of the page in every language.
     const page = readFileSync(join(copy, 'dist/index.html'), 'utf8');
     for (const text of ['Ping and pong', 'Ping 与 Pong', 'Ann', 'Bob']) expect(page).toContain(text);

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
+import { systems } from '../../src/add-ons/logs/systems';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
 import { logLimits } from '../../src/logs/limits';
 import { readLogs } from '../../src/logs/read-logs';
-import { systems } from '../../src/protocols/observed';
 import { answerTo } from '../command-line';
 import { findingsIn, folder, incidents, jsonOn, leadersIn, reportOn, textsOf } from './incidents';
 
@@ -47,8 +47,26 @@ describe('ensemble logs', () => {
     expect(errors.join()).toMatch(/notes\.log.*ZooKeeper 3\.4 to 3\.9 or etcd/);
   });
 
-  it.each([[[]], [['missing.log']], [[temporary]], [['-', '--format', 'csv']]])('refuses %j', async (args) => {
-    expect(await answerTo(['logs', ...args])).toMatchObject({ status: 2, output: '' });
+  it.each([
+    [[], 'no log is named'],
+    [['missing.log'], 'missing.log'],
+    [[temporary], temporary],
+    [['-', '--format', 'csv'], 'csv is not one of story, json'],
+  ])('refuses %j', async (args, reason) => {
+    expect(await answerTo(['logs', ...args])).toMatchObject({
+      status: 2,
+      output: '',
+      errors: [expect.stringContaining(reason)],
+    });
+  });
+
+  it('is in the help, among the expected commands and in the search', async () => {
+    expect((await answerTo(['--help'])).output).toMatch(
+      /\n {2}ensemble logs FILE\.\.\.\n.*json\n {2}ensemble coverage/s,
+    );
+    expect((await answerTo(['log'])).errors.join()).toContain('find, logs, ask');
+    const [first] = JSON.parse((await answerTo(['find', 'real logs', '--format', 'json'])).output);
+    expect(first).toMatchObject({ id: 'overview-logs', title: 'What happened to my cluster?' });
   });
 
   it('writes the escapes of a terminal as text', async () => {

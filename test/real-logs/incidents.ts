@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { systems } from '../../src/add-ons/logs/systems';
 import { jsonOf } from '../../src/logs/json';
 import { readLogs } from '../../src/logs/read-logs';
-import { systems } from '../../src/protocols/observed';
 
 export const folder = join(import.meta.dirname, 'testdata');
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { systems } from '../../src/add-ons/logs/systems';
 import { entries } from '../../src/cli/entries';
 import { observedRun } from '../../src/logs/play/observed-run';
 import { readScenarioFile } from '../../src/player/scenario-file';
-import { systems } from '../../src/protocols/observed';
 import { tell } from '../../src/story/telling';
 import { answerTo } from '../command-line';
 import { incidents, reportOn, textsOf } from './incidents';

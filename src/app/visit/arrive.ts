@@ -1,4 +1,3 @@
-import { realLogsDialog } from '../../page/checking';
 import { joinRuns } from '../../page/compare/lock-step';
 import { runOfMade } from '../../page/compare/second-run';
 import type { Dialog, PageStore } from '../../page/contract';
@@ -9,6 +8,7 @@ import type { Notice } from '../../runs/notice';
 import { type Linked, readLink } from '../../sharing/link';
 import { placeWords } from '../../sharing/place';
 import type { OpenedRuns, Reopened } from '../../sharing/reopen';
+import { addOns } from '../add-ons';
 import { browserClock } from '../browser-clock';
 import { loadedRegistry } from '../registry';
 import type { Address } from './expected';
@@ -39,7 +39,8 @@ export async function arriveAgain(page: PageStore, address: Address): Promise<vo
 }
 
 function dialogAt(hash: string): Dialog | null {
-  if (hash === '#logs') return { id: realLogsDialog };
+  const addOn = addOns.find((each) => each.hash === hash);
+  if (addOn !== undefined) return { id: addOn.dialog.id };
   if (hash === '#study') return { id: 'study' };
   if (hash === '#homework') return homework;
   if (hash.startsWith('#study=')) return { id: 'study', wish: { type: 'link', link: hash } };

@@ -1,11 +1,11 @@
 import type { Inquiry } from '../../findings/inquiry';
-import { realLogsDialog } from '../../page/checking';
 import { joinRuns } from '../../page/compare/lock-step';
 import type { CoursePlace, Dialog, DialogId, PageStore, Whereabouts } from '../../page/contract';
 import { fragmentOf, placeInFragment } from '../../page/course-address';
 import { homework, isSection, sectionOf } from '../../page/section';
 import { isChecker, originOf, turnTo } from '../../page/way-back';
 import type { Clock } from '../../player/playback';
+import type { AddOn } from '../add-ons';
 import { browserClock } from '../browser-clock';
 
 /** An entry in the history of the browser. It has the part of the whereabouts that survives a reload. */
@@ -19,15 +19,19 @@ interface Entry {
   readonly course?: CoursePlace | undefined;
 }
 
+/** Whether a dialog is one of the tabs of the checker. */
+type IsCheck = (id: DialogId | undefined) => boolean;
+
 /**
  * Back and Forward go through dialogs, opened runs and the places of the course. Only before the first run does Back leave the page.
  * In the course, the address is the link to the present place.
  */
-export function followHistory(page: PageStore, window: Window): void {
+export function followHistory(page: PageStore, window: Window, addOns: readonly AddOn[] = []): void {
   const { history, addEventListener } = window;
+  const isCheck: IsCheck = (id) => isChecker(id) || addOns.some(({ dialog }) => dialog.id === id);
   const visited = new Map<number, Whereabouts>();
   const kept = isEntry(history.state) ? history.state : null;
-  if (kept !== null) reopen(page, kept);
+  if (kept !== null) reopen(page, kept, isCheck);
   let at = kept?.at ?? 0;
   let isRestoring = false;
   const store = (where: Whereabouts, how: 'pushState' | 'replaceState'): void => {
@@ -48,7 +52,7 @@ export function followHistory(page: PageStore, window: Window): void {
     if (isRestoring || before === undefined || where === before) return;
     // For an address that the user has entered, the browser has made the entry.
     const isEntered = !isEntry(history.state);
-    const isNew = !isEntered && isNewEntry(where, before);
+    const isNew = !isEntered && isNewEntry(where, before, isCheck);
     if (isNew || isEntered) at++;
     store(where, isNew ? 'pushState' : 'replaceState');
   });
@@ -74,7 +78,7 @@ function addressOf(place: CoursePlace | undefined, location: Location): string |
 }
 
 /** What replaces a dialog also takes its place in the history, unless users return to that dialog. */
-function isNewEntry(now: Whereabouts, before: Whereabouts): boolean {
+function isNewEntry(now: Whereabouts, before: Whereabouts, isCheck: IsCheck): boolean {
   if (isSame(now, before)) return false;
   return (
     before.dialog === null ||
@@ -84,8 +88,6 @@ function isNewEntry(now: Whereabouts, before: Whereabouts): boolean {
     (isCheck(now.dialog?.id) && isCheck(before.dialog.id))
   );
 }
-
-const isCheck = (id: DialogId | undefined): boolean => isChecker(id) || id === realLogsDialog;
 
 /** A pair is one place with its first run. */
 const isSame = (a: Whereabouts, b: Whereabouts): boolean => a.scenario === b.scenario && keyOf(a) === keyOf(b);
@@ -117,7 +119,7 @@ function restore(page: PageStore, wanted: Whereabouts, clock: Clock): void {
 }
 
 /** After a reload, the study mode and the checker open again. */
-function reopen(page: PageStore, entry: Entry): void {
+function reopen(page: PageStore, entry: Entry, isCheck: IsCheck): void {
   const { where, go } = page.getState();
   const dialog = dialogOf(entry);
   // The address can have a wish for the study mode.

@@ -1,5 +1,5 @@
 /** What saves a run, and opens links and files. The page loads it just after the stage. */
-export { attachLogPaste } from '../real-logs/log-files';
+export { addOns, loadAddOns } from '../add-ons';
 export { arrive, arriveAgain, forgetLink } from './arrive';
 export { followHistory } from './browser-history';
 export { earlierRuns } from './earlier-runs';

@@ -10,17 +10,17 @@ import { scenarioLimits } from '../../scenario/limits';
 import { readBlob } from '../../text/read-blob';
 import { traceLimits } from '../../trace-formats/limits';
 import { readTrace } from '../../trace-formats/read-trace';
-import { openAsLogs } from '../real-logs/log-files';
+import { addOns } from '../add-ons';
 import { loadProtocols } from '../registry';
 
-/** Shows the run of a trace file, or plays a scenario. If the file has a mistake, the page reports it and keeps the current run. Only logs come in several files. */
+/** Shows the run of a trace file, or plays a scenario. If the file has a mistake, the page reports it and keeps the current run. Only an add-on takes several files. */
 export async function openFile(page: PageStore, file: File, ...more: readonly File[]): Promise<boolean> {
   const { where, go } = page.getState();
   if (where.dialog?.id === 'study') {
     go({ dialog: { ...where.dialog, wish: { type: 'file', file } } });
     return true;
   }
-  if (await openAsLogs(page, [file, ...more])) return true;
+  for (const { takeFiles } of addOns) if (await takeFiles(page, [file, ...more])) return true;
   return readBlob(file, limitFor(file.name)).then(
     async (read) => {
       if (!read.ok) return refused(page, read.problem);

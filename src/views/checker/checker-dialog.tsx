@@ -3,7 +3,7 @@ import { foundId } from '../../findings/found-id';
 import { subjectOf } from '../../findings/plan';
 import { ruleRows } from '../../findings/rule-rows';
 import { useWords } from '../../i18n/use-words';
-import { checkDialogs, realLogsDialog } from '../../page/checking';
+import { checkDialogs } from '../../page/checking';
 import { isAsScripted } from '../../page/compare/lock-step';
 import type { OverviewId } from '../../page/contract';
 import { presenting, usePresenting } from '../../page/talk/presenting';
@@ -66,9 +66,11 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
               {t(`check.tab.${tab}`)}
             </button>
           ))}
-          <button type="button" data-testid="open-real-logs" onClick={() => openDialog(realLogsDialog)}>
-            {t('check.tab.logs')}
-          </button>
+          {checker.tabs.map((tab) => (
+            <button key={tab.id} type="button" onClick={() => openDialog(tab.id)}>
+              {t(tab.labelId)}
+            </button>
+          ))}
           <button
             type="button"
             className="checker-present"

@@ -11,12 +11,20 @@ import type { Background } from '../../study/background';
 import type { Progress } from '../../study/progress';
 import type { StudyStore } from '../study/study-store';
 
+/** A button at the end of a lesson, which leads out of the course. */
+export interface LessonOffer {
+  readonly lesson: string;
+  readonly labelId: string;
+  open(page: PageStore): void;
+}
+
 /** What the course needs from the app. */
 export interface Course {
   /** In their order. */
   readonly lessons: readonly ListedLesson[];
   readonly library: Library;
   readonly pages: readonly Background[];
+  readonly offers: readonly LessonOffer[];
   /** It has the progress, which the study mode shares. */
   readonly store: StudyStore;
   /** Loads and performs one of `lessons`. See `lateData`. */

@@ -2,23 +2,20 @@ import type { JSX } from 'react';
 import { listedIn, numberOf } from '../../../course/contents';
 import type { LessonHead } from '../../../course/lesson';
 import { useWords } from '../../../i18n/use-words';
-import { realLogsDialog } from '../../../page/checking';
 import { useCourse } from '../use-course';
 import { LinkList, useLinkTexts } from './link-list';
 import { PlaceLink, useNamed } from './links';
-
-/** The recorded logs that ship with the page show what this lesson teaches. */
-const recordedLesson = 'the-leader-dies';
 
 /** What follows the last stop: the next lesson, practice, and all that belongs to the lesson. */
 export function LessonEnd({ lesson }: { readonly lesson: LessonHead }): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, main } = useCourse();
+  const { lessons, main, offers } = useCourse();
   const next = lessons[numberOf(lesson, lessons)];
   const deeper = Object.values(useLinkTexts())
     .map(({ kind, all }) => ({ kind, links: listedIn(lesson, kind, all, lessons) }))
     .filter(({ links }) => links.length > 0);
+  const offered = offers.filter((offer) => offer.lesson === lesson.id);
   const practise = (): void =>
     main.getState().openDialog('study', { wish: { type: 'round', lesson: lesson.id }, isInside: true });
   return (
@@ -36,16 +33,11 @@ export function LessonEnd({ lesson }: { readonly lesson: LessonHead }): JSX.Elem
             {t('course.practise')}
           </button>
         )}
-        {lesson.id === recordedLesson && (
-          <button
-            type="button"
-            className="course-button"
-            data-testid="lesson-real-logs"
-            onClick={() => main.getState().openDialog(realLogsDialog, { logs: 'example' })}
-          >
-            {t('course.realLogs')}
+        {offered.map(({ labelId, open }) => (
+          <button key={labelId} type="button" className="course-button" onClick={() => open(main)}>
+            {t(labelId)}
           </button>
-        )}
+        ))}
       </p>
       {deeper.length > 0 && <h2>{t('course.deeper')}</h2>}
       {deeper.map(({ kind, links }) => (

@@ -1,10 +1,10 @@
-import type { LanguageTag } from '../../i18n/languages';
-import { addTextSource, loadTexts, type TextSource } from '../../i18n/load-texts';
-import type { CompiledCatalogue } from '../../i18n/translator';
-import { sharedCatalogue } from '../../logs/sentences';
+import type { LanguageTag } from '../../../i18n/languages';
+import { addTextSource, loadTexts, type TextSource } from '../../../i18n/load-texts';
+import type { CompiledCatalogue } from '../../../i18n/translator';
+import { sharedCatalogue } from '../../../logs/sentences';
 
 const files = import.meta.glob<CompiledCatalogue[string]>(
-  ['../../logs/words/*.json', '../../protocols/*-logs/words/*.json'],
+  ['../../../logs/words/*.json', '../../../protocols/*-logs/words/*.json'],
   {
     import: 'default',
   },

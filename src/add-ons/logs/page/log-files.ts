@@ -1,8 +1,18 @@
-import { realLogsDialog } from '../../page/checking';
-import type { PageStore } from '../../page/contract';
+import { createStore } from 'zustand/vanilla';
+import type { PageStore } from '../../../page/contract';
+import { realLogsDialog } from '../tool';
 
 const isOpen = (page: PageStore): boolean => page.getState().where.dialog?.id === realLogsDialog;
-const open = (page: PageStore, logs: readonly File[]): void => page.getState().openDialog(realLogsDialog, { logs });
+
+export type Logs = readonly File[] | 'example';
+
+/** Logs wait here until their dialog has loaded, and begins to read them. */
+export const waiting = createStore<{ readonly logs: Logs | null }>()(() => ({ logs: null }));
+
+export function openLogs(page: PageStore, logs: Logs): void {
+  waiting.setState({ logs });
+  page.getState().openDialog(realLogsDialog);
+}
 
 /** A time of day with a level next to it. A scenario can quote such a line, but it begins with its front matter. */
 const looksLikeLog = (text: string): boolean =>
@@ -20,7 +30,7 @@ async function isLog(file: File): Promise<boolean> {
 /** Opens the files as the logs of a real cluster, if one of them is a log. Returns whether it did. */
 export async function openAsLogs(page: PageStore, files: readonly File[]): Promise<boolean> {
   const isSo = isOpen(page) || (await Promise.all(files.map(isLog))).includes(true);
-  if (isSo) open(page, files);
+  if (isSo) openLogs(page, files);
   return isSo;
 }
 
@@ -31,6 +41,6 @@ export function attachLogPaste(document: Document, page: PageStore): void {
     const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null;
     if (text.trim() === '' || !(isOpen(page) || (!isInField && looksLikeLog(text)))) return;
     event.preventDefault();
-    open(page, [new File([text], 'pasted')]);
+    openLogs(page, [new File([text], 'pasted')]);
   });
 }

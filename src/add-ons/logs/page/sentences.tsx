@@ -1,10 +1,10 @@
 import { type JSX, type ReactNode, useState } from 'react';
-import { useWords } from '../../i18n/use-words';
-import type { Proof } from '../../kernel/story';
-import type { Said } from '../../logs/account';
-import type { Report } from '../../logs/report';
-import { printableLine } from '../../text/printable';
-import { ContestTable } from '../../views/story/talk/contest-table';
+import { useWords } from '../../../i18n/use-words';
+import type { Proof } from '../../../kernel/story';
+import type { Said } from '../../../logs/account';
+import type { Report } from '../../../logs/report';
+import { printableLine } from '../../../text/printable';
+import { ContestTable } from '../../../views/story/talk/contest-table';
 
 interface SentencesProps extends Pick<Report, 'quotes'> {
   readonly all: readonly { readonly said: Said; readonly before?: ReactNode }[];

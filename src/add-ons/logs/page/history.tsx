@@ -1,33 +1,33 @@
 import { type CSSProperties, type JSX, useEffect, useMemo, useState } from 'react';
-import { useWords } from '../../i18n/use-words';
-import { assert } from '../../kernel/assert';
-import { instant } from '../../kernel/ids';
-import { dateAndTime, timeOfDay } from '../../logs/calendar';
-import { type ObservedRun, observedRun } from '../../logs/play/observed-run';
-import type { Report } from '../../logs/report';
-import { shared } from '../../logs/sentences';
-import { realLogsDialog } from '../../page/checking';
-import type { PageStore } from '../../page/contract';
-import { createPage } from '../../page/create-page';
-import { playFromStart } from '../../page/open-and-play';
-import { PageProvider, usePage, usePageStore } from '../../page/use-page';
-import { beginStory } from '../../player/beginning';
-import { usePlayer, usePlayerStore } from '../../player/use-player';
-import { systems } from '../../protocols/observed';
-import type { AnyTrace } from '../../runs/any-trace';
-import type { Registry } from '../../runs/registry';
-import { currentTrace, runUpTo, worldAtPlayhead } from '../../runs/selectors';
-import { frameOf } from '../../views/course/picture/frame';
-import { useMeasures } from '../../views/story/measures';
-import { StoryStage } from '../../views/story/stage/story-stage';
-import { StoryTime } from '../../views/story/time/story-time';
-import { PlayButtons } from '../../views/story/time/time-buttons';
-import { MeasuresContext, useScene } from '../../views/story/use-story';
-import { sealedPlayer } from '../../views/study/study-player';
-import { browserClock } from '../browser-clock';
+import { browserClock } from '../../../app/browser-clock';
+import { useWords } from '../../../i18n/use-words';
+import { assert } from '../../../kernel/assert';
+import { instant } from '../../../kernel/ids';
+import { dateAndTime, timeOfDay } from '../../../logs/calendar';
+import { type ObservedRun, observedRun } from '../../../logs/play/observed-run';
+import type { Report } from '../../../logs/report';
+import { shared } from '../../../logs/sentences';
+import type { PageStore } from '../../../page/contract';
+import { createPage } from '../../../page/create-page';
+import { playFromStart } from '../../../page/open-and-play';
+import { PageProvider, usePage, usePageStore } from '../../../page/use-page';
+import { beginStory } from '../../../player/beginning';
+import { usePlayer, usePlayerStore } from '../../../player/use-player';
+import type { AnyTrace } from '../../../runs/any-trace';
+import type { Registry } from '../../../runs/registry';
+import { currentTrace, runUpTo, worldAtPlayhead } from '../../../runs/selectors';
+import { frameOf } from '../../../views/course/picture/frame';
+import { useMeasures } from '../../../views/story/measures';
+import { StoryStage } from '../../../views/story/stage/story-stage';
+import { StoryTime } from '../../../views/story/time/story-time';
+import { PlayButtons } from '../../../views/story/time/time-buttons';
+import { MeasuresContext, useScene } from '../../../views/story/use-story';
+import { sealedPlayer } from '../../../views/study/study-player';
+import { systems } from '../systems';
+import { realLogsDialog } from '../tool';
 import { reading } from './reading';
 import { Evidence, Sentences } from './sentences';
-import '../../views/course/picture/picture.css';
+import '../../../views/course/picture/picture.css';
 
 interface HistoryProps {
   readonly report: Report;
@@ -59,12 +59,14 @@ export function History({ report, registry }: HistoryProps): JSX.Element {
 
 async function simulate(page: PageStore, { entries }: Registry, text: string): Promise<void> {
   // It contains the YAML library.
-  const reader = await import('../../player/scenario-file').catch(() => null);
+  const reader = await import('../../../player/scenario-file').catch(() => null);
   const scenario = reader?.readScenarioFile({ file: 'real-logs', text }, entries).scenario;
   if (!scenario) return reading.setState({ problem: shared(reader ? 'problem.notContinued' : 'problem.notLoaded') });
   page.getState().moveOn((first) => {
     playFromStart(first, scenario);
-    return { origin: { scenario: first.getState().scenario, dialog: { id: realLogsDialog } } };
+    return {
+      origin: { scenario: first.getState().scenario, dialog: { id: realLogsDialog }, backId: 'logs-add-on.back' },
+    };
   });
 }
 

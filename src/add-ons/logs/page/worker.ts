@@ -1,6 +1,6 @@
-import { type ReadLogs, readLogs } from '../../logs/read-logs';
-import { shared } from '../../logs/sentences';
-import { systems } from '../../protocols/observed';
+import { type ReadLogs, readLogs } from '../../../logs/read-logs';
+import { shared } from '../../../logs/sentences';
+import { systems } from '../systems';
 
 /** The percentage that is read, or the result. */
 export type News = number | ReadLogs;

@@ -1,8 +1,8 @@
 import { createStore } from 'zustand/vanilla';
-import type { Sentence } from '../../kernel/describe';
-import type { Report } from '../../logs/report';
-import { shared } from '../../logs/sentences';
-import type { DialogOptions } from '../../page/contract';
+import type { Sentence } from '../../../kernel/describe';
+import type { Report } from '../../../logs/report';
+import { shared } from '../../../logs/sentences';
+import type { Logs } from './log-files';
 import type { News } from './worker';
 
 interface Reading {
@@ -25,7 +25,7 @@ export function stopReading(result: Partial<Reading> = {}): void {
   reading.setState({ percent: null, ...result });
 }
 
-export function startReading(logs: NonNullable<DialogOptions['logs']>): void {
+export function startReading(logs: Logs): void {
   stopReading({ percent: 0, problem: null });
   const own = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
   worker = own;
@@ -42,7 +42,10 @@ export function startReading(logs: NonNullable<DialogOptions['logs']>): void {
   else own.postMessage(logs);
 }
 
-const example = import.meta.glob<string>('../../protocols/*-logs/example/*.log', { query: '?raw', import: 'default' });
+const example = import.meta.glob<string>('../../../protocols/*-logs/example/*.log', {
+  query: '?raw',
+  import: 'default',
+});
 
 const exampleFiles = (): Promise<readonly File[]> =>
   Promise.all(Object.entries(example).map(async ([path, load]) => new File([await load()], path.replace(/.*\//, ''))));

@@ -1,14 +1,15 @@
 import { type JSX, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { useWords } from '../../i18n/use-words';
-import type { Report } from '../../logs/report';
-import { realLogsDialog } from '../../page/checking';
-import { openCourse } from '../../page/open-link';
-import { usePage, usePageStore } from '../../page/use-page';
-import type { Registry } from '../../runs/registry';
-import { Cover } from '../../views/modal/cover';
-import { HeadStart } from '../../views/story/talk/story-head';
+import { useWords } from '../../../i18n/use-words';
+import type { Report } from '../../../logs/report';
+import { openCourse } from '../../../page/open-link';
+import { usePageStore } from '../../../page/use-page';
+import type { Registry } from '../../../runs/registry';
+import { Cover } from '../../../views/modal/cover';
+import { HeadStart } from '../../../views/story/talk/story-head';
+import { realLogsDialog } from '../tool';
 import { History } from './history';
+import { waiting } from './log-files';
 import { reading, startReading, stopReading } from './reading';
 import styles from './real-logs.css?url';
 import { Evidence, Sentences } from './sentences';
@@ -16,15 +17,13 @@ import { Evidence, Sentences } from './sentences';
 /** Asks for logs, and then shows the diagnosis next to the history. */
 export function LogsDialog({ registry }: { readonly registry: Registry }): JSX.Element {
   const t = useWords();
-  const page = usePageStore();
   const { percent, report, problem } = useStore(reading);
-  const given = usePage(({ where }) => where.dialog?.logs);
+  const { logs } = useStore(waiting);
   useEffect(() => {
-    if (given === undefined) return;
-    startReading(given);
-    // Otherwise Back would read them again.
-    page.getState().openDialog(realLogsDialog);
-  }, [page, given]);
+    if (logs === null) return;
+    startReading(logs);
+    waiting.setState({ logs: null });
+  }, [logs]);
   const isShown = report !== null && percent === null;
   return (
     <Cover

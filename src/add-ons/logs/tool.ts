@@ -1,0 +1,21 @@
+import type { Tool } from '../../kernel/search-hints';
+
+export const realLogsDialog = 'overview-logs';
+
+/** What the search knows about the reader of real logs. */
+export const tool: Tool = {
+  id: realLogsDialog,
+  labelId: 'logs-add-on.show',
+  aboutId: 'logs-add-on.about',
+  phrases: [
+    'real logs',
+    'log file',
+    'log files',
+    'my logs',
+    'etcd logs',
+    'zookeeper logs',
+    '真实日志',
+    '日志文件',
+    '日志分析',
+  ],
+};
