@@ -1,4 +1,7 @@
+import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
+import { answer } from '../../src/cli/answer';
+import { readArguments } from '../../src/cli/arguments';
 import { jsonOf } from '../../src/logs/json';
 import { incidents, reportOn, textsOf } from './incidents';
 
@@ -38,5 +41,47 @@ describe('the log of one server', () => {
         truth.outages.some((real) => lead(from, real.from) <= plusMinusMs && Math.abs(lead(to, real.to)) <= 2000);
       expect(outages.filter((outage) => !isReal(outage))).toEqual([]);
     }
+  });
+});
+
+async function storyOf(text, language) {
+  const input = Readable.from([Buffer.from(text)]);
+  const { output } = await answer(readArguments(['logs', '-', '--language', language]), { input });
+  return [...output].join('');
+}
+
+const withoutId = (...messages) =>
+  messages.map((message, i) => `2026-01-01 10:00:0${i},000 [myid:] - WARN [main] - ${message}\n`).join('');
+const lostLeader = 'Exception when following the leader\njava.';
+
+describe('a ZooKeeper log without an id', () => {
+  const slowDisk = 'fsync-ing the write ahead log took 4000ms';
+  const oldEpoch = 'The current epoch, 3, is older than the last zxid, 17179869185';
+
+  it.each([
+    ['en', slowDisk, 'The disk of this server is slow, or its whole process stalled.'],
+    ['en', oldEpoch, 'This server cannot start: its epoch is older than its log.'],
+    ['zh-CN', slowDisk, '这台服务器的磁盘太慢，或者整个进程卡住了。'],
+    ['zh-CN', oldEpoch, '这台服务器启动不了，epoch 比日志还旧。'],
+  ])('calls its writer "this server" in %s after "%s"', async (language, message, headline) => {
+    expect((await storyOf(withoutId(message), language)).split('\n')[0]).toBe(headline);
+  });
+
+  it.each(['en', 'zh-CN'])('has no placeholder in any sentence in %s', async (language) => {
+    const stripped = incidents
+      .filter(({ truth }) => truth.system === 'zookeeper')
+      .flatMap(({ texts }) => Object.values(texts))
+      .map((text) => text.replace(/(myid[:=]|my id = +|SyncThread:)\d+|\d+(?= is accepting)/gi, '$1'));
+    const rare = [
+      withoutId('acceptedEpoch, 2 is less than the current epoch, 3'),
+      withoutId('Leaders epoch, 2 is less than accepted epoch, 3'),
+      withoutId('We got a connection request from a server with our own ID.'),
+      withoutId('Exception while listening\njava.net.BindException'),
+      withoutId('Exception while listening\njava.net.SocketException: Unresolved address'),
+      withoutId(`${lostLeader}io.IOException`),
+      withoutId('My election bind port: /127.0.0.1:3888').replace('myid:', 'myid:2') +
+        withoutId('Cannot open channel to 2 at election address /10.0.0.2:3888').replace('2026', 'other | 2026'),
+    ];
+    for (const text of [...stripped, ...rare]) expect(await storyOf(text, language)).not.toMatch(/S\?|nameless/);
   });
 });

@@ -129,7 +129,7 @@ function ofSync({ id, epoch, mode, at, lines, leader, zxid, isForced }: ZooKeepe
   const because = say(`story.${mode}.${isForced ? 'forced' : 'because'}`, values);
   const said = { kind: mode, says: say(`story.${mode}`, values), because, proof: known(lines) };
   const form = ({ DIFF: 'notice', TRUNC: 'truncate', SNAP: 'snapshot' } as const)[mode];
-  const change = { ...(at > log.endOf(id) && becomes('follows', epoch, nameOf(leader))), position };
+  const change = { ...(at > log.endOf(id) && becomes('follows', epoch, leader && nameOf(leader))), position };
   return [
     ...(leader === null ? [] : [{ at, id: leader, sent: { to: id, token: tokenOf(form, mode) } }]),
     { at, id, change, said },

@@ -5,7 +5,8 @@ import { isNamed } from '../../logs/system';
 export const catalogue = 'zookeeper-logs';
 export const say = sayerOf(catalogue);
 
-export const nameOf = (id: string | null): string => (id !== null && isNamed(id) ? `S${id}` : 'S?');
+/** A text about the writer of a line must `select` on `nameless`, because a log can lack its id. */
+export const nameOf = (id: string | null): string => (id !== null && isNamed(id) ? `S${id}` : 'nameless');
 
 /** As in the logs: `0x10000001b`. */
 export const zxidText = ([epoch, counter]: Position): string =>
