@@ -85,3 +85,11 @@ describe('a ZooKeeper log without an id', () => {
     for (const text of [...stripped, ...rare]) expect(await storyOf(text, language)).not.toMatch(/S\?|nameless/);
   });
 });
+
+describe('the remark on a NullPointerException', () => {
+  it.each(['en', 'zh-CN'])('names no version and no sync in %s, because the line shows neither', async (language) => {
+    const story = await storyOf(withoutId(`${lostLeader}lang.NullPointerException`), language);
+    expect(story).toMatch(/^- .*NullPointerException/m);
+    expect(story).not.toMatch(/3\.8|sync|同步/);
+  });
+});
