@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsIn, incidents, jsonOn, leadersIn } from './incidents';
+import { findingsIn, incidents, jsonOn, leadersIn, reportOn, textsOf } from './incidents';
 
 /** What one of the lines of an entry must contain. */
 const proofs = {
@@ -75,5 +75,22 @@ describe.each(incidents)('the logs of $name', async ({ name, truth, texts }) => 
       expect(quoted.join('\n')).toMatch(proof);
       expect(lines.length).toBeLessThanOrEqual(20);
     }
+  });
+});
+
+describe('the logs of etcd 3.6', () => {
+  const texts = textsOf('written-etcd36-leader-stopped');
+  const record = (fields) => `${JSON.stringify({ level: 'info', ts: '2026-03-09T14:21:00.000000Z', ...fields })}\n`;
+
+  it('show a start with --force-new-cluster', async () => {
+    const forced = record({ msg: 'forcing restart member', 'local-member-id': '4c7e19a0b35d62f8' });
+    const { moments } = await reportOn({ ...texts, 'etcd-a.log': texts['etcd-a.log'] + forced });
+    expect(moments.filter(({ said }) => said?.kind === 'starts')).toMatchObject([{ id: '4c7e19a0b35d62f8' }]);
+  });
+
+  it('show no member 0, as which a restore of a snapshot logs', async () => {
+    const restore = record({ msg: 'added member', 'local-member-id': '0', 'added-peer-id': '4c7e19a0b35d62f8' });
+    const { servers } = await jsonOn({ ...texts, 'etcd-a.log': texts['etcd-a.log'] + restore });
+    expect(servers.map(({ id }) => id)).not.toContain('0');
   });
 });

@@ -7,7 +7,8 @@ export type Line =
   | { readonly kind: 'start' }
   | { readonly kind: 'loaded'; readonly position: Position }
   | { readonly kind: 'limit'; readonly timeoutMs: number }
-  | { readonly kind: 'member'; readonly peer: string; readonly isAdded: boolean }
+  /** From 3.6 on, the line says if it only replays an earlier change. */
+  | { readonly kind: 'member'; readonly peer: string; readonly isAdded: boolean; readonly isReplay: boolean }
   /** Only a `candidate` has raised its term. */
   | { readonly kind: 'campaigns'; readonly as: 'starter' | 'pre-candidate' | 'candidate'; readonly term: number }
   | ({ readonly kind: 'asks'; readonly own: Position } & Ballot)
@@ -112,6 +113,15 @@ const counts = (words: string, isGranted: boolean): Rule =>
     repeats,
   );
 
+const member =
+  (isAdded: boolean) =>
+  ([peer = '']: Groups, line: string): Line => ({
+    kind: 'member',
+    peer,
+    isAdded,
+    isReplay: /already (?:added|removed) member/.test(line),
+  });
+
 /** A member that shuts down cancels its own connections. That says nothing about its peers. */
 function loses([peer = '']: Groups, line: string): Line | null {
   if (/context canceled|use of closed network/.test(line)) return null;
@@ -132,24 +142,15 @@ const limit = ([timeout]: Groups): Line => ({ kind: 'limit', timeoutMs: millisec
 export const rules: readonly Rule[] = [
   rule('starting member ', 'member ID in cluster', () => ({ kind: 'start' }), { isStart: true }),
   rule('starting local member', '', () => ({ kind: 'start' }), { isStart: true }),
+  rule('forcing restart member', '', () => ({ kind: 'start' }), { isStart: true }),
   rule(', lastindex: ', 'lastindex: (\\d+), lastterm: (\\d+)', ([index, term]) => ({
     kind: 'loaded',
     position: positionOf(term, index),
   })),
   rule('election = ', `election = ${duration}`, limit, { isWeak: true }),
   rule('election-timeout', `election-timeout\\W+${duration}`, limit, { isWeak: true }),
-  rule(
-    'added member',
-    '(?:added member |added-peer-id\\W+)ID',
-    ([peer = '']) => ({ kind: 'member', peer, isAdded: true }),
-    { isWeak: true },
-  ),
-  rule(
-    'removed member',
-    '(?:removed member |removed-remote-peer-id\\W+)ID',
-    ([peer = '']) => ({ kind: 'member', peer, isAdded: false }),
-    { isWeak: true },
-  ),
+  rule('added member', '(?:added member |added-peer-id\\W+)ID', member(true), { isWeak: true }),
+  rule('removed member', '(?:removed member |removed-remote-peer-id\\W+)ID', member(false), { isWeak: true }),
   campaigns('is starting a new election', 'starter'),
   campaigns('became pre-candidate', 'pre-candidate'),
   campaigns('became candidate', 'candidate'),
@@ -216,7 +217,8 @@ export const rules: readonly Rule[] = [
 
 const ownId = patternOf(
   [
-    'local-member-id\\W+ID\\W',
+    // The tool that restores a snapshot logs the id 0, which no member has.
+    'local-member-id\\W+(?!0\\W)ID\\W',
     '(?:raft\\.node:|newRaft|starting member) ID',
     'ID (?:is starting|became (?:pre-|candidate|leader|follower)|\\[(?:log)?term|received Msg|stepped down|sen(?:t|ds) MsgT)',
   ].join('|'),

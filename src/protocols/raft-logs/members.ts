@@ -25,8 +25,8 @@ export function membersOf(log: Lines): Members {
   for (const event of log.events)
     for (const id of [event.by, 'peer' in event ? event.peer : event.by])
       if (isNamed(id) && !firsts.has(id)) firsts.set(id, event);
-  const isNews = ({ by, at }: Seen): boolean =>
-    !log.of(by, at - replayMs, at).some(({ kind }) => kind === 'start' || kind === 'loaded');
+  const isNews = ({ by, at, isReplay }: Seen<'member'>): boolean =>
+    !isReplay && !log.of(by, at - replayMs, at).some(({ kind }) => kind === 'start' || kind === 'loaded');
   const removals = new Map(
     log
       .all('member')
