@@ -80,7 +80,30 @@ describe.each(incidents)('the logs of $name', async ({ name, truth, texts }) => 
 
 describe('the logs of etcd 3.6', () => {
   const texts = textsOf('written-etcd36-leader-stopped');
+  const [beforeHandover] = texts['etcd-a.log'].split(/^.*starts to transfer/m);
   const record = (fields) => `${JSON.stringify({ level: 'info', ts: '2026-03-09T14:21:00.000000Z', ...fields })}\n`;
+
+  it('show no silence if they lack the lines of a handover', async () => {
+    const { leaders, outages } = await jsonOn({ 'a.log': beforeHandover, 'c.log': texts['etcd-c.log'] });
+    expect([leaders.map(({ ended }) => ended), outages]).toEqual([['unknown', null], []]);
+  });
+
+  it('show no silence if they end during a handover', async () => {
+    const [b, c] = ['etcd-b.log', 'etcd-c.log'].map(
+      (file) => texts[file].split(/^.*(?:became|elected) leader.*term 6/m)[0],
+    );
+    const { leaders } = await jsonOn({ 'a.log': beforeHandover, 'b.log': b, 'c.log': c });
+    expect(leaders.map(({ ended }) => ended)).toEqual(['unknown']);
+  });
+
+  it('show a silence if a follower has granted a pre-vote, which no handover needs', async () => {
+    const withPreVote = texts['etcd-c.log'].replace(
+      /^(\S+:40\.\S+).*higher term from (\w+)/m,
+      '$1 e06a93c4f8127bd5 [logterm: 5, index: 90466, vote: 0] cast MsgPreVote for $2 [logterm: 5, index: 90466] at term 5\n$&',
+    );
+    const { leaders } = await jsonOn({ 'a.log': beforeHandover, 'c.log': withPreVote });
+    expect(leaders[0].ended).toBe('silent');
+  });
 
   it('show a start with --force-new-cluster', async () => {
     const forced = record({ msg: 'forcing restart member', 'local-member-id': '4c7e19a0b35d62f8' });

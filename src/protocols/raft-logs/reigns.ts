@@ -187,12 +187,28 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
   const later = log
     .of(reign.id, noticed.at - slackMs)
     .find(({ kind }) => ['start', 'higherTerm', 'stepsDown', 'lostLeader'].includes(kind));
+  const isAlive = later !== undefined && later.kind !== 'start';
+  // The followers also lose their leader in a handover. Its own log excludes one only if it begins early enough.
+  const isUnplanned =
+    isAlive && !followsHandover(later, given) && log.of(reign.id, -Infinity, later.at - members.timeoutMs).length > 0;
+  if (timeouts.length === 0 && !isUnplanned && !losses.some((loss) => hasTimedOut(loss, given))) return null;
   // A mere lack of closed connections can be a gap in the logs.
-  const isBlamed =
-    isReplacedAtOnce(given, losses) && (timeouts.length > 0 || (later !== undefined && later.kind !== 'start'));
+  const isBlamed = isReplacedAtOnce(given, losses) && (timeouts.length > 0 || isAlive);
   const because = say('ended.silent', { names: losses.map(({ by }) => members.nameOf(by)) });
   return { ...backdated(ending('silent', noticed.at, [...losses, ...timeouts], because), members), isBlamed };
 }
+
+const justBefore = ({ by, at }: Seen, { log, members }: Case): readonly Seen[] =>
+  log.of(by, at - members.timeoutMs - slackMs, at);
+
+const followsHandover = (event: Seen, given: Case): boolean =>
+  justBefore(event, given).some(({ kind }) => kind === 'handsOver' || kind === 'takesOver');
+
+/** A member grants a pre-vote only after a timeout. A vote shows none, because it can be part of a handover. */
+const hasTimedOut = (loss: Seen, given: Case): boolean =>
+  loss.kind === 'campaigns'
+    ? !followsHandover(loss, given)
+    : justBefore(loss, given).some((event) => event.kind === 'answers' && event.isPre && event.answer === 'cast');
 
 /** A silence began one to two election timeouts before somebody acted on it. */
 function backdated(found: Ending, { timeoutMs, isAssumed }: Members): Ending {
