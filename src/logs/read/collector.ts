@@ -1,6 +1,6 @@
 import { logLimits } from '../limits';
 import type { Fact, LineRule, Quote, System } from '../system';
-import { isRecord, ownStamp, type Stamp, sourceIn, stampsIn } from './stamps';
+import { isRecord, ownStamp, prefixOf, type Stamp, sourceIn, stampsIn } from './stamps';
 import { addEntry, type Entry, newStream, type Stream, thin } from './stream';
 import { type Found, wordFinder } from './word-finder';
 
@@ -105,7 +105,9 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
     const stamp = isBare && stream.lastAt !== null ? undefined : ownStamp(near, index);
     const id = system.idIn(own) ?? (isBare && reading.line - stream.lastLine < 5 ? stream.lastId : null);
     const cause = rule.hasCause ? (system.causeIn?.(rest) ?? null) : null;
-    const at = timeIn(stream, stamp);
+    // A line that has lost its stamp can be the first of another log.
+    const isForeign = stamp === undefined && id !== null && id !== (stream.lastId ?? id);
+    const at = isForeign ? null : timeIn(stream, stamp);
     const quotes = [quoteOf(reading, message)];
     const entry = { rule, fact, id, at, until: at, count: 1, isCoarse: stamp?.isCoarse ?? false, cause, quotes };
     flush(reading, source);
@@ -131,7 +133,7 @@ function knownSource({ sources }: Reading, text: string): string {
     const at = source === '' ? -1 : lead.indexOf(source);
     if (at >= 0 && (at < first || (at === first && source.length > best.length))) [best, first] = [source, at];
   }
-  return best;
+  return prefixOf(lead) || best;
 }
 
 function streamOf({ sources, collection, file }: Reading, wanted: string, system: System): Stream {

@@ -57,5 +57,9 @@ export function sourceIn(line: string, [first]: readonly Stamp[]): string {
   return /^Z? (\S+) [\w.-]+\[\d+\]:/.exec(line.slice(first.end, first.end + 200))?.[1] ?? '';
 }
 
+/** The same for a line without a stamp, in which only the prefixes of compose and kubectl are certain. */
+export const prefixOf = (line: string): string =>
+  /^(?:\[(?=pod\/)|(?=\S+ +\| ))([A-Za-z][\w./-]*)/.exec(line)?.[1] ?? '';
+
 /** Whether a server has begun this line, so that it is no part of a stack trace. */
 export const isRecord = (line: string): boolean => /\b(?:INFO|WARN|ERROR)\b|"level\b| [A-Z] \| |\betcd\[/.test(line);

@@ -159,7 +159,7 @@ function closing({ reign, log, members }: Case, losses: readonly Seen[]): Ending
 function resignation(given: Case, losses: readonly Seen[]): Ending | null {
   const { reign, next, log, members } = given;
   const event = log.all('stepsDown', reign.from, next?.from).find(({ by }) => by === reign.id);
-  if (event === undefined || isReplacedAtOnce(given, losses)) return null;
+  if (event === undefined || (isReplacedAtOnce(given, losses) && isReplacedAtOnce(given, [event]))) return null;
   const last = log
     .all('loses', event.at - 2 * members.timeoutMs - slackMs, event.at + (event.isCoarse ? slackMs : 0))
     .filter((loss) => loss.by === reign.id && isClosing(loss, log))
@@ -187,7 +187,7 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
   const later = log
     .of(reign.id, noticed.at - slackMs)
     .find(({ kind }) => ['start', 'higherTerm', 'stepsDown', 'lostLeader'].includes(kind));
-  const isAlive = later !== undefined && later.kind !== 'start';
+  const isAlive = later !== undefined && endsReign(later, reign);
   // The followers also lose their leader in a handover. Its own log excludes one only if it begins early enough.
   const isUnplanned =
     isAlive && !followsHandover(later, given) && log.of(reign.id, -Infinity, later.at - members.timeoutMs).length > 0;
@@ -198,17 +198,33 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
   return { ...backdated(ending('silent', noticed.at, [...losses, ...timeouts], because), members), isBlamed };
 }
 
+/** Whether a leader logs the end of this leadership. Its log can also begin after that. */
+const endsReign = (event: Seen, { id, epoch }: Leadership): boolean =>
+  event.kind === 'higherTerm'
+    ? event.term === epoch
+    : event.kind === 'lostLeader'
+      ? event.peer === id
+      : event.kind === 'stepsDown';
+
 const justBefore = ({ by, at }: Seen, { log, members }: Case): readonly Seen[] =>
   log.of(by, at - members.timeoutMs - slackMs, at);
 
 const followsHandover = (event: Seen, given: Case): boolean =>
   justBefore(event, given).some(({ kind }) => kind === 'handsOver' || kind === 'takesOver');
 
-/** A member grants a pre-vote only after a timeout. A vote shows none, because it can be part of a handover. */
-const hasTimedOut = (loss: Seen, given: Case): boolean =>
-  loss.kind === 'campaigns'
-    ? !followsHandover(loss, given)
-    : justBefore(loss, given).some((event) => event.kind === 'answers' && event.isPre && event.answer === 'cast');
+/** Only a timeout leads to a pre-vote. An election or a vote can be part of a handover, whose line comes just before. */
+function hasTimedOut(loss: Seen, given: Case): boolean {
+  const before = justBefore(loss, given);
+  if (loss.kind !== 'campaigns')
+    return before.some((event) => event.kind === 'answers' && event.isPre && event.answer === 'cast');
+  // In a later term, it can have timed out on another leader.
+  if (loss.term !== given.reign.epoch || followsHandover(loss, given)) return false;
+  const { log } = given;
+  const asksFirst = log
+    .all('campaigns', loss.at, loss.at + slackMs)
+    .some(({ by, as }) => by === loss.by && as === 'pre-candidate');
+  return asksFirst || log.byServer.get(loss.by)?.[0] !== loss;
+}
 
 /** A silence began one to two election timeouts before somebody acted on it. */
 function backdated(found: Ending, { timeoutMs, isAssumed }: Members): Ending {

@@ -89,13 +89,16 @@ const unresolvedNames = (log: Lines): readonly Finding[] => [
 
 function wrongAddresses(log: Lines): readonly Finding[] {
   const listening = groupBy(log.all('listens'), byWriter);
+  // A log can end in the middle of a port.
+  const mayEqual = (a: Seen<'listens' | 'cannotOpen'>, b: typeof a): boolean =>
+    a.port === b.port || (a.cause === null && log.endOf(a.by) === a.at && String(b.port).startsWith(String(a.port)));
   const failed = log.all('cannotOpen').filter((dial) => !isUnresolved(dial));
   const missed = failed.flatMap((dial) => {
     const own = listening.get(dial.peer) ?? [];
     // Its address can change with a restart.
     const listens = own.findLast(({ at }) => at <= dial.until);
     const isHidden = listens?.host === 'loopback' && dial.host !== 'loopback';
-    const isOtherPort = listens !== undefined && own.every(({ port }) => port !== dial.port);
+    const isOtherPort = listens !== undefined && own.every((each) => !mayEqual(each, dial) && !mayEqual(dial, each));
     if (listens === undefined || !(isHidden || isOtherPort)) return [];
     const values = { dialled: String(dial.port), port: String(listens.port) };
     return [

@@ -3,7 +3,7 @@ import { distinct, linesOf } from '../../logs/log';
 import { isNamed } from '../../logs/system';
 import { type Election, electionOf } from './election';
 import { endingOf } from './ending';
-import type { Lines, Seen } from './lines';
+import { idIn, type Lines, type Seen } from './lines';
 import { say } from './say';
 import { type Session, winnerOf } from './sessions';
 
@@ -77,10 +77,16 @@ function ownLeadership(session: Session, log: Lines): Leadership[] {
   if (serves === undefined) return [];
   const { by, epoch, at, supporters } = serves;
   const isAmong = (id: string): boolean => supporters.length === 0 || supporters.includes(id);
-  const isOwn = isNamed(by) && isAmong(by);
+  const isOwn =
+    isNamed(by) && isAmong(by) && (idIn(serves.quotes[0]?.text ?? '') === by || hasWon(session, serves, log));
   const id = isOwn ? by : winnerOf(log.all('vote', at - joinMs, at).filter((vote) => vote.epoch < epoch));
   return id !== null && isAmong(id) ? [{ id, epoch, from: at, serves, sessions: [session] }] : [];
 }
+
+/** A line without an id has that of the lines around it, which can be a fragment of another log. But no leader joins itself. */
+const hasWon = ({ by, events: { elected } }: Session, serves: Seen, log: Lines): boolean =>
+  elected?.leads === true &&
+  !log.all('joins', elected.at, serves.at).some((join) => join.by === by && join.peer === by);
 
 /** Adds a learner to its leadership, which is a new one if the leader has no log. Returns whether its votes say which. */
 function place(session: Session, found: Leadership[], log: Lines): boolean {

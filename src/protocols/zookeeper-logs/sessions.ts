@@ -41,9 +41,9 @@ function begins(event: Seen, { events: { looking, elected, gets, serves, lostLea
   const isDecided = (elected ?? gets ?? serves ?? lostLeader ?? givesUp) !== undefined;
   if (event.kind === 'start') return true;
   if (event.kind === 'looking') return isDecided || looking !== undefined;
-  if (event.kind === 'vote') return event.isCounted && (lostLeader ?? givesUp) !== undefined;
   if (event.kind === 'elected') return isDecided;
-  return (event.kind === 'gets' || event.kind === 'serves') && (gets ?? serves ?? lostLeader ?? givesUp) !== undefined;
+  const isEarly = event.kind === 'vote' ? event.isCounted : event.kind === 'gets' || event.kind === 'serves';
+  return isEarly && (gets ?? serves ?? lostLeader ?? givesUp) !== undefined;
 }
 
 /** The candidate with the most final votes. Null without a clear one, because a single vote can be out of date. */
