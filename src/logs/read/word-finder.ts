@@ -1,13 +1,9 @@
 import { groupBy } from '../log';
 
-const gram = 4;
+const gram = 3;
 
 const hashAt = (text: string, at: number): number =>
-  ((text.charCodeAt(at) << 11) ^
-    (text.charCodeAt(at + 1) << 7) ^
-    (text.charCodeAt(at + 2) << 4) ^
-    text.charCodeAt(at + 3)) &
-  0xffff;
+  ((text.charCodeAt(at) << 10) ^ (text.charCodeAt(at + 1) << 5) ^ text.charCodeAt(at + 2)) & 0xffff;
 
 export interface Found {
   readonly word: string;
@@ -15,35 +11,27 @@ export interface Found {
 }
 
 /**
- * Finds words of at least four characters in a text, from left to right. Of two that overlap, the earlier and then the longer one
- * counts. A regular expression would try every word at every position. This looks at only so many positions that one of them lies
- * near the beginning of any word in the text.
+ * Finds words of at least three characters in a text, from left to right. Of two that overlap, the earlier and then the longer one
+ * counts. A regular expression would try every word at every position. This is the search of Wu and Manber: a window as long as the
+ * shortest word moves over the text, and its last characters say how far it can move without passing the beginning of a word.
  */
 export function wordFinder(words: readonly string[]): (text: string) => readonly Found[] {
-  const stride = Math.min(...words.map(({ length }) => length)) - gram + 1;
-  const parts = words.flatMap((word) => Array.from({ length: stride }, (_, offset) => ({ word, offset })));
-  const byHash = groupBy(parts, ({ word, offset }) => hashAt(word, offset));
-  const isPart = new Uint8Array(0x10000);
-  for (const hash of byHash.keys()) isPart[hash] = 1;
+  const width = Math.min(...words.map(({ length }) => length));
+  const tail = width - gram;
+  const moves = new Uint16Array(0x10000).fill(tail + 1);
+  for (let offset = 0; offset <= tail; offset++) for (const word of words) moves[hashAt(word, offset)] = tail - offset;
+  const longestFirst = words.toSorted((a, b) => b.length - a.length);
+  const byBeginning = groupBy(longestFirst, (word) => hashAt(word, 0));
+  const wordAt = (text: string, index: number): string | undefined =>
+    byBeginning.get(hashAt(text, index))?.find((word) => text.startsWith(word, index));
   return (text) => {
     const found: Found[] = [];
-    for (let at = 0; at + gram <= text.length; at += stride) {
-      const hash = hashAt(text, at);
-      if (isPart[hash] === 1)
-        for (const { word, offset } of byHash.get(hash) ?? [])
-          if (at >= offset && text.startsWith(word, at - offset)) found.push({ word, index: at - offset });
+    for (let index = 0; index + width <= text.length; ) {
+      const move = moves[hashAt(text, index + tail)] ?? 0;
+      const word = move === 0 ? wordAt(text, index) : undefined;
+      if (word !== undefined) found.push({ word, index });
+      index += word?.length ?? Math.max(1, move);
     }
-    return found.length > 1 ? withoutOverlaps(found) : found;
+    return found;
   };
-}
-
-function withoutOverlaps(found: readonly Found[]): readonly Found[] {
-  const kept: Found[] = [];
-  let free = 0;
-  for (const each of found.toSorted((a, b) => a.index - b.index || b.word.length - a.word.length)) {
-    if (each.index < free) continue;
-    kept.push(each);
-    free = each.index + each.word.length;
-  }
-  return kept;
 }
