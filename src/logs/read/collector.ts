@@ -111,7 +111,9 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
     const quotes = [quoteOf(reading, message)];
     const entry = { rule, fact, id, at, until: at, count: 1, isCoarse: stamp?.isCoarse ?? false, cause, quotes };
     flush(reading, source);
-    Object.assign(stream, { lastAt: at, lastId: id ?? stream.lastId, lastLine: reading.line });
+    stream.lastAt = at;
+    stream.lastId = id ?? stream.lastId;
+    stream.lastLine = reading.line;
     if (rule.hasCause && cause === null) reading.waiting.set(source, { system, stream, entry });
     else keep(reading, stream, entry);
   }

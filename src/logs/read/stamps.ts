@@ -43,16 +43,17 @@ function timeOf(found: RegExpExecArray): number {
  * stamps only its Raft lines. Those must have the same year and zone as the others.
  */
 export function ownStamp(stamps: readonly Stamp[], position: number): Stamp | undefined {
-  const index = stamps.findLastIndex(({ start }) => start <= position);
-  const [outer, own = stamps[0]] = [stamps[index - 1], stamps[index]];
+  const earlier = stamps.filter(({ start }) => start <= position);
+  const own = earlier.at(-1) ?? stamps[0];
+  const outer = earlier.at(-2);
   return own?.isCoarse && own.hasYear && outer?.hasYear === false ? outer : own;
 }
 
 /** Who wrote a line, if a tool has put that in front: a container, a pod, a file or a host. Otherwise the empty text. */
 export function sourceIn(line: string, [first]: readonly Stamp[]): string {
   if (first === undefined) return '';
-  const [lead = ''] = line.slice(0, Math.min(first.start, 200)).split('{');
-  const word = /[A-Za-z][\w./-]*/.exec(lead)?.[0] ?? '';
+  const lead = line.slice(0, Math.min(first.start, 200));
+  const word = /^[^A-Za-z{]*([A-Za-z][\w./-]*)/.exec(lead)?.[1] ?? '';
   if (!/^(?:|raft|INFO|WARN|ERROR)$/.test(word)) return word;
   return /^Z? (\S+) [\w.-]+\[\d+\]:/.exec(line.slice(first.end, first.end + 200))?.[1] ?? '';
 }
