@@ -60,9 +60,9 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
   const { reigns, syncs, remarks } = account;
   const proved = [...reigns, ...findings, ...remarks, ...notes, ...history.moments.flatMap(({ said }) => said ?? [])];
   const wanted = new Set([...proved.map(({ proof }) => proof), ...syncs, ...outages].flatMap(({ lines }) => lines));
-  const quotes = new Map(
-    log.events.flatMap((event) => event.quotes.flatMap((it) => (wanted.has(it.id) ? [[it.id, it] as const] : []))),
-  );
+  const quotes = new Map<number, Quote>();
+  for (const event of log.events)
+    for (const quote of event.quotes) if (wanted.has(quote.id)) quotes.set(quote.id, quote);
   return {
     system: name,
     catalogue,

@@ -9,19 +9,21 @@ const jumpMs = 2000;
 export function eventsOf(streams: readonly (readonly Entry[])[]): readonly Event[] {
   const earliest = streams.flat().reduce((first, { at }) => Math.min(first, at ?? first), Infinity);
   const seen = new Set<string>();
-  return streams.flatMap(partsOf).flatMap((entries, part) => {
+  const events: Event[] = [];
+  for (const [part, entries] of streams.flatMap(partsOf).entries()) {
     const owners = ownersOf(entries, `${mixed}${part}`);
     const start = entries.find(({ at }) => at !== null)?.at ?? (earliest === Infinity ? 0 : earliest);
-    return entries.flatMap((entry, i): Event[] => {
+    for (const [i, entry] of entries.entries()) {
       const { fact, rule, at, until, count, isCoarse, cause, quotes } = entry;
       const by = owners[i] ?? mixed;
       // The same log can be in two files.
       const key = `${by} ${at} ${keyOf(entry)}`;
-      if (seen.has(key) || (at === null && !rule.isTimeless)) return [];
+      if (seen.has(key) || (at === null && !rule.isTimeless)) continue;
       seen.add(key);
-      return [{ ...fact, by, part, at: at ?? start, until: until ?? start, count, isCoarse, cause, quotes }];
-    });
-  });
+      events.push({ by, part, at: at ?? start, until: until ?? start, count, isCoarse, cause, quotes, ...fact });
+    }
+  }
+  return events;
 }
 
 function partsOf(entries: readonly Entry[]): readonly (readonly Entry[])[] {
@@ -34,12 +36,15 @@ function partsOf(entries: readonly Entry[]): readonly (readonly Entry[])[] {
   return parts;
 }
 
+const idsIn = (entries: readonly Entry[]): readonly string[] =>
+  distinct(entries.map(({ id }) => id)).filter((id) => id !== null);
+
 /** A line without an id has that of the other lines of its process. If the lines of several servers are mixed, it has none. */
 function ownersOf(entries: readonly Entry[], nameless: string): readonly string[] {
   // A start with a wrong id fails at once, and does not make it another server's log.
   const isAtWork = ({ rule }: Entry): boolean => rule.repeats === true || rule.isTurn === true;
-  const working = distinct(entries.flatMap((entry) => (isAtWork(entry) && !entry.rule.isWeak && entry.id) || []));
-  const all = distinct(entries.flatMap(({ id }) => id ?? []));
+  const working = idsIn(entries.filter((entry) => isAtWork(entry) && !entry.rule.isWeak));
+  const all = idsIn(entries);
   if (working.length > 1) return entries.map(({ id }) => id ?? mixed);
   let current = working[0] ?? (all.length > 1 ? mixed : (all[0] ?? nameless));
   return entries.map(({ id, rule }) => {
