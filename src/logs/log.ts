@@ -44,22 +44,27 @@ export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K
   return groups;
 }
 
-/** The part of a sorted list between two times, including both. */
-export function within<T extends { readonly at: number }>(list: readonly T[], from = -Infinity, to = Infinity): T[] {
-  const first = (isReached: (at: number) => boolean): number => {
-    let [low, high] = [0, list.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (isReached(list[middle]?.at ?? 0)) high = middle;
-      else low = middle + 1;
-    }
-    return low;
-  };
-  return list.slice(
-    first((at) => at >= from),
-    first((at) => at > to),
-  );
+/** How many items pass a test, if those come first in their list. */
+function countWhile<T>(list: readonly T[], passes: (item: T) => boolean): number {
+  let [low, high] = [0, list.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (passes(list[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
+
+/** The part of a sorted list between two times, including both. */
+export const within = <T extends { readonly at: number }>(list: readonly T[], from = -Infinity, to = Infinity): T[] =>
+  list.slice(
+    countWhile(list, ({ at }) => at < from),
+    countWhile(list, ({ at }) => at <= to),
+  );
+
+/** The last reign of a sorted list that has begun at a time. */
+export const reignAt = <T extends { readonly from: number }>(reigns: readonly T[], time: number): T | undefined =>
+  reigns[countWhile(reigns, ({ from }) => from <= time) - 1];
 
 /** The numbers of the lines that these events have. The first ones win if there are too many. */
 export const linesOf = (...events: readonly (Event | readonly Event[] | null | undefined)[]): readonly number[] =>
