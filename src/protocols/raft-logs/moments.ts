@@ -9,7 +9,7 @@ import {
   type Search,
   tokenOf,
 } from '../../logs/account';
-import { linesOf } from '../../logs/log';
+import { linesOf, reignAt } from '../../logs/log';
 import { shared } from '../../logs/sentences';
 import { blamingTimeouts } from './findings';
 import type { Lines, Seen } from './lines';
@@ -31,13 +31,19 @@ const positionText = ([term, index]: Position): string => `${term}:${index}`;
 export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]): readonly Moment[] {
   const { nameOf } = members;
   const firstCampaigns = new Set(campaignsOf(log).map(([first]) => first));
-  const reignAt = (at: number): Reign | undefined => reigns.findLast(({ from }) => from <= at);
   const ofEvent = (event: Seen): readonly Moment[] => {
     const { at, by: id } = event;
     const name = nameOf(id);
     switch (event.kind) {
       case 'start':
-        return [{ at, id, change: becomes('starting'), ...(reignAt(at) && { said: told('starts', { name }, event) }) }];
+        return [
+          {
+            at,
+            id,
+            change: becomes('starting'),
+            ...(reignAt(reigns, at) && { said: told('starts', { name }, event) }),
+          },
+        ];
       case 'loaded':
         return [{ at, id, change: { position: positionText(event.position) } }];
       case 'campaigns':
@@ -66,7 +72,7 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
       case 'stepsDown':
         return [{ at, id, change: becomes('looking'), said: told('stepsDown', { name }, event) }];
       case 'loses':
-        return reignAt(at)?.id === event.peer ? [] : ofLoss(event, log, members);
+        return reignAt(reigns, at)?.id === event.peer ? [] : ofLoss(event, log, members);
       default:
         return [];
     }
@@ -80,7 +86,9 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
     })),
     // Only a member without a log needs this. The others say themselves what they did.
     ...blamingTimeouts(log, members).flatMap(({ at, peer: id }) =>
-      log.byServer.has(id) ? [] : [{ at: at - readTimeoutMs, id, change: becomes('silent', reignAt(at)?.epoch) }],
+      log.byServer.has(id)
+        ? []
+        : [{ at: at - readTimeoutMs, id, change: becomes('silent', reignAt(reigns, at)?.epoch) }],
     ),
   ];
 }

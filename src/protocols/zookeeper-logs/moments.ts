@@ -1,6 +1,6 @@
 import type { Contest } from '../../kernel/story';
 import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf } from '../../logs/account';
-import { linesOf } from '../../logs/log';
+import { linesOf, reignAt } from '../../logs/log';
 import { shared } from '../../logs/sentences';
 import type { Election } from './election';
 import type { Lines, Seen } from './lines';
@@ -21,7 +21,7 @@ export function momentsOf(log: Lines, { servers, sessions, reigns, syncs }: Conc
   const reignOf = new Map(reigns.flatMap((reign) => reign.sessions.map((session) => [session, reign] as const)));
   const observers = servers.flatMap(({ id, isObserver }) => (isObserver ? id : []));
   const isLed = (at: number): boolean => {
-    const reign = reigns.findLast(({ from }) => from <= at);
+    const reign = reignAt(reigns, at);
     return reign !== undefined && (reign.ending?.at ?? Infinity) > at;
   };
   return [
@@ -33,7 +33,7 @@ export function momentsOf(log: Lines, { servers, sessions, reigns, syncs }: Conc
     ...silencesOf(log).flatMap(({ peer, timeout, goodbye, limits, isBlamed }): Moment[] => {
       const values = { name: nameOf(goodbye.by), peer: nameOf(peer) };
       const said = told('timesOut', values, [timeout, goodbye]);
-      const era = reigns.findLast(({ from }) => from <= timeout.at)?.epoch ?? null;
+      const era = reignAt(reigns, timeout.at)?.epoch ?? null;
       const silent = { ...becomes('silent', era), isInferred: true };
       return [
         isBlamed
@@ -144,7 +144,7 @@ function ofBroken(
   servers: readonly Server[],
 ): readonly Moment[] {
   const { at, peer, cause } = event;
-  const reign = reigns.findLast(({ from }) => from <= at);
+  const reign = reignAt(reigns, at);
   if (cause !== 'closed' || reign?.id === peer || !servers.some(({ id }) => id === peer)) return [];
   const isFirst =
     log.all('broken', at - 1000, at).find((each) => each.peer === peer && each.cause === 'closed') === event;

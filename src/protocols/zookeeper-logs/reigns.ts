@@ -1,5 +1,5 @@
 import type { Reign, Server } from '../../logs/account';
-import { distinct, linesOf } from '../../logs/log';
+import { distinct, linesOf, reignAt } from '../../logs/log';
 import { isNamed } from '../../logs/system';
 import { type Election, electionOf } from './election';
 import { endingOf } from './ending';
@@ -41,7 +41,7 @@ export function reignsOf(
   for (const session of [...unplaced, ...fragments]) {
     const { upToDate, gets, lostLeader, givesUp } = session.events;
     const at = upToDate?.at ?? (gets ? gets.at + 2000 : (lostLeader ?? givesUp)?.at) ?? -Infinity;
-    found.findLast(({ from }) => from <= at)?.sessions.push(session);
+    reignAt(found, at)?.sessions.push(session);
   }
   const observers = servers.flatMap(({ id, isObserver }) => (isObserver ? id : []));
   const voters = servers.flatMap(({ id, isObserver }) => (isObserver ? [] : id));

@@ -107,8 +107,8 @@ export interface Limits {
 /** The limits at a time. A log has them only where a server starts, so the values of `zoo_sample.cfg` stand in. */
 export function limitsAt(log: Lines, time: number): Limits {
   const [tick, syncLimit] = (['tickTime', 'syncLimit'] as const).map((wanted) => {
-    const all = log.all('limit').filter(({ name }) => name === wanted);
-    return (all.findLast(({ at }) => at <= time) ?? all[0])?.value;
+    const isWanted = ({ name }: Seen<'limit'>): boolean => name === wanted;
+    return (log.all('limit', -Infinity, time).findLast(isWanted) ?? log.all('limit', time).find(isWanted))?.value;
   });
   const tickMs = tick ?? 2000;
   return { tickMs, silenceMs: tickMs * (syncLimit ?? 5), isAssumed: tick === undefined || syncLimit === undefined };

@@ -1,5 +1,5 @@
 import type { Position, Sync } from '../../logs/account';
-import { groupBy, linesOf } from '../../logs/log';
+import { groupBy, linesOf, reignAt } from '../../logs/log';
 import { isNamed } from '../../logs/system';
 import { comparePositions } from './election';
 import type { Lines, Seen } from './lines';
@@ -30,7 +30,7 @@ export function syncsOf(
     const served = session && reignOf.get(session);
     // A leader that is elected and never serves has no known epoch.
     if (session?.events.elected && !served && isNamed(event.by)) return [];
-    return sentAfter(event, log, served ?? reigns.findLast(({ from }) => from <= event.at + sameMs));
+    return sentAfter(event, log, served ?? reignAt(reigns, event.at + sameMs));
   });
   const unmatched = new Set(sent);
   const sentTo = groupBy(sent, ({ id }) => id);
