@@ -32,20 +32,22 @@ function peerOf({ by, at, peer, socket }: Seen<'goodbye'>, log: Lines, { silence
   const joined = log
     .all('joins', -Infinity, at)
     .findLast((event) => event.by === by && socket !== null && event.socket === socket);
-  const ip = socket?.replace(/:\d+$/, '');
-  const isElsewhere = (each: { readonly ip: string | null }): boolean =>
-    each.ip === ip && !/^127\.|^\[?0:/.test(ip ?? '');
-  const hosts = distinct([
-    ...log.all('cannotOpen').flatMap((event) => (isElsewhere(event) ? event.peer : [])),
-    ...log.all('listens').flatMap((event) => (isElsewhere(event) ? event.by : [])),
-    ...log.all('joins').flatMap((event) => (isElsewhere(event) ? event.peer : [])),
-  ]);
-  const named = peer ?? joined?.peer ?? (hosts.length === 1 ? hosts[0] : undefined);
+  const named = peer ?? joined?.peer ?? onlyServerAt(socket?.replace(/:\d+$/, ''), log);
   if (named !== undefined) return named;
   // Otherwise it is the next one to join, if its own log shows that it lost this leader and did not restart.
   const next = log.all('joins', at).find((event) => event.by === by);
   const kinds = next === undefined ? [] : log.of(next.peer, at - silenceMs, next.at).map(({ kind }) => kind);
   return next !== undefined && kinds.includes('lostLeader') && !kinds.includes('start') ? next.peer : null;
+}
+
+/** The server with this address, if it has the address to itself. */
+function onlyServerAt(ip: string | undefined, log: Lines): string | undefined {
+  if (ip === undefined || /^127\.|^\[?0:/.test(ip)) return undefined;
+  const events = (['cannotOpen', 'listens', 'joins'] as const).flatMap((kind) =>
+    log.all(kind).filter((each) => each.ip === ip),
+  );
+  const hosts = distinct(events.map((event) => (event.kind === 'listens' ? event.by : event.peer)));
+  return hosts.length === 1 ? hosts[0] : undefined;
 }
 
 /** The logs go on, and show no trouble of the leader around that time. */
