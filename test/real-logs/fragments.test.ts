@@ -35,6 +35,15 @@ describe('fragments of the logs of etcd', () => {
     expect([endingsIn(json)[0], findingsIn(json)]).toEqual(['2 unknown', ['no-quorum null']]);
   });
 
+  it('do not blame a leader whose log begins after it has stopped leading', async () => {
+    const json = await jsonOn({
+      a: between(second, 'elected leader 1b9d81eff8815fdc at term 4', null),
+      b: between(between(fourth, 'quorum is not active', null), 'is starting a new election', null),
+      c: between(third, 'is starting a new election at term 4', null),
+    });
+    expect(findingsIn(json)).not.toContain('silent 1b9d81eff8815fdc');
+  });
+
   it('do not take a handover for a timeout if they begin with the election', async () => {
     const texts = textsOf('written-etcd36-leader-stopped');
     const winner = logWith('written-etcd36-leader-stopped', 'received MsgTimeoutNow');
@@ -80,6 +89,15 @@ describe('fragments of the logs of ZooKeeper', () => {
     const cut = second.slice(second.indexOf('2 is accepting connections'));
     const json = await jsonOn({ 'all.log': between(first, null, 'Exception when following') + cut });
     expect(findingsIn(json)).not.toContain('wrong-id 2');
+  });
+
+  it('do not give the id of a new process to the lines before its start', async () => {
+    const text = between(
+      logWith('zk-will-not-start', 'myid:7'),
+      'Caused by: java.io.IOException: The current epoch',
+      'My id 7 not in',
+    );
+    expect(findingsIn(await jsonOn({ a: text }))).toEqual(['bad-epoch null']);
   });
 
   describe('that end in the middle of a port', () => {

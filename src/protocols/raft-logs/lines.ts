@@ -16,7 +16,8 @@ export type Line =
   | ({ readonly kind: 'counts'; readonly isGranted: boolean } & Ballot)
   | { readonly kind: 'leads'; readonly term: number }
   | { readonly kind: 'follower'; readonly term: number }
-  | { readonly kind: 'knowsLeader'; readonly peer: string; readonly term: number }
+  /** `former` is the leader that it had until then. */
+  | { readonly kind: 'knowsLeader'; readonly peer: string; readonly former: string | null; readonly term: number }
   | { readonly kind: 'lostLeader'; readonly peer: string; readonly term: number }
   | {
       readonly kind: 'higherTerm';
@@ -172,13 +173,13 @@ export const rules: readonly Rule[] = [
   rule(
     'elected leader',
     'elected leader ID TERM',
-    ([peer = '', term]) => ({ kind: 'knowsLeader', peer, term: Number(term) }),
+    ([peer = '', term]) => ({ kind: 'knowsLeader', peer, former: null, term: Number(term) }),
     isTurn,
   ),
   rule(
     'changed leader',
     'from ID to ID TERM',
-    ([, peer = '', term]) => ({ kind: 'knowsLeader', peer, term: Number(term) }),
+    ([former = '', peer = '', term]) => ({ kind: 'knowsLeader', peer, former, term: Number(term) }),
     isTurn,
   ),
   rule(

@@ -186,8 +186,11 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
   // Its log goes on without a restart, so it had not stopped.
   const later = log
     .of(reign.id, noticed.at - slackMs)
-    .find(({ kind }) => ['start', 'higherTerm', 'stepsDown', 'lostLeader'].includes(kind));
-  const isAlive = later !== undefined && endsReign(later, reign);
+    .find(
+      (event) =>
+        event.kind === 'start' || endsOwnReign(event) || (event.kind === 'knowsLeader' && event.term > reign.epoch),
+    );
+  const isAlive = later !== undefined && endsOwnReign(later);
   // The followers also lose their leader in a handover. Its own log excludes one only if it begins early enough.
   const isUnplanned =
     isAlive && !followsHandover(later, given) && log.of(reign.id, -Infinity, later.at - members.timeoutMs).length > 0;
@@ -198,12 +201,12 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
   return { ...backdated(ending('silent', noticed.at, [...losses, ...timeouts], because), members), isBlamed };
 }
 
-/** Whether a leader logs the end of this leadership. Its log can also begin after that. */
-const endsReign = (event: Seen, { id, epoch }: Leadership): boolean =>
-  event.kind === 'higherTerm'
-    ? event.term === epoch
-    : event.kind === 'lostLeader'
-      ? event.peer === id
+/** Whether a member has led until this line. A higher term does not show that, because its log can begin after a restart. */
+const endsOwnReign = (event: Seen): boolean =>
+  event.kind === 'lostLeader'
+    ? event.peer === event.by
+    : event.kind === 'knowsLeader'
+      ? event.former === event.by
       : event.kind === 'stepsDown';
 
 const justBefore = ({ by, at }: Seen, { log, members }: Case): readonly Seen[] =>
