@@ -1,5 +1,5 @@
-import type { LanguageTag } from '../i18n/languages';
-import { addTextSource, loadTexts, type TextSource } from '../i18n/load-texts';
+import { addTextSource, loadTexts } from '../i18n/load-texts';
+import { textSourceOf } from '../i18n/text-source';
 import type { CompiledCatalogue } from '../i18n/translator';
 import type { PageStore } from '../page/contract';
 import type { LessonOffer } from '../views/course/use-course';
@@ -25,14 +25,7 @@ export const addOns: readonly AddOn[] = Object.values(
 );
 
 const files = import.meta.glob<CompiledCatalogue[string]>('../add-ons/*/words/*.json', { import: 'default' });
-
-const loadIn = (language: LanguageTag) => async (): Promise<CompiledCatalogue> => {
-  const own = Object.entries(files).filter(([path]) => path.endsWith(`/${language}.json`));
-  const catalogueOf = (path: string): string => `${path.split('/')[2]}-add-on`;
-  return Object.fromEntries(await Promise.all(own.map(async ([path, load]) => [catalogueOf(path), await load()])));
-};
-
-const texts: TextSource = { en: loadIn('en'), 'zh-CN': loadIn('zh-CN') };
+const texts = textSourceOf(files, (path) => `${path.split('/')[2]}-add-on`);
 
 /** The add-ons, once their texts have loaded. */
 export async function loadAddOns(page: PageStore): Promise<readonly AddOn[]> {

@@ -1,5 +1,6 @@
 import type { LanguageTag } from '../../../i18n/languages';
-import { addTextSource, loadTexts, type TextSource } from '../../../i18n/load-texts';
+import { addTextSource, loadTexts } from '../../../i18n/load-texts';
+import { textSourceOf } from '../../../i18n/text-source';
 import type { CompiledCatalogue } from '../../../i18n/translator';
 import { sharedCatalogue } from '../../../logs/sentences';
 
@@ -9,14 +10,7 @@ const files = import.meta.glob<CompiledCatalogue[string]>(
     import: 'default',
   },
 );
-
-const loadIn = (language: LanguageTag) => async (): Promise<CompiledCatalogue> => {
-  const own = Object.entries(files).filter(([path]) => path.endsWith(`/${language}.json`));
-  const catalogueOf = (path: string): string => /[\w-]+-logs/.exec(path)?.[0] ?? sharedCatalogue;
-  return Object.fromEntries(await Promise.all(own.map(async ([path, load]) => [catalogueOf(path), await load()])));
-};
-
-const source: TextSource = { en: loadIn('en'), 'zh-CN': loadIn('zh-CN') };
+const source = textSourceOf(files, (path) => /[\w-]+-logs/.exec(path)?.[0] ?? sharedCatalogue);
 
 export function loadLogTexts(language: LanguageTag): Promise<void> {
   addTextSource(source);
