@@ -1,5 +1,4 @@
-import { addTextSource, loadTexts } from '../i18n/load-texts';
-import { textSourceOf } from '../i18n/text-source';
+import { addTextSource, loadTexts, textSourceOf } from '../i18n/load-texts';
 import type { CompiledCatalogue } from '../i18n/translator';
 import type { PageStore } from '../page/contract';
 import type { LessonOffer } from '../views/course/use-course';

@@ -1,6 +1,5 @@
 import * as firstProtocol from 'virtual:first-protocol';
-import { languages } from '../i18n/languages';
-import { addTextSource, loadTexts, type TextSource } from '../i18n/load-texts';
+import { addTextSource, loadTexts, textSourceOf } from '../i18n/load-texts';
 import type { PageStore } from '../page/contract';
 import { runsOf } from '../page/current-run';
 import { inCourse } from '../player/in-course';
@@ -56,17 +55,9 @@ async function loadWhole(wanted: ProtocolPackage): Promise<void> {
 }
 
 function learn(learnt: ProtocolPackage, files: ProtocolFiles, registry: Registry): void {
-  if (!loaded.has(learnt)) addTextSource(textsOf(learnt.catalogue ?? learnt.name, files));
+  if (!loaded.has(learnt)) addTextSource(textSourceOf(files.texts(), () => learnt.catalogue ?? learnt.name));
   loaded.set(learnt, registry);
 }
 
-function textsOf(name: string, files: ProtocolFiles): TextSource {
-  const loadIn = (language: string) => async () => {
-    const texts = Object.entries(files.texts()).find(([path]) => baseName(path) === language);
-    return texts === undefined ? {} : { [name]: await texts[1]() };
-  };
-  return Object.fromEntries(languages.map((language) => [language, loadIn(language)])) as TextSource;
-}
-
-/** `./words/en.json` is `en`. */
+/** `./main.txt` is `main`. */
 const baseName = (path: string): string => path.replace(/^.*\/|\.\w+(?:\?.*)?$/g, '');

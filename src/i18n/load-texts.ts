@@ -17,6 +17,17 @@ const forDialogs: TextSource = {
 };
 const loading = new Map<Load, Promise<void>>();
 
+type Files = Readonly<Record<string, () => Promise<CompiledCatalogue[string]>>>;
+
+/** The texts in files that are named after their language. */
+export function textSourceOf(files: Files, catalogueOf: (path: string) => string): TextSource {
+  const loadIn = (language: LanguageTag) => async (): Promise<CompiledCatalogue> => {
+    const own = Object.entries(files).filter(([path]) => path.endsWith(`/${language}.json`));
+    return Object.fromEntries(await Promise.all(own.map(async ([path, load]) => [catalogueOf(path), await load()])));
+  };
+  return { en: loadIn('en'), 'zh-CN': loadIn('zh-CN') };
+}
+
 /** From now on `loadTexts` also loads the texts of this source, such as those of a protocol. */
 export function addTextSource(source: TextSource): void {
   if (!sources.includes(source)) sources.push(source);

@@ -1,6 +1,5 @@
 import type { LanguageTag } from '../../../i18n/languages';
-import { addTextSource, loadTexts } from '../../../i18n/load-texts';
-import { textSourceOf } from '../../../i18n/text-source';
+import { addTextSource, loadTexts, textSourceOf } from '../../../i18n/load-texts';
 import type { CompiledCatalogue } from '../../../i18n/translator';
 import { sharedCatalogue } from '../../../logs/sentences';
 
