@@ -1,7 +1,5 @@
+import { alphabet } from '../text/base-32';
 import { halfWidth } from '../text/typed-signs';
-
-/** Crockford's base 32. It has no letter that looks like a digit. */
-const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 
 /** A key has 100 bits. The lecturer's secret, the id of a room and the token of a phone are keys. */
 export const keyLength = 20;

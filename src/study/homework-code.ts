@@ -1,5 +1,6 @@
 // The code that a student hands in. `docs/teaching.md` describes the format.
 import { deflate, inflate } from '../sharing/deflate';
+import { alphabet } from '../text/base-32';
 import { crc32 } from '../trace-formats/crc32';
 import { longestName } from './homework';
 
@@ -17,8 +18,6 @@ export interface HandedIn {
 export const codeMarker = 'ENSHW';
 const start = `${codeMarker}1`;
 
-/** Crockford's base 32 has no case, and no letters that look like digits. */
-const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const idLength = 5;
 const checkLength = 7;
 /** A larger number is no longer exact once the code has doubled it. */

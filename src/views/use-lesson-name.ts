@@ -1,4 +1,5 @@
 import type { LessonHead } from '../course/lesson';
+import { titleOf } from '../course/lesson-text';
 import { useWords } from '../i18n/use-words';
 import { usePage } from '../page/use-page';
 
@@ -6,5 +7,5 @@ import { usePage } from '../page/use-page';
 export function useLessonName(): (lesson: LessonHead | null) => string {
   const t = useWords();
   const language = usePage((page) => page.language);
-  return (lesson) => (lesson === null ? t('course.others') : (lesson.title[language] ?? lesson.title.en ?? ''));
+  return (lesson) => (lesson === null ? t('course.others') : titleOf(lesson, language));
 }
