@@ -106,7 +106,7 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
     const id = system.idIn(own) ?? (isBare && reading.line - stream.lastLine < 5 ? stream.lastId : null);
     const cause = rule.hasCause ? (system.causeIn?.(rest) ?? null) : null;
     // A line that has lost its stamp can be the first of another log.
-    const isForeign = stamp === undefined && id !== null && id !== (stream.lastId ?? id);
+    const isForeign = stamp === undefined && id !== null && stream.lastId !== null && id !== stream.lastId;
     const at = isForeign ? null : timeIn(stream, stamp);
     const quotes = [quoteOf(reading, message)];
     const entry = { rule, fact, id, at, until: at, count: 1, isCoarse: stamp?.isCoarse ?? false, cause, quotes };
@@ -130,12 +130,14 @@ function timeIn({ lastAt }: Stream, stamp: Stamp | undefined): number | null {
 /** A line of a stack trace has no stamp at which its prefix would end. */
 function knownSource({ sources }: Reading, text: string): string {
   const lead = text.slice(0, 200);
+  const prefix = prefixOf(lead);
+  if (prefix !== '') return prefix;
   let [best, first] = ['', Infinity];
   for (const source of sources.keys()) {
     const at = source === '' ? -1 : lead.indexOf(source);
     if (at >= 0 && (at < first || (at === first && source.length > best.length))) [best, first] = [source, at];
   }
-  return prefixOf(lead) || best;
+  return best;
 }
 
 function streamOf({ sources, collection, file }: Reading, wanted: string, system: System): Stream {

@@ -44,12 +44,17 @@ function ownersOf(entries: readonly Entry[], nameless: string): readonly string[
   // A start with a wrong id fails at once, and does not make it another server's log.
   const isAtWork = ({ rule }: Entry): boolean => rule.repeats === true || rule.isTurn === true;
   const working = idsIn(entries.filter((entry) => isAtWork(entry) && !entry.rule.isWeak));
-  const restart = entries.findIndex(({ rule }, i) => i > 0 && rule.isStart);
-  const first = idsIn(restart < 0 ? entries : entries.slice(0, restart));
   if (working.length > 1) return entries.map(({ id }) => id ?? mixed);
-  let current = working[0] ?? (first.length > 1 ? mixed : (first[0] ?? nameless));
+  let current = working[0] ?? firstOwner(entries) ?? nameless;
   return entries.map(({ id, rule }) => {
     current = id ?? (rule.isStart ? working[0] : undefined) ?? current;
     return current;
   });
+}
+
+/** The id in the lines before the first restart. */
+function firstOwner(entries: readonly Entry[]): string | undefined {
+  const restart = entries.findIndex(({ rule }, i) => i > 0 && rule.isStart);
+  const ids = idsIn(restart < 0 ? entries : entries.slice(0, restart));
+  return ids.length > 1 ? mixed : ids[0];
 }

@@ -150,8 +150,8 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
     );
   const isAlive = later !== undefined && endsOwnReign(later);
   // The followers also lose their leader in a handover. Its own log excludes one only if it begins early enough.
-  const isUnplanned =
-    isAlive && !followsHandover(later, given) && log.of(reign.id, -Infinity, later.at - members.timeoutMs).length > 0;
+  const begins = log.byServer.get(reign.id)?.[0]?.at ?? Infinity;
+  const isUnplanned = isAlive && !followsHandover(later, given) && begins <= later.at - members.timeoutMs;
   if (timeouts.length === 0 && !isUnplanned && !losses.some((loss) => hasTimedOut(loss, given))) return null;
   // A mere lack of closed connections can be a gap in the logs.
   const isBlamed = isReplacedAtOnce(given, losses) && (timeouts.length > 0 || isAlive);
@@ -161,11 +161,9 @@ function silence(given: Case, losses: readonly Seen[]): Ending | null {
 
 /** Whether a member has led until this line. A higher term does not show that, because its log can begin after a restart. */
 const endsOwnReign = (event: Seen): boolean =>
-  event.kind === 'lostLeader'
-    ? event.peer === event.by
-    : event.kind === 'knowsLeader'
-      ? event.former === event.by
-      : event.kind === 'stepsDown';
+  event.kind === 'stepsDown' ||
+  (event.kind === 'lostLeader' && event.peer === event.by) ||
+  (event.kind === 'knowsLeader' && event.former === event.by);
 
 const justBefore = ({ by, at }: Seen, { log, members }: Case): readonly Seen[] =>
   log.of(by, at - members.timeoutMs - slackMs, at);
@@ -175,9 +173,8 @@ const followsHandover = (event: Seen, given: Case): boolean =>
 
 /** Only a timeout leads to a pre-vote. An election or a vote can be part of a handover, whose line comes just before. */
 function hasTimedOut(loss: Seen, given: Case): boolean {
-  const before = justBefore(loss, given);
   if (loss.kind !== 'campaigns')
-    return before.some((event) => event.kind === 'answers' && event.isPre && event.answer === 'cast');
+    return justBefore(loss, given).some((event) => event.kind === 'answers' && event.isPre && event.answer === 'cast');
   // In a later term, it can have timed out on another leader.
   if (loss.term !== given.reign.epoch || followsHandover(loss, given)) return false;
   const { log } = given;

@@ -42,8 +42,8 @@ function begins(event: Seen, { events: { looking, elected, gets, serves, lostLea
   if (event.kind === 'start') return true;
   if (event.kind === 'looking') return isDecided || looking !== undefined;
   if (event.kind === 'elected') return isDecided;
-  const isEarly = event.kind === 'vote' ? event.isCounted : event.kind === 'gets' || event.kind === 'serves';
-  return isEarly && (gets ?? serves ?? lostLeader ?? givesUp) !== undefined;
+  const precedesService = event.kind === 'vote' ? event.isCounted : event.kind === 'gets' || event.kind === 'serves';
+  return precedesService && (gets ?? serves ?? lostLeader ?? givesUp) !== undefined;
 }
 
 /** The candidate with the most final votes. Null without a clear one, because a single vote can be out of date. */
