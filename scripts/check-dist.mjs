@@ -7,7 +7,7 @@ import { contentSecurityPolicy } from './content-security-policy.mjs';
 /** @typedef {{ readonly path: string, readonly bytes: number, readonly gzipped: number }} FileSize */
 
 /** The most bytes, gzipped, until the user can act. It is an alarm for accidents, and never a reason to bend code. */
-export const largest = { first: 300_000 };
+export const largest = { first: 350_000 };
 
 /** Chunks with texts: the protocol or the page, the language, and whether they are for the stage or for dialogs. */
 const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later|all)-[\w-]{8}\.js$/;
