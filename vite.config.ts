@@ -42,7 +42,7 @@ export default defineConfig({
   // The package sends browsers to a build from which the bundler cannot drop the unused parts.
   resolve: { alias: { gifenc: 'gifenc/dist/gifenc.esm.js' } },
   build: {
-    // The oldest browsers of docs/hosting.md.
+    // The oldest browsers of docs/guide/hosting.md.
     target: ['chrome111', 'edge111', 'firefox121', 'safari16', 'ios16'],
     // A browser that cannot preload modules still loads them.
     modulePreload: { polyfill: false },

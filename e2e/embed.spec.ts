@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import { expect, type FrameLocator, type Page, test } from '@playwright/test';
 import { violationsIn } from './accessibility';
 
-/** A page on another origin, written as docs/embed.md describes. */
+/** A page on another origin, written as docs/reference/embed.md describes. */
 const course = (frameAddress: string): string => `<!doctype html>
 <html lang="en"><title>A course</title>
 <h1>A course</h1>

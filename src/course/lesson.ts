@@ -38,7 +38,7 @@ export interface ListedLesson extends LessonHead {
   load(): Promise<Lesson>;
 }
 
-/** A lesson file as plain data. It has no run and no answer: `performLesson` makes those. `docs/lessons.md` describes the format. */
+/** A lesson file as plain data. It has no run and no answer: `performLesson` makes those. `docs/reference/lessons.md` describes the format. */
 export interface Lesson extends LessonHead {
   readonly stops: readonly [Stop, ...Stop[]];
 }

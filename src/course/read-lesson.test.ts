@@ -9,7 +9,7 @@ import { readLesson } from './read-lesson';
 import { phrasesIn } from './stop-text';
 
 const library = shippedLibrary(entries);
-const [, example] = /````lesson\n(.*?)````/s.exec(readFileSync('docs/lessons.md', 'utf8'));
+const [, example] = /````lesson\n(.*?)````/s.exec(readFileSync('docs/reference/lessons.md', 'utf8'));
 const read = (text) => readLesson({ file: 'own.md', text });
 const perform = (text) => {
   const lesson = read(text);

@@ -17,7 +17,7 @@ import {
 } from './study-file';
 import { alternativesIn, filled, type Values } from './values';
 
-/** A short page about something around the protocols. Its figures come from its runs. `docs/questions.md` describes the format. */
+/** A short page about something around the protocols. Its figures come from its runs. `docs/reference/questions.md` describes the format. */
 export interface Background {
   readonly id: string;
   /** Its place in the list. */

@@ -26,7 +26,7 @@ export { type Topic, topics };
 export const kinds = ['process', 'choice', 'number', 'order', 'server', 'goal'] as const;
 export type Kind = (typeof kinds)[number];
 
-/** A question file. It has no answer: `pose` finds that in a run. `docs/questions.md` describes the format. */
+/** A question file. It has no answer: `pose` finds that in a run. `docs/reference/questions.md` describes the format. */
 export interface Question {
   readonly id: string;
   /** The checksum of all that can change a grade. */

@@ -7,7 +7,7 @@ import { perform } from '../../src/scenario/play';
 import { aliases, expectations, fitted, verbs } from '../../src/scenario/verbs';
 import { entry, scriptOf } from './entry';
 
-const page = readFileSync(new URL('../../docs/scenario-language.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/reference/scenario-language.md', import.meta.url), 'utf8');
 const examples = Array.from(page.matchAll(/^```scenario\n([\s\S]*?)^```$/gm), ([block, text = '']) => ({
   line: page.slice(0, page.indexOf(block)).split('\n').length + 1,
   text,

@@ -5,7 +5,7 @@ import { equalTo, isClearFor } from '../../src/study/exercise';
 import { drawn, filled } from '../../src/study/values';
 import { exerciseOf, library, must, poseText, problemOf } from './fixture';
 
-const documented = /```question\n([\s\S]*?)```/.exec(readFileSync('docs/questions.md', 'utf8'))?.[1] ?? '';
+const documented = /```question\n([\s\S]*?)```/.exec(readFileSync('docs/reference/questions.md', 'utf8'))?.[1] ?? '';
 const changed = (from: string, to: string): string => documented.replace(from, to);
 const asChoice = (options: string): string =>
   changed('kind: process', `kind: choice\noptions: ${options}`).concat('option a: A\noption b: B\n');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { commitEntries, commitPerformanceOf } from '../explain/run-fixture';
 
-const page = readFileSync(new URL('../../../../docs/atomic-commit.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/reference/atomic-commit.md', import.meta.url), 'utf8');
 const examples = Array.from(page.matchAll(/^```scenario\n([\s\S]*?)^```$/gm), ([block, text = '']) => ({
   line: page.slice(0, page.indexOf(block)).split('\n').length + 1,
   text,

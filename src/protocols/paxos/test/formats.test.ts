@@ -10,7 +10,7 @@ import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
 
 const file = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-const page = file('../../../../docs/paxos.md');
+const page = file('../../../../docs/reference/paxos.md');
 const examples = Array.from(page.matchAll(/^```scenario\n([\s\S]*?)^```$/gm), ([, text = '']) => {
   const script = scriptOf(text, entries);
   return { id: script.entry.protocol.id, entry: script.entry, performed: perform(script) };

@@ -8,7 +8,7 @@ import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 
 const file = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-const page = file('../../../../docs/raft.md');
+const page = file('../../../../docs/reference/raft.md');
 const [example = ''] = Array.from(page.matchAll(/^```scenario\n([\s\S]*?)^```$/gm), ([, text = '']) => text);
 const performed = perform(scriptOf(example, [raftEntry]));
 const { trace } = performed;

@@ -13,7 +13,10 @@ import { fourLetterWords } from '../model/server/four-letter-words';
 import { defaultFeatures, serviceMilestones } from '../model/state';
 
 const file = (path: string): string => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
-const [words, recipes] = [file('../../../docs/zookeeper-service.md'), file('../../../docs/zookeeper-recipes.md')];
+const [words, recipes] = [
+  file('../../../docs/reference/zookeeper-service.md'),
+  file('../../../docs/reference/zookeeper-recipes.md'),
+];
 const missingIn = (page: string, texts: readonly string[]) => texts.filter((text) => !page.includes(text));
 
 describe.each([

@@ -1,4 +1,4 @@
-// The recipes that every client knows. `docs/zookeeper-recipes.md` describes their language.
+// The recipes that every client knows. `docs/reference/zookeeper-recipes.md` describes their language.
 
 const texts = {
   // Each client waits for the one before it, so a release wakes only one.

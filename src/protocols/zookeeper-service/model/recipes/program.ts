@@ -7,7 +7,7 @@ import type { ServiceResult } from '../state';
 import { recipeLimits } from './limits';
 import { functionNames, type Value } from './values';
 
-/** One line of a recipe. `docs/zookeeper-recipes.md` describes the language. */
+/** One line of a recipe. `docs/reference/zookeeper-recipes.md` describes the language. */
 export type Line =
   | { readonly type: 'nothing' | 'end' }
   | { readonly type: 'label'; readonly name: string }
