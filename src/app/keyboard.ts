@@ -4,12 +4,12 @@ import { currentRun, currentState } from '../page/current-run';
 import { isSection } from '../page/section';
 import { presenting } from '../page/talk/presenting';
 import type { Player } from '../player/contract';
-import { isCovered } from '../views/is-covered';
+import { bindKeys } from '../views/keys/key-scopes';
+import { textFields } from '../views/keys/text-fields';
 import type { KeyPress } from '../views/keys-sheet/key-press';
 import { inEnglish } from '../views/keys-sheet/key-press';
 import { type KeyAction, keyBindings } from '../views/keys-sheet/keys';
 import { toggleLogs } from '../views/story/logs/shown-logs';
-import { hideMenu } from '../views/story/menu/show-menu';
 import { ask, askedNow, openQuestion, stopAsking } from '../views/story/talk/asking';
 import { closeInnermost } from './escape';
 
@@ -22,7 +22,6 @@ interface Press extends KeyPress {
   readonly defaultPrevented: boolean;
 }
 
-const textFields = 'input:not([type=checkbox]):not([type=radio]):not([type=range]), textarea, [contenteditable]';
 /**
  * The action of a key. Null with a modifier (except undo and redo), or if the element has handled the key itself. In text fields
  * only Escape has one. Space always plays or pauses, even if a button has the focus. Enter presses it.
@@ -45,7 +44,7 @@ function historyAction({ key, shiftKey }: KeyPress): KeyAction | null {
 }
 
 /**
- * Listens on the whole document, so that the keys work wherever the focus is. The browser handles keys that are not
+ * Binds the keys of the page, which work wherever the focus is. The browser handles keys that are not
  * `isOffered`.
  */
 export function attachKeyboard(
@@ -53,32 +52,16 @@ export function attachKeyboard(
   page: PageStore,
   isOffered: (action: KeyAction) => boolean = () => true,
 ): void {
-  let isSpaceTaken = false;
-  document.addEventListener('keydown', (event) => {
+  bindKeys('page', (event) => {
     const focused = event.target instanceof Element ? event.target : null;
     const action = actionOf(event, focused);
-    if (action === null || !isOffered(action)) return;
-    if (isCovered(document) && !(action === 'togglePlay' && closeMenu(document))) return;
+    if (action === null || !isOffered(action)) return false;
     // A dialog that is still loading does not have the focus yet. What the user types is meant for it.
     const { dialog } = page.getState().where;
-    if (dialog !== null && action !== 'escape' && !(action === 'find' && isSection(dialog))) return;
-    event.preventDefault();
-    isSpaceTaken = event.key === ' ';
+    if (dialog !== null && action !== 'escape' && !(action === 'find' && isSection(dialog))) return false;
     perform[action](currentState(page), page, document);
+    return true;
   });
-  // Browsers press a button when the space key goes up.
-  document.addEventListener('keyup', (event) => {
-    if (event.key === ' ' && isSpaceTaken) event.preventDefault();
-    isSpaceTaken = false;
-  });
-}
-
-/** The space bar must never press an entry of a menu, such as "Crash". It closes the menu, and plays or pauses. */
-function closeMenu(document: Document): boolean {
-  const menu = document.querySelector<HTMLElement>('.acts');
-  if (menu === null || document.querySelector(':modal') !== null) return false;
-  hideMenu(menu);
-  return true;
 }
 
 const speedStep = 2;

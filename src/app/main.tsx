@@ -14,6 +14,7 @@ import { currentTrace } from '../runs/selectors';
 import { beforeFirst } from '../runs/timeline';
 import { tellInParts } from '../story/telling';
 import { inParts } from '../views/in-parts';
+import { ownKeyboard } from '../views/keys/key-scopes';
 import { missingNotice, watchDownloads } from '../views/late/failed-downloads';
 import { fetchLateParts } from '../views/late/late';
 import { reopenDialog } from '../views/late/reload-page';
@@ -50,6 +51,7 @@ void open(root, new URLSearchParams(window.location.search)).catch((error: unkno
 async function open(root: HTMLElement, query: URLSearchParams): Promise<void> {
   if (hasGivenUp(document)) return;
   leaveToInputMethod(window);
+  ownKeyboard(window);
   const session = query.get('notes');
   if (session !== null) return (await import('./notes/open-notes')).openNotes(root, session);
   if (query.has('embed')) return (await import('./embed/open-embedded')).openEmbedded(root);
@@ -63,8 +65,7 @@ function firstPage(registry: Registry): PageStore {
   const page = createPage(createPlayer(registry, browserClock(window), manner), memory);
   watchDownloads(window, () => currentState(page).tell(missingNotice));
   followRoot(page, window);
-  // This must listen first, or it would also collect the key that opens the search.
-  collectText(document, () => page.getState().where.dialog?.id === 'picker');
+  collectText(() => page.getState().where.dialog?.id === 'picker');
   attachKeyboard(document, page);
   return page;
 }

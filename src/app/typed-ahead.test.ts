@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
+import { ownKeyboard } from '../views/keys/key-scopes';
 import { collectText, takeText } from './typed-ahead';
 
 it('keeps what the user types between opening the search and its first picture', () => {
   const page = new EventTarget();
   let isOpen = false;
-  collectText(page as Document, () => isOpen);
+  ownKeyboard(page as Window);
+  collectText(() => isOpen);
   const type = (text: string): void => {
     for (const key of text) page.dispatchEvent(Object.assign(new Event('keydown'), { key }));
   };

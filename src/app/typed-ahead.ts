@@ -1,3 +1,5 @@
+import { bindKeys } from '../views/keys/key-scopes';
+
 /** Null until the user has begun to type. */
 let text: string | null = null;
 let stop = (): void => undefined;
@@ -5,15 +7,14 @@ let stop = (): void => undefined;
 /**
  * Collects what the user types into a field that does not exist yet. `isMeant` says whether the keys are for that field.
  */
-export function collectText(document: Document, isMeant: () => boolean): void {
-  const add = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): void => {
-    if (!isMeant()) return;
+export function collectText(isMeant: () => boolean): void {
+  stop = bindKeys('dialog', ({ key, ctrlKey, metaKey, altKey }) => {
+    if (!isMeant()) return false;
     if (key === 'Backspace') text = text?.slice(0, -1) ?? null;
     else if (key === 'Enter') text = enter(text ?? '');
     else if (key.length === 1 && !ctrlKey && !metaKey && !altKey) text = (text ?? '') + key;
-  };
-  document.addEventListener('keydown', add);
-  stop = () => document.removeEventListener('keydown', add);
+    return false;
+  });
 }
 
 /** The next field starts with this text. */

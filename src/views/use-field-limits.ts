@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import type { Translate } from '../i18n/translator';
+import { bindKeys } from './keys/key-scopes';
 
 /** The most characters of a field that has no `data-limit`. */
 const usualLimits = { line: 10_000, text: 100_000 };
@@ -32,8 +33,13 @@ function refuse(field: HTMLInputElement | HTMLTextAreaElement, message: string):
   const forget = (): void => {
     field.setCustomValidity(before);
     listening.abort();
+    unbind();
   };
-  for (const type of ['keydown', 'pointerdown', 'beforeinput', 'focusout'])
+  const unbind = bindKeys('gesture', () => {
+    forget();
+    return false;
+  });
+  for (const type of ['pointerdown', 'beforeinput', 'focusout'])
     window.addEventListener(type, forget, { capture: true, signal: listening.signal });
   field.setCustomValidity(message);
   field.reportValidity();

@@ -29,7 +29,7 @@ export async function openNotes(root: HTMLElement, session: string): Promise<voi
   document.documentElement.dataset.theme = themeSeen('system', window.matchMedia('(prefers-color-scheme: dark)'));
   await loadTexts(language);
   const channel: Channel = new BroadcastChannel(channelNameOf(session));
-  sendKeys(document, channel);
+  sendKeys(channel);
   createRoot(root).render(
     <StrictMode>
       <Notes channel={channel} first={language} />

@@ -2,6 +2,7 @@ import { type JSX, memo, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
 import { useCalmPlayer, usePlayer } from '../../player/use-player';
 import { currentTrace } from '../../runs/selectors';
+import { useKeys } from '../keys/use-keys';
 import { InvariantList } from './invariant-list';
 import { InvariantSign } from './invariant-sign';
 import { invariantStates } from './invariant-states';
@@ -17,19 +18,16 @@ export const InvariantsLine = memo(function InvariantsLine(): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const line = useRef<HTMLElement>(null);
   const broken = states.find((state) => state.broken !== null);
-  // Escape or a click elsewhere closes the list. Handle Escape before the page closes something else.
+  // Escape or a click elsewhere closes the list.
+  useKeys('menu', isOpen ? { Escape: () => setOpen(false) } : {});
   useEffect(() => {
     if (!isOpen) return;
     const close = (event: Event): void => {
       const isInside = event.target instanceof Node && line.current?.contains(event.target) === true;
-      const isEscape = event instanceof KeyboardEvent && event.key === 'Escape';
-      if (isEscape) event.preventDefault();
-      if (isEscape || (event.type === 'pointerdown' && !isInside)) setOpen(false);
+      if (!isInside) setOpen(false);
     };
-    const end = new AbortController();
-    document.addEventListener('pointerdown', close, { signal: end.signal });
-    document.addEventListener('keydown', close, { signal: end.signal, capture: true });
-    return () => end.abort();
+    document.addEventListener('pointerdown', close);
+    return () => document.removeEventListener('pointerdown', close);
   }, [isOpen]);
   return (
     <section className="invariants" aria-label={t('invariants.title')} data-testid="invariants" ref={line}>

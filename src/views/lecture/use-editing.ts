@@ -1,8 +1,8 @@
-import { createContext, use, useEffect } from 'react';
+import { createContext, use } from 'react';
 import type { PerformedLesson } from '../../course/perform-lesson';
 import { assert } from '../../kernel/assert';
 import { type Lecture, type LectureStop, withStops } from '../../lecture/lecture';
-import { isCovered } from '../is-covered';
+import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
 
 /** The lecture in the editor. */
@@ -42,15 +42,11 @@ export function insertStops({ lecture, at, change }: Editing, stops: readonly Le
 
 /** The usual keys, also in a field: the lecture has one history. */
 export function useUndoKeys(actions: { undo(): void; redo(): void } | null): void {
-  useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      const { key, ctrlKey, metaKey, altKey, shiftKey } = inEnglish(event);
-      if (actions === null || !(ctrlKey || metaKey) || altKey || !/^[yz]$/.test(key) || isCovered(document)) return;
-      event.preventDefault();
-      if (key === 'z' && !shiftKey) actions.undo();
-      else actions.redo();
-    };
-    window.addEventListener('keydown', press, true);
-    return () => window.removeEventListener('keydown', press, true);
+  useKeys('screen', (event) => {
+    const { key, ctrlKey, metaKey, altKey, shiftKey } = inEnglish(event);
+    if (actions === null || !(ctrlKey || metaKey) || altKey || !/^[yz]$/.test(key)) return false;
+    if (key === 'z' && !shiftKey) actions.undo();
+    else actions.redo();
+    return true;
   });
 }

@@ -5,6 +5,7 @@ import { currentState } from '../../page/current-run';
 import { presenting, usePresenting } from '../../page/talk/presenting';
 import { usePageStore } from '../../page/use-page';
 import { isFindingTold, restoreFinding } from '../../page/way-back';
+import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
 import { useMeasures } from '../story/measures';
 import { showModal } from './show-modal';
@@ -38,19 +39,14 @@ export function Cover({ id, label, title, head, choices, first, main, children }
     element.current?.querySelector<HTMLElement>(first)?.focus();
     return leave;
   }, [page, first]);
-  useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      // The key that has opened this dialog must not scroll it too.
-      if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, page, main);
-      if (event.key !== '/') return;
-      // Otherwise a typed question would be taken for keys. The search must not get the slash itself.
-      event.preventDefault();
-      page.getState().openDialog('picker');
-    };
-    // The notes window repeats its keys on the document.
-    document.addEventListener('keydown', press);
-    return () => document.removeEventListener('keydown', press);
-  }, [page, main]);
+  useKeys('dialog', (event) => {
+    // The key that has opened this dialog must not scroll it too.
+    if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, page, main);
+    if (event.key !== '/') return event.defaultPrevented;
+    // Otherwise a typed question would be taken for keys. The search must not get the slash itself.
+    page.getState().openDialog('picker');
+    return true;
+  });
   const leave = (): void => {
     page.getState().closeDialog();
     if (wasPlaying) currentState(page).play();

@@ -1,8 +1,12 @@
+import { confineKeys } from '../keys/key-scopes';
+
 /** Opens a dialog. The result returns the focus, which the browser does not do if a choice in the dialog removes the dialog. */
 export function showModal(dialog: HTMLDialogElement | null): () => void {
   const opener = document.activeElement;
   if (dialog?.open === false) dialog.showModal();
+  const freeKeys = confineKeys('dialog', () => dialog?.open === true);
   return () => {
+    freeKeys();
     if (opener instanceof HTMLElement) opener.focus();
   };
 }

@@ -27,7 +27,7 @@ export function useNotes(walk: Walk): () => void {
   const runs = usePair((pair) => pair?.runs);
   const channel = useChannel(session, (message, from) => {
     if (message.type === 'ask') perform(message.what, walk, page, runs?.[message.run]);
-    else if (message.type === 'press') document.dispatchEvent(new KeyboardEvent('keydown', message.press));
+    else if (message.type === 'press') window.dispatchEvent(new KeyboardEvent('keydown', message.press));
     else tell(from);
   });
   useEffect(() => {

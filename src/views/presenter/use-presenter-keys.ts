@@ -9,7 +9,7 @@ import { usePageStore } from '../../page/use-page';
 import { isFindingTold } from '../../page/way-back';
 import { nextQuestion } from '../../page/what-next';
 import type { PlayerStore } from '../../player/contract';
-import { isCovered } from '../is-covered';
+import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
 import { ask, askedNow } from '../story/talk/asking';
 import { pursue } from '../story/talk/next-question';
@@ -19,29 +19,26 @@ import { type PresenterAction, presenterActionOf } from './presenter-keys';
 /** Handles the keys of a clicker before the page sees them. */
 export function usePresenterKeys(walk: Walk, openNotes: () => void): void {
   const page = usePageStore();
-  // Before the user can see the presentation and press a key.
+  useKeys('presentation', (event) => {
+    const action = presenterActionOf(event, event.target instanceof Element ? event.target : null);
+    // What the user types is for the dialog, even while it loads.
+    if (action === null || page.getState().where.dialog !== null) return false;
+    if (event.repeat) return true;
+    if (action === 'notes') openNotes();
+    else perform(action, walk, page);
+    return true;
+  });
   useLayoutEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      const action = presenterActionOf(event, event.target instanceof Element ? event.target : null);
-      // What the user types is for the dialog, even while it loads.
-      if (action === null || page.getState().where.dialog !== null || isCovered(document)) return;
-      event.preventDefault();
-      if (event.repeat) return;
-      if (action === 'notes') openNotes();
-      else perform(action, walk, page);
-    };
     const release = (event: KeyboardEvent): void => {
       if (inEnglish(event).key === 'l') presenting.setPointing(false);
     };
     const lose = (): void => presenting.setPointing(false);
     const end = new AbortController();
-    const options = { capture: true, signal: end.signal };
-    document.addEventListener('keydown', press, options);
-    document.addEventListener('keyup', release, options);
+    window.addEventListener('keyup', release, { signal: end.signal });
     // If the user releases a key in another window, this page gets no `keyup`.
     window.addEventListener('blur', lose, { signal: end.signal });
     return () => end.abort();
-  }, [walk, openNotes, page]);
+  }, []);
 }
 
 /** Does what the speaker asks for, with a key or in the notes window. */

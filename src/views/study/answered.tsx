@@ -12,8 +12,8 @@ import { useScene } from '../story/use-story';
 import { Headline } from './headline';
 import { watch } from './study-actions';
 import { TwoRuns } from './two-runs';
-import { useKeys } from './use-keys';
 import { usePlayed } from './use-run';
+import { useRunKeys } from './use-run-keys';
 import { useSay, useSpeech, useStudy } from './use-study';
 import { verdictOf } from './verdict';
 
@@ -122,7 +122,7 @@ function Playing({ trace, asked, title, remark, turn }: ProofProps): JSX.Element
   const t = useWords();
   const study = useStudy();
   const scene = useScene();
-  useKeys();
+  useRunKeys();
   return (
     <>
       <div className="study-stage">

@@ -3,7 +3,7 @@ import { useWords } from '../../i18n/use-words';
 import { isClearFor, type Prompt } from '../../study/exercise';
 import { verbatim } from '../controls';
 import { useStoryMeasures } from '../story/use-story';
-import { useKeys } from './use-keys';
+import { useRunKeys } from './use-run-keys';
 import { useSay } from './use-study';
 
 interface InputProps {
@@ -21,7 +21,7 @@ export function Inputs(props: InputProps): JSX.Element {
 /** The processes have buttons too, because a thumb does not reach the cards. */
 function Chosen({ prompt: { input, options }, answer }: InputProps): JSX.Element {
   const say = useSay();
-  useKeys((place) => options[place] && answer(options[place].name));
+  useRunKeys((place) => options[place] && answer(options[place].name));
   return (
     <div className="study-options" data-input={input}>
       {options.map(({ name, label }, i) => (
@@ -43,7 +43,7 @@ function Ordered({ prompt: { options }, answer }: InputProps): JSX.Element {
     if (next.length === options.length) answer(next.join(' '));
     else setOrder(next);
   };
-  useKeys((place) => options[place] && tap(options[place].name));
+  useRunKeys((place) => options[place] && tap(options[place].name));
   return (
     <div className="study-options" data-input="order">
       {options.map(({ name, label }) => (
@@ -66,7 +66,7 @@ function Typed({ prompt, answer, isHomework }: InputProps): JSX.Element {
   const t = useWords();
   const { kind } = useStoryMeasures();
   const [text, setText] = useState('');
-  useKeys();
+  useRunKeys();
   return (
     <form
       className="study-typed"

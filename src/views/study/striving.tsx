@@ -23,8 +23,8 @@ import { useIsOver, useScene } from '../story/use-story';
 import type { AskingProps } from './asking';
 import { Headline } from './headline';
 import { openPlayer } from './study-player';
-import { useKeys } from './use-keys';
 import { useOwnPage } from './use-run';
+import { useRunKeys } from './use-run-keys';
 import { useSay } from './use-study';
 import { actsIn } from './verdict';
 
@@ -93,7 +93,7 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
     if (!isOver || isHomework) return t(scene.claim.says);
     return t('study.goal.notYet', { says: say(prompt.whyNot?.(pastOf(player.getState())) ?? [scene.claim.says]) });
   };
-  useKeys();
+  useRunKeys();
   useEffect(() => {
     return player.subscribe((state, before) => {
       // An act before the question would change what was asked.

@@ -6,6 +6,7 @@ import { currentState } from '../../page/current-run';
 import { openCourse } from '../../page/open-link';
 import { usePage } from '../../page/use-page';
 import { assignmentInLink } from '../../study/assignment-link';
+import { useKeys } from '../keys/use-keys';
 import { useMeasures } from '../story/measures';
 import { Chevron } from '../story/talk/chevron';
 import { StoryHead } from '../story/talk/story-head';
@@ -105,15 +106,12 @@ function Shown(): JSX.Element {
     () => amendStudy(main, { isInside: key !== '' && live === null, isTeaching }),
     [main, key, live, isTeaching],
   );
-  useEffect(() => {
+  useKeys('screen', ({ key: pressed, target, repeat }) => {
     // After an answer, the headline has the focus.
-    const goOn = ({ key: pressed, target, repeat }: KeyboardEvent): void => {
-      if (pressed === 'Enter' && !repeat && target instanceof Element && target.matches('body, h1'))
-        document.querySelector<HTMLElement>('.study-band .study-onward .study-main')?.click();
-    };
-    document.addEventListener('keydown', goOn);
-    return () => document.removeEventListener('keydown', goOn);
-  }, []);
+    if (pressed !== 'Enter' || repeat || !(target instanceof Element && target.matches('body, h1'))) return false;
+    document.querySelector<HTMLElement>('.study-band .study-onward .study-main')?.click();
+    return true;
+  });
   if (live !== null) return <LiveView key={live.asked.length} {...live} />;
   if (round?.assignment?.homework) return <HomeworkView name={key} round={round} />;
   if (screen.type === 'round' && round) return <RoundView name={key} round={round} />;

@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import type { PerformedLesson, PerformedStop } from '../../../course/perform-lesson';
@@ -8,7 +8,7 @@ import { presenting } from '../../../page/talk/presenting';
 import type { Walk } from '../../../page/talk/walk';
 import { PageProvider, usePageStore } from '../../../page/use-page';
 import { Button } from '../../controls';
-import { isCovered } from '../../is-covered';
+import { useKeys } from '../../keys/use-keys';
 import { inEnglish } from '../../keys-sheet/key-press';
 import { toggleFullscreen } from '../../presenter/presenter-bar';
 import { PresenterFrame } from '../../presenter/presenter-frame';
@@ -94,24 +94,18 @@ interface BarProps {
 function Bar({ walk, tools = [], openNotes }: BarProps): JSX.Element {
   const t = useWords();
   const page = usePageStore();
-  // Before the speaker can see the slide and press a key.
-  useLayoutEffect(() => {
-    // Before the page takes Escape, and leaves the course.
-    const press = (event: KeyboardEvent): void => {
-      const { first } = page.getState();
-      if (event.defaultPrevented || isCovered(document) || first.getState().selection !== null) return;
-      if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const action = event.key === ' ' ? 'togglePlay' : ways[event.key];
-      const tool = tools.find(({ key }) => key === inEnglish(event).key);
-      if (tool !== undefined) tool.use();
-      else if (event.key === 'Escape') presenting.get().isBlank ? presenting.setBlank(false) : presenting.leave();
-      else if (action !== undefined && !(event.target as Element).closest?.('input, textarea, .card'))
-        perform(action, walk, page);
-      else return;
-      event.preventDefault();
-    };
-    window.addEventListener('keydown', press, true);
-    return () => window.removeEventListener('keydown', press, true);
+  useKeys('presentation', (event) => {
+    const { first } = page.getState();
+    if (first.getState().selection !== null) return false;
+    if (event.ctrlKey || event.metaKey || event.altKey) return false;
+    const action = event.key === ' ' ? 'togglePlay' : ways[event.key];
+    const tool = tools.find(({ key }) => key === inEnglish(event).key);
+    if (tool !== undefined) tool.use();
+    else if (event.key === 'Escape') presenting.get().isBlank ? presenting.setBlank(false) : presenting.leave();
+    else if (action !== undefined && !(event.target as Element).closest?.('input, textarea, .card'))
+      perform(action, walk, page);
+    else return false;
+    return true;
   });
   const buttons = {
     previous: walk.back,

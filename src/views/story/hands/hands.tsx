@@ -1,4 +1,4 @@
-import { type CSSProperties, type JSX, type SyntheticEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type CSSProperties, type JSX, type SyntheticEvent, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Act } from '../../../kernel/act';
 import type { ProtocolTypes } from '../../../kernel/protocol';
@@ -6,6 +6,7 @@ import { nameIn } from '../../../kernel/world';
 import { prefersCalm } from '../../../page/prefers-calm';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { currentTrace } from '../../../runs/selectors';
+import { useKeys } from '../../keys/use-keys';
 import { inEnglish } from '../../keys-sheet/key-press';
 import type { Measures } from '../measures';
 import { barAt, barTop, useDeeds } from '../menu/use-deeds';
@@ -61,7 +62,8 @@ export function Hands({ row, measures }: HandsProps): JSX.Element {
   };
   const gesture = useGesture({ cover, row, width: measures.width, finish });
 
-  const moveByKey = useEffectEvent((event: KeyboardEvent): void => {
+  useKeys('screen', (event) => {
+    if (!(event.target instanceof Node && cover.current?.parentElement?.contains(event.target))) return false;
     const direction = directions[inEnglish(event).key];
     // Enter moves the focus from a card to its verbs.
     const card = cards().find((each) =>
@@ -70,18 +72,13 @@ export function Hands({ row, measures }: HandsProps): JSX.Element {
         : each === event.target,
     );
     const box = boxOf(card ?? null);
-    if (direction === undefined || box === undefined || cover.current?.offsetParent === null) return;
-    event.preventDefault();
+    if (direction === undefined || box === undefined || cover.current?.offsetParent === null) return false;
     card?.focus();
     move(box, sideAt(row, box.x) + direction);
+    return true;
   });
   useEffect(() => {
-    const area = cover.current;
-    if (area === null) return;
-    const left = new AbortController();
-    area.parentElement?.addEventListener('keydown', (event) => moveByKey(event), { signal: left.signal });
-    scissorsOf.set(player, area);
-    return () => left.abort();
+    if (cover.current !== null) scissorsOf.set(player, cover.current);
   }, [player]);
 
   const forget = ({ currentTarget }: SyntheticEvent): void => currentTarget.removeAttribute('data-offered');

@@ -2,6 +2,7 @@ import { type D3DragEvent, drag } from 'd3-drag';
 import { selectAll } from 'd3-selection';
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
 import { usePlayerStore } from '../../../player/use-player';
+import { bindKeys } from '../../keys/key-scopes';
 import { holdTime } from '../menu/use-still-time';
 import type { Row } from '../stage/row';
 import type { Point } from '../stage/ways';
@@ -52,10 +53,7 @@ export function useGesture({ cover, row, width, finish }: GestureOptions): Gestu
         setGesture(null);
         goOn?.();
       };
-      window.addEventListener('keydown', (event) => cancelByKey(event, cancel), {
-        capture: true,
-        signal: ended.signal,
-      });
+      ended.signal.addEventListener('abort', bindKeys('gesture', { Escape: cancel }));
       press.on('drag', (move: Dragging) => {
         if (ended.signal.aborted || (present === null && Math.hypot(move.x - press.x, move.y - press.y) < slack))
           return;
@@ -95,10 +93,3 @@ export function useGesture({ cover, row, width, finish }: GestureOptions): Gestu
 const isFree = (event: MouseEvent | TouchEvent): boolean =>
   ('touches' in event ? event.touches.length === 1 : event.button === 0 && !event.ctrlKey) &&
   !(event.target instanceof Element && event.target.closest('[data-pressed]'));
-
-function cancelByKey(event: KeyboardEvent, cancel: () => void): void {
-  if (event.key !== 'Escape') return;
-  event.preventDefault();
-  event.stopPropagation();
-  cancel();
-}

@@ -1,3 +1,6 @@
+import { bindKeys, confineKeys } from '../../keys/key-scopes';
+import { textFields } from '../../keys/text-fields';
+
 /**
  * Shows a menu above the page. Escape or a click elsewhere calls `close`, and returns the focus. Call the result when the menu
  * has left the page.
@@ -5,28 +8,33 @@
 export function showMenu(menu: HTMLElement, close: () => void): () => void {
   const end = new AbortController();
   const options = { signal: end.signal };
+  const opener = document.activeElement;
+  const freeKeys = confineKeys('menu', () => menu.isConnected);
+  const hide = (): void => {
+    freeKeys();
+    if (hasPopovers()) return menu.hidePopover();
+    if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
+    close();
+  };
+  const unbind = bindKeys('menu', ({ key, target }) => {
+    // The space bar must never press an entry, such as "Crash". It closes the menu, and an outer scope plays or pauses.
+    const isSpace = key === ' ' && !(target instanceof Element && target.closest(textFields));
+    if (isSpace || key === 'Escape') hide();
+    return key === 'Escape';
+  });
   if (hasPopovers()) {
     menu.popover = 'auto';
     menu.addEventListener('toggle', ({ newState }) => newState === 'closed' && close(), options);
     menu.showPopover();
   } else {
-    const opener = document.activeElement;
-    const dismiss = (): void => {
-      if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
-      close();
-    };
     const isOutside = ({ target }: Event): boolean => !(target instanceof Node && menu.contains(target));
-    menu.addEventListener('cancel', dismiss, options);
-    window.addEventListener('keydown', ({ key }) => key === 'Escape' && dismiss(), options);
     window.addEventListener('pointerdown', (event) => isOutside(event) && close(), { ...options, capture: true });
   }
-  return () => end.abort();
-}
-
-/** Closes the menu that `showMenu` has opened. */
-export function hideMenu(menu: HTMLElement): void {
-  if (hasPopovers()) menu.hidePopover();
-  else menu.dispatchEvent(new Event('cancel'));
+  return () => {
+    end.abort();
+    unbind();
+    freeKeys();
+  };
 }
 
 /** Safari has them from 17 on, and Chrome from 114. */

@@ -1,7 +1,6 @@
-import { useEffect } from 'react';
 import type { Player } from '../../player/contract';
 import { usePlayerStore } from '../../player/use-player';
-import { isCovered } from '../is-covered';
+import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
 import { type KeyAction, keyBindings } from '../keys-sheet/keys';
 import { useDeselect } from '../use-deselect';
@@ -21,23 +20,19 @@ const actions: Readonly<Partial<Record<KeyAction, (state: Player) => void>>> = {
 };
 
 /** The keys for the run of this part. A digit chooses the answer with that number. */
-export function useKeys(choose: (place: number) => void = () => undefined): void {
+export function useRunKeys(choose: (place: number) => void = () => undefined): void {
   const player = usePlayerStore();
   useDeselect();
-  useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      const { target, defaultPrevented } = event;
-      const { key, altKey, ctrlKey, metaKey } = inEnglish(event);
-      const isTyping =
-        target instanceof Element && target.closest(key === ' ' ? 'input, summary' : 'input:not([type=checkbox])');
-      if (altKey || ctrlKey || metaKey || defaultPrevented || isTyping || isCovered(document)) return;
-      const action = actions[keyBindings[key] ?? 'keys'];
-      if (/^[1-9]$/.test(key)) choose(Number(key) - 1);
-      else if (action) action(player.getState());
-      else return;
-      event.preventDefault();
-    };
-    document.addEventListener('keydown', press);
-    return () => document.removeEventListener('keydown', press);
+  useKeys('screen', (event) => {
+    const { target } = event;
+    const { key, altKey, ctrlKey, metaKey } = inEnglish(event);
+    const isTyping =
+      target instanceof Element && target.closest(key === ' ' ? 'input, summary' : 'input:not([type=checkbox])');
+    if (altKey || ctrlKey || metaKey || isTyping) return false;
+    const action = actions[keyBindings[key] ?? 'keys'];
+    if (/^[1-9]$/.test(key)) choose(Number(key) - 1);
+    else if (action) action(player.getState());
+    else return false;
+    return true;
   });
 }
