@@ -1,8 +1,7 @@
 import type { Readable, Writable } from 'node:stream';
-import { createTranslator, type Translate } from '../i18n/translator';
+import { createTranslator } from '../i18n/translator';
 import { printable, printableLine } from '../text/printable';
 import { engineVersion } from '../trace-formats/version';
-import { addOns, loadCommand } from './add-ons';
 import type { Request } from './arguments';
 import { loadTexts } from './load-texts';
 import { withOutputFile } from './output-file';
@@ -42,7 +41,7 @@ async function carryOut(request: Request, terminal: Partial<Terminal>): Promise<
     case 'misuse':
       return refuse(request.language, request.id, request);
     case 'help':
-      return done(helpText(createTranslator(request.language)));
+      return done(`${createTranslator(request.language)('cli.help')}\n`);
     case 'version':
       return done(`${createTranslator(request.language)('cli.version', { version: engineVersion })}\n`);
     case 'list':
@@ -57,8 +56,8 @@ async function carryOut(request: Request, terminal: Partial<Terminal>): Promise<
       return (await import('./find')).find(request);
     case 'grade':
       return (await import('./grade')).grade(request);
-    case 'add-on':
-      return (await loadCommand(request.name))(request, () => terminal.input ?? process.stdin);
+    case 'logs':
+      return (await import('./logs')).logs(request, () => terminal.input ?? process.stdin);
     case 'run':
       return (await import('./run')).run(request);
     case 'replay':
@@ -79,8 +78,3 @@ async function carryOut(request: Request, terminal: Partial<Terminal>): Promise<
 }
 
 const done = (text: string): Answer => ({ status: 0, output: [text], errors: [] });
-
-function helpText(t: Translate): string {
-  const added = addOns.map(({ catalogue }) => `  ${t(`${catalogue}.help`)}\n`);
-  return `${t('cli.help', { addOns: added.join('') })}\n`;
-}

@@ -4,7 +4,6 @@ import { mostTasks } from '../study/most-tasks';
 import { type Topic, topics } from '../study/topics';
 import { type StepRange, wholeRun } from '../trace-formats/step-range';
 import type { RunFormat } from '../trace-formats/write-run';
-import { type AddOnRequest, addOns } from './add-ons';
 import { type CheckRequest, checkOptions, readCheck } from './check-arguments';
 import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 
@@ -49,7 +48,12 @@ type Command =
       readonly language: LanguageTag;
     }
   | { readonly type: 'find'; readonly words: string; readonly format: 'text' | 'json'; readonly language: LanguageTag }
-  | AddOnRequest
+  | {
+      readonly type: 'logs';
+      readonly files: readonly string[];
+      readonly format: 'story' | 'json';
+      readonly language: LanguageTag;
+    }
   | {
       readonly type: 'grade';
       readonly assignment: string;
@@ -119,14 +123,13 @@ export function readArguments(args: readonly string[]): Request {
 
 type Values = Readonly<Record<string, unknown>>;
 
-const added = addOns.map(({ name }) => name);
-const printing = ['run', 'replay', 'check', 'console', 'list', 'lesson', 'find', ...added, 'ask', 'grade', 'coverage'];
+const printing = ['run', 'replay', 'check', 'console', 'list', 'lesson', 'find', 'logs', 'ask', 'grade', 'coverage'];
 const commands = ['serve', 'site', ...printing];
 
 /** The commands that accept an option. Options that are not listed work with all commands. */
 const takers: Readonly<Record<string, readonly string[]>> = {
   seed: ['run', 'ask'],
-  format: ['run', 'replay', 'check', 'ask', 'lesson', 'find', ...added],
+  format: ['run', 'replay', 'check', 'ask', 'lesson', 'find', 'logs'],
   topic: ['ask'],
   count: ['ask'],
   steps: ['run', 'replay'],
@@ -155,10 +158,7 @@ function readCommand(
       ? { type: 'grade', assignment: file, answers: more, language }
       : misuse('noAnswers');
   if (command === 'find') return readFind([file, ...more].join(' ').trim(), values, language);
-  if (added.includes(command)) {
-    const format = values.format === undefined ? null : String(values.format);
-    return { type: 'add-on', name: command, files: file === undefined ? [] : [file, ...more], format, language };
-  }
+  if (command === 'logs') return readLogs(file === undefined ? [] : [file, ...more], values, language);
   if (more[0] !== undefined) return misuse('extraArgument', more[0]);
   if (command === 'site') return file ? { type: 'site', folder: file, language } : misuse('noFolder');
   if (command === 'ask') return readSheet(file ?? null, values, language);
@@ -187,6 +187,11 @@ function readCommand(
 function readFind(words: string, { format = 'text' }: Values, language: LanguageTag): Command | Misuse {
   if (format !== 'text' && format !== 'json') return misuse('badCheckFormat', String(format));
   return words === '' ? misuse('noWords') : { type: 'find', words, format, language };
+}
+
+function readLogs(files: readonly string[], { format = 'story' }: Values, language: LanguageTag): Command | Misuse {
+  if (format !== 'story' && format !== 'json') return misuse('badLogsFormat', String(format));
+  return files.length === 0 ? misuse('noLogs') : { type: 'logs', files, format, language };
 }
 
 function readSheet(file: string | null, values: Values, language: LanguageTag): Command | Misuse {

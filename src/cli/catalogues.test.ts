@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { languages } from '../i18n/languages';
 import { valuesNamedIn } from '../i18n/values-named-in';
 import { packages } from '../protocols/packages';
-import { addOns } from './add-ons';
 import { catalogues } from './catalogues';
 
 const [reference, ...others] = languages;
@@ -16,7 +15,7 @@ describe('catalogues', () => {
       name.replace(/\.json$/, ''),
     );
     expect(files.length).toBeGreaterThan(10);
-    const expected = [...files, ...new Set([...packages, ...addOns].map(({ name, catalogue = name }) => catalogue))];
+    const expected = [...files, ...new Set(packages.map(({ name, catalogue = name }) => catalogue))];
     expect(Object.keys(catalogues[language]).sort()).toEqual(expected.sort());
   });
 

@@ -2,14 +2,11 @@ import { catalogues as pageTexts } from '../i18n/catalogues';
 import { type LanguageTag, languages } from '../i18n/languages';
 import type { Catalogue } from '../i18n/translator';
 import { packages } from '../protocols/packages';
-import { addOnTexts, protocolTexts } from './load-texts';
+import { protocolTexts } from './load-texts';
 
-/** All texts of the page, the protocols and the add-ons. */
+/** All texts of the page and the protocols. */
 export const catalogues = Object.fromEntries(
-  languages.map((language) => [
-    language,
-    { ...pageTexts[language], ...ofProtocols(language), ...addOnTexts(language) },
-  ]),
+  languages.map((language) => [language, { ...pageTexts[language], ...ofProtocols(language) }]),
 ) as Readonly<Record<LanguageTag, Catalogue>>;
 
 function ofProtocols(language: LanguageTag): Catalogue {

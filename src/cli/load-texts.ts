@@ -3,7 +3,6 @@ import { type CompiledMessage, compileMessageOrThrow } from '@lingui/message-uti
 import type { LanguageTag } from '../i18n/languages';
 import { type Catalogue, provideTexts } from '../i18n/translator';
 import type { ProtocolPackage } from '../protocols/package';
-import { addOns } from './add-ons';
 
 const files: Readonly<Record<LanguageTag, () => Promise<{ readonly catalogue: Catalogue }>>> = {
   en: () => import('../i18n/english-all'),
@@ -12,11 +11,8 @@ const files: Readonly<Record<LanguageTag, () => Promise<{ readonly catalogue: Ca
 
 /** Provides the texts of one language that belong to no protocol. */
 export async function loadTexts(language: LanguageTag): Promise<void> {
-  provideTexts(language, { ...(await files[language]()).catalogue, ...addOnTexts(language) }, compile);
+  provideTexts(language, (await files[language]()).catalogue, compile);
 }
-
-export const addOnTexts = (language: LanguageTag): Catalogue =>
-  Object.fromEntries(addOns.map((each) => [each.catalogue, protocolTexts(each, language)]));
 
 export function provideProtocolTexts(owner: ProtocolPackage, language: LanguageTag): void {
   provideTexts(language, { [owner.catalogue ?? owner.name]: protocolTexts(owner, language) }, compile);

@@ -26,7 +26,7 @@ export async function withOutputFile(request: Request, command: () => Promise<An
 
 function inputsOf(request: Request): readonly string[] {
   if (request.type === 'grade') return [request.assignment, ...request.answers];
-  if (request.type === 'add-on') return request.files;
+  if (request.type === 'logs') return request.files;
   return 'file' in request && request.file !== null ? [request.file] : [];
 }
 

@@ -1,8 +1,8 @@
+import { tool as logsTool } from '../add-ons/logs/tool';
 import type { LanguageTag } from '../i18n/languages';
 import { packages } from '../protocols/packages';
 import type { Library } from '../search/library';
 import { checkerTools, costsTool } from '../search/tools';
-import { addOns, loadTool } from './add-ons';
 import { shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
 import { shippedPages } from './study-files';
@@ -29,7 +29,7 @@ export async function loadSearchLibrary(language: LanguageTag): Promise<Library>
     tools: [
       ...(measured.length === 0 ? [] : [costsTool(measured)]),
       ...checkerTools(models, entries),
-      ...(await Promise.all(addOns.map(({ name }) => loadTool(name)))),
+      logsTool,
       ...hints.flatMap(({ tools = [] }) => tools),
     ],
   };

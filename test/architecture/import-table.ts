@@ -78,13 +78,12 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'views/checker': [...belowViews, 'react', 'zustand'],
   'views/export': [...belowViews, 'trace-formats', 'pictures', 'react'],
   app: ['*'],
-  // It joins a feature to the page and to the command, which find its files by their names.
-  'add-ons': ['kernel', 'i18n', 'cli', 'logs', 'protocols', 'node:*'],
+  'add-ons': ['kernel', 'logs', 'protocols'],
   'add-ons/logs/page': ['*'],
   // Only the folders without a store.
   cli: [
     ...['kernel', 'protocols', 'scenario', 'runs', 'story', 'checker', 'findings'],
-    ...['class', 'relay', 'add-ons'],
+    ...['class', 'relay', 'logs', 'add-ons'],
     ...['study', 'course', 'search', 'trace-formats', 'sharing', 'i18n', 'outside'],
   ],
 };

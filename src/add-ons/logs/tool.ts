@@ -5,8 +5,8 @@ export const realLogsDialog = 'overview-logs';
 /** What the search knows about the reader of real logs. */
 export const tool: Tool = {
   id: realLogsDialog,
-  labelId: 'logs-add-on.show',
-  aboutId: 'logs-add-on.about',
+  labelId: 'check.logs.show',
+  aboutId: 'check.logs.about',
   phrases: [
     'real logs',
     'log file',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addOns, loadTool } from '../../cli/add-ons';
+import { tool } from '../../add-ons/logs/tool';
 import { entries } from '../../cli/entries';
 import { languages } from '../../i18n/languages';
 import { hasText } from '../../i18n/translator';
@@ -7,9 +7,7 @@ import { checkDialogs } from '../../page/checking';
 import { ask, library } from '../../search/shipped-fixture';
 import { loadOverviews } from '../protocol-parts';
 
-// Only Vite can list the add-ons of the page.
-const added = await Promise.all(addOns.map(async ({ name }) => ({ dialog: await loadTool(name) })));
-const overviews = await loadOverviews({ entries, scenarios: [] }, added);
+const overviews = await loadOverviews({ entries, scenarios: [] }, [{ dialog: tool }]);
 const bug = 'zookeeper/open-proposals-wait';
 
 describe('the search for the checker', () => {

@@ -65,7 +65,7 @@ async function simulate(page: PageStore, { entries }: Registry, text: string): P
   page.getState().moveOn((first) => {
     playFromStart(first, scenario);
     return {
-      origin: { scenario: first.getState().scenario, dialog: { id: realLogsDialog }, backId: 'logs-add-on.back' },
+      origin: { scenario: first.getState().scenario, dialog: { id: realLogsDialog }, backId: 'check.logs.back' },
     };
   });
 }

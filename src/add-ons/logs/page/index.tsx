@@ -12,10 +12,10 @@ const Dialog = late(async (page) => {
 
 export const addOn: AddOn = {
   dialog: { ...tool, group: null, component: ({ registry }) => <Dialog registry={registry} /> },
-  tabId: 'logs-add-on.tab',
+  tabId: 'check.logs.tab',
   hash: '#logs',
   // The recorded logs that ship with the page show what this lesson teaches.
-  offer: { lesson: 'the-leader-dies', labelId: 'logs-add-on.afterLesson', open: (page) => openLogs(page, 'example') },
+  offer: { lesson: 'the-leader-dies', labelId: 'check.logs.afterLesson', open: (page) => openLogs(page, 'example') },
   takeFiles: openAsLogs,
   listen: attachLogPaste,
 };

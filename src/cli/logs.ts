@@ -1,22 +1,24 @@
 import { createReadStream } from 'node:fs';
 import { basename } from 'node:path';
-import type { AddOnCommand } from '../../cli/add-ons';
-import { errorCode } from '../../cli/error-code';
-import { protocolTexts } from '../../cli/load-texts';
-import { refuse } from '../../cli/refuse';
-import { createTranslator, provideTexts } from '../../i18n/translator';
-import { logsHome } from '../../logs/home';
-import { jsonOf } from '../../logs/json';
-import { readLogs } from '../../logs/read-logs';
-import { sharedCatalogue } from '../../logs/sentences';
-import { storyText } from '../../logs/story-text';
-import { systems } from './systems';
+import type { Readable } from 'node:stream';
+import { systems } from '../add-ons/logs/systems';
+import { createTranslator, provideTexts } from '../i18n/translator';
+import { logsHome } from '../logs/home';
+import { jsonOf } from '../logs/json';
+import { readLogs } from '../logs/read-logs';
+import { sharedCatalogue } from '../logs/sentences';
+import { storyText } from '../logs/story-text';
+import type { Answer } from './answer';
+import type { Request } from './arguments';
+import { errorCode } from './error-code';
+import { protocolTexts } from './load-texts';
+import { refuse } from './refuse';
 
 /** Says what the logs of a real cluster show. Its status is 0 whatever that is. */
-export const command: AddOnCommand = async ({ files, format, language }, input) => {
-  if (format !== null && format !== 'story' && format !== 'json')
-    return refuse(language, 'logs-add-on.badFormat', { found: format });
-  if (files.length === 0) return refuse(language, 'logs-add-on.noLogs');
+export async function logs(
+  { files, format, language }: Extract<Request, { type: 'logs' }>,
+  input: () => Readable,
+): Promise<Answer> {
   for (const { catalogue, home } of [{ catalogue: sharedCatalogue, home: logsHome }, ...systems])
     provideTexts(language, { [catalogue]: protocolTexts({ home }, language) });
   let file = '';
@@ -37,4 +39,4 @@ export const command: AddOnCommand = async ({ files, format, language }, input) 
       ? [`${JSON.stringify(jsonOf(report), null, 2)}\n`]
       : storyText(report, createTranslator(language));
   return { status: 0, output, errors: [] };
-};
+}
