@@ -17,7 +17,7 @@ import { sampleOf } from '../share';
 const shareOf = (samples) => (samples.length > 150 ? sampleOf(samples) : samples);
 
 it('finds the releases by their folders', () => {
-  expect(releases().map(({ name }) => name)).toEqual(expect.arrayContaining(['243f39a2', 'e41f8297']));
+  expect(releases().map(({ name }) => name)).toEqual(expect.arrayContaining(['243f39a2', 'bbfd09a7', 'e41f8297']));
 });
 
 describe.each(releases())('what $name has made', (release) => {
