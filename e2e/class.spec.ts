@@ -169,7 +169,10 @@ test('without a relay, the QR code opens the present stop', async ({ page, baseU
   await page.getByTestId('lesson-present').dispatchEvent('click');
   await slowly(page.getByTestId('slide')).toBeVisible();
   await page.keyboard.press('q');
-  await slowly(page.getByTestId('qr-code')).toHaveAttribute('data-link', `${baseURL}#lesson=figure-8&stop=3`);
+  await slowly(page.getByTestId('qr-code')).toHaveAttribute(
+    'data-link',
+    `${baseURL}#lesson=figure-8&stop=three-copies`,
+  );
   await page.keyboard.press('PageDown');
   await slowly(page.getByTestId('stop-headline')).toHaveText(/^\(c\)/);
 });

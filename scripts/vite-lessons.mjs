@@ -50,7 +50,7 @@ const lessonPaths = () =>
     .sort();
 
 /** @type {(lesson: import('../src/course/lesson').Lesson, path: string) => string} */
-function entryOf({ stops, ...head }, path) {
+function entryOf({ stops: _, ...head }, path) {
   const file = JSON.stringify(`${normalizePath(path)}?lesson`);
-  return `{ ...${JSON.stringify(head)}, length: ${stops.length}, load: async () => (await import(${file})).default }`;
+  return `{ ...${JSON.stringify(head)}, load: async () => (await import(${file})).default }`;
 }

@@ -8,8 +8,9 @@ import { missesIn, unpackMisses } from '../../src/class/misses';
 import { seatSchema } from '../../src/class/phone';
 import { entries } from '../../src/cli/entries';
 import { readShippedLesson, shippedLessonFiles, shippedLibrary } from '../../src/cli/lesson-files';
-import { plainText } from '../../src/course/lesson';
+import { plainText, type StopName } from '../../src/course/lesson';
 import type { PerformedStop } from '../../src/course/perform-lesson';
+import { stopIndex } from '../../src/course/stop-names';
 import { unpackLecture } from '../../src/lecture/lecture-link';
 import { readLectures } from '../../src/lecture/lecture-shelf';
 import { lectureFile, performSource } from '../../src/lecture/open-lecture';
@@ -46,8 +47,8 @@ export function contentsOf({ kind, link, stored, file }: Source, folder: string)
   }
 }
 
-const hasStop = (id: string, stop: number): boolean =>
-  shippedLessonFiles().some((file) => file.id === id && stop in readShippedLesson(file).stops);
+const hasStop = (id: string, stop: StopName): boolean =>
+  shippedLessonFiles().some((file) => file.id === id && stopIndex(readShippedLesson(file), stop) !== null);
 
 function lectureIn(text: string | null): unknown {
   if (text === null) return null;

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { shippedLessons } from '../../src/cli/lesson-files';
+import { stopNameAt } from '../../src/course/stop-names';
 import { assert } from '../../src/kernel/assert';
 import { fragmentOf } from '../../src/page/course-address';
 import { contentsOf } from './course-contents';
@@ -53,7 +54,7 @@ question who-leads
 /** A student reads lessons, a lecturer writes a lecture, and a class answers it. */
 export async function makeCourse(visit: Visit, folder: string): Promise<readonly CourseSample[]> {
   const lessons = shippedLessons().map(({ id, stops }): Made => {
-    const link = fragmentOf({ view: 'lesson', id, stop: stops.length - 1 });
+    const link = fragmentOf({ view: 'lesson', id, stop: stopNameAt({ stops }, stops.length - 1) });
     return { kind: 'lesson link', name: id, link };
   });
   const progress = await visit((page) => readLessons(page, lessons));

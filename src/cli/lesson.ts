@@ -32,6 +32,7 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
   const t = createTranslator(language);
   if (format === 'markdown') return done(lessonMarkdown(performed.value, language, t));
   const stops = performed.value.stops.map((stop) => ({
+    id: stop.id,
     kind: stop.kind,
     text: paragraphsOf(stop, language, t).join('\n\n'),
   }));

@@ -29,12 +29,18 @@ export interface LessonHead {
   readonly place: number;
   /** What belongs to the lesson. An id can end in `*`. */
   readonly deeper: readonly Link[];
+  /** Of the stops that have an id, in their order. */
+  readonly stopNames: readonly StopNames[];
 }
+
+/** An id, or the position from 0 that the stop had before stops had ids. */
+export type StopName = string | number;
+
+/** The id of a stop, and then its earlier names and those of the removed stops that it succeeds. */
+export type StopNames = readonly [string, ...StopName[]];
 
 /** A shipped lesson on the page, before its stops have loaded. */
 export interface ListedLesson extends LessonHead {
-  /** The number of its stops. */
-  readonly length: number;
   load(): Promise<Lesson>;
 }
 
@@ -44,6 +50,8 @@ export interface Lesson extends LessonHead {
 }
 
 export interface Stop {
+  /** Every shipped stop has one. */
+  readonly id: string | null;
   readonly kind: StopKind;
   readonly place: Place;
   readonly directions: readonly Direction[];

@@ -21,6 +21,7 @@ export interface PerformedLesson extends LessonHead {
 }
 
 export type PerformedStop = {
+  readonly id: Stop['id'];
   readonly texts: Readonly<Record<string, StopText>>;
   readonly picture: Picture;
   readonly stretch: Stretch;
@@ -83,7 +84,8 @@ function performStop(
   if (!texts.ok) return texts;
   // The lesson goes on in the first run of the two.
   const stage = { cursor: stop.kind === 'break' ? (turn?.cursor ?? cursor) : cursor, picture, values, marks };
-  return succeed({ stop: { ...sequel.value, texts: texts.value, picture, stretch: turn?.stretch ?? last }, stage });
+  const stretch = turn?.stretch ?? last;
+  return succeed({ stop: { ...sequel.value, id: stop.id, texts: texts.value, picture, stretch }, stage });
 }
 
 function sequelOf(

@@ -19,6 +19,7 @@ import {
   stopKinds,
 } from './lesson';
 import { type Locate, readBlock, readPhrases } from './read-blocks';
+import { readStopNames } from './read-stop-names';
 
 /** A Markdown parser needs more than linear time for a paragraph with very many signs. */
 const longestParagraph = 5_000;
@@ -53,9 +54,11 @@ export function readLesson({ file, text }: Source): Tried<Lesson> {
   });
   const stops = tryEach(sectionsOf(fromMarkdown(lines.join('\n')).children, 2), (nodes) => readStop(nodes, locate));
   if (!stops.ok) return stops;
-  const [first, ...others] = stops.value;
+  const named = readStopNames(stops.value);
+  if (!named.ok) return named;
+  const [first, ...others] = named.value.stops;
   if (first === undefined) return fail({ ...start, line: firstLine }, '', expectedStop);
-  return succeed({ ...head.value, stops: [first, ...others] });
+  return succeed({ ...head.value, stopNames: named.value.stopNames, stops: [first, ...others] });
 }
 
 const expectedStop = `course.expected.stop ${stopKinds.join(', ')}`;
@@ -69,7 +72,7 @@ function firstLongParagraph(lines: readonly string[]): number {
   });
 }
 
-function readHead(source: CutSource): Tried<LessonHead> {
+function readHead(source: CutSource): Tried<Omit<LessonHead, 'stopNames'>> {
   const { version = lessonVersion } = source.parts.fields;
   if (Number(version) !== lessonVersion)
     return fail(placeOf(source, ['version']), String(version), `course.expected.version ${lessonVersion}`);
@@ -104,7 +107,7 @@ function sectionsOf(nodes: readonly RootContent[], depth: number): readonly (rea
   return sections;
 }
 
-function readStop(nodes: readonly RootContent[], locate: Locate): Tried<Stop> {
+function readStop(nodes: readonly RootContent[], locate: Locate): Tried<Omit<Stop, 'id'>> {
   const isStage = (node: RootContent): node is Code => node.type === 'code' && node.lang === 'stage';
   const texts = nodes.filter((node) => !isStage(node));
   const [heading] = nodes;

@@ -4,7 +4,7 @@ import { lessonToRead, stepAfter } from './reading-on';
 
 const lesson = (id, runs, questions = []) => ({
   id,
-  length: 6,
+  stopNames: [...'abcdef'].map((name, i) => [name, i]),
   deeper: [...runs.map((id) => ({ kind: 'run', id })), ...questions.map((id) => ({ kind: 'question', id }))],
 });
 const lessons = [lesson('one', ['a']), lesson('two', ['b', 'a', 'c-*'], ['q']), lesson('three', ['d'])];
@@ -20,7 +20,7 @@ describe('the step after a run', () => {
   it('is its lesson, where the user has stopped, and needs no other run', () => {
     const unloaded = () => expect.unreachable();
     expect(stepAfter('b', lessons, noProgress, unloaded)).toEqual({ kind: 'lesson', lesson: lessons[1], stop: 0 });
-    expect(stepAfter('b', lessons, read(['two', 3]), unloaded)).toMatchObject({ kind: 'return', stop: 3 });
+    expect(stepAfter('b', lessons, read(['two', 3]), unloaded)).toMatchObject({ kind: 'return', stop: 'd' });
   });
 
   it('is the next run of a lesson that is done, and then its questions or the next lesson', () => {

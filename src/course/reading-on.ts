@@ -1,6 +1,8 @@
-import { type Progress, readingOf } from '../study/progress';
+import { type Progress, type Reading, readingOf, withReading } from '../study/progress';
 import { lessonOf, listedIn, numberOf } from './contents';
-import type { LessonHead, ListedLesson } from './lesson';
+import type { LessonHead, ListedLesson, StopName } from './lesson';
+import type { PerformedLesson } from './perform-lesson';
+import { stopRank } from './stop-names';
 
 /** Where to go on: in the last lesson, or else in the next one that is not done. Undefined if all are. */
 export function lessonToRead<T extends LessonHead>(progress: Progress, lessons: readonly T[]): T | undefined {
@@ -13,14 +15,40 @@ export function lessonToRead<T extends LessonHead>(progress: Progress, lessons: 
 }
 
 /** Where a lesson opens: at the furthest stop, unless it is done. */
-export function stopToRead(progress: Progress, { id, length }: Pick<ListedLesson, 'id' | 'length'>): number {
-  const reading = readingOf(progress, id);
-  return reading === undefined || reading.isDone ? 0 : Math.min(reading.stop, length - 1);
+export function stopToRead(progress: Progress, lesson: LessonHead): StopName {
+  const reading = readingOf(progress, lesson.id);
+  const rank = reading === undefined || reading.isDone ? 0 : furthestRank(reading, lesson);
+  return rank <= 0 ? 0 : (lesson.stopNames[rank]?.[0] ?? 0);
 }
+
+/** The progress of a user who is at this position of a shipped lesson. */
+export function withStopRead(
+  progress: Progress,
+  lesson: PerformedLesson,
+  { index, at }: { readonly index: number; readonly at: number },
+): Progress {
+  const id = lesson.stops[index]?.id ?? null;
+  if (id === null) return progress;
+  const rank = stopRank(lesson, id);
+  const before = readingOf(progress, lesson.id);
+  const namesSoFar = lesson.stopNames.slice(0, rank + 1).flat();
+  return withReading(progress, {
+    lesson: lesson.id,
+    stop: Math.max(0, ...namesSoFar.filter((name) => typeof name === 'number')),
+    ...((before === undefined || rank > furthestRank(before, lesson)) && { reached: [id] }),
+    isDone: index === lesson.stops.length - 1,
+    at,
+  });
+}
+
+const furthestRank = ({ stop, reached = [] }: Reading, { stopNames }: LessonHead): number =>
+  stopNames.findLastIndex((names) =>
+    names.some((name) => (typeof name === 'number' ? name <= stop : reached.includes(name))),
+  );
 
 /** The next thing to do. It reads a lesson at a stop, watches a run, or practises the questions of a lesson. */
 export type NextStep = { readonly lesson: ListedLesson } & (
-  | { readonly kind: 'lesson' | 'return' | 'next'; readonly stop: number }
+  | { readonly kind: 'lesson' | 'return' | 'next'; readonly stop: StopName }
   | { readonly kind: 'run'; readonly id: string }
   | { readonly kind: 'practise' }
 );

@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Decided } from '../checker/decided';
+import type { StopName } from '../course/lesson';
 import type { Inquiry } from '../findings/inquiry';
 import type { Language, Manner, PlayerState, PlayerStore } from '../player/contract';
 import type { AnyTrace } from '../runs/any-trace';
@@ -51,8 +52,9 @@ export type CoursePlace =
   | { readonly view: 'join'; readonly room: string }
   | { readonly view: 'misses'; readonly code: string }
   | { readonly view: 'contents' | 'runs' | 'systems' | 'teach' }
-  /** A shipped lesson, a lecture of this browser in the editor, or a lecture whose `id` is its whole packed file. */
-  | { readonly view: 'lesson' | 'edit' | 'lecture'; readonly id: string; readonly stop: number }
+  | { readonly view: 'lesson'; readonly id: string; readonly stop: StopName }
+  /** A lecture of this browser in the editor, or a lecture whose `id` is its whole packed file. */
+  | { readonly view: 'edit' | 'lecture'; readonly id: string; readonly stop: number }
   /** The key points of one lesson, or of all. */
   | { readonly view: 'revise'; readonly filter: ReviseFilter; readonly lesson: string | null }
   /** The key points of one question, or a background page. */

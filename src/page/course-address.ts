@@ -1,3 +1,4 @@
+import type { StopName } from '../course/lesson';
 import type { CoursePlace, ReviseFilter } from './contract';
 
 export const reviseFilters: readonly ReviseFilter[] = ['frequent', 'missed', 'all'];
@@ -19,7 +20,7 @@ export function fragmentOf(place: CoursePlace): string {
     case 'lesson':
     case 'edit':
     case 'lecture':
-      return `#${place.view}=${encodeURIComponent(place.id)}${place.stop > 0 ? `&stop=${place.stop + 1}` : ''}`;
+      return `#${place.view}=${encodeURIComponent(place.id)}${stopPart(place.stop)}`;
     case 'revise':
       return `#revise=${place.filter}${place.lesson === null ? '' : `&lesson=${encodeURIComponent(place.lesson)}`}`;
     case 'question':
@@ -28,7 +29,12 @@ export function fragmentOf(place: CoursePlace): string {
   }
 }
 
-/** Null if the fragment is not about the course. The place might not exist: a stop that is no number from 1 on becomes -1. */
+function stopPart(stop: StopName): string {
+  if (typeof stop === 'string') return `&stop=${encodeURIComponent(stop)}`;
+  return stop > 0 ? `&stop=${stop + 1}` : '';
+}
+
+/** Null if the fragment is not about the course. The place might not exist: a lecture's stop that is no number from 1 on becomes -1. */
 export function placeInFragment(fragment: string): CoursePlace | null {
   const words = new URLSearchParams(fragment.slice(1));
   const [[key, id] = ['', '']] = words;
@@ -49,7 +55,8 @@ export function placeInFragment(fragment: string): CoursePlace | null {
     case 'edit':
     case 'lecture': {
       const stop = words.get('stop') ?? '1';
-      return { view: key, id, stop: /^\d{1,9}$/.test(stop) ? Number(stop) - 1 : -1 };
+      if (/^\d{1,9}$/.test(stop)) return { view: key, id, stop: Number(stop) - 1 };
+      return key === 'lesson' ? { view: key, id, stop } : { view: key, id, stop: -1 };
     }
     case 'revise':
       return { view: key, filter: reviseFilters.find((each) => each === id) ?? 'all', lesson: words.get('lesson') };

@@ -1,4 +1,4 @@
-import type { Link } from '../course/lesson';
+import type { Link, StopName } from '../course/lesson';
 import { openInquiry } from './checking';
 import { openWithPartner } from './compare/put-beside';
 import type { Workshop } from './compare/second-run';
@@ -42,9 +42,10 @@ export const openCourse = (page: PageStore, course: CoursePlace): void =>
   page.getState().openDialog('course', { course });
 
 /** Goes to a stop of the lesson or lecture with this id. The page can still scroll while a dialog covers it, or after the user has left it. */
-export function moveToStop(page: PageStore, id: string, stop: number): void {
+export function moveToStop(page: PageStore, id: string, stop: StopName): void {
   const { where, go } = page.getState();
   const { dialog } = where;
-  if (dialog?.course && 'stop' in dialog.course && dialog.course.id === id)
-    go({ dialog: { ...dialog, course: { ...dialog.course, stop } } });
+  if (!dialog?.course || !('stop' in dialog.course) || dialog.course.id !== id) return;
+  if (typeof stop === 'string') go({ dialog: { ...dialog, course: { view: 'lesson', id, stop } } });
+  else go({ dialog: { ...dialog, course: { ...dialog.course, stop } } });
 }

@@ -8,6 +8,8 @@ export interface Heading {
   readonly id: string;
   /** The stop of a lesson, from 1. */
   readonly stop?: number;
+  /** What a link calls that stop. */
+  readonly stopId?: string | null | undefined;
   readonly title: string;
   readonly answer: string;
 }

@@ -29,7 +29,9 @@ export function lessonFindables(lesson: Lesson, library: Library, { language, t 
     const answer = Object.values(stop.bodies).map((each) => textOf(stop, each));
     const texts = { title: headlinesOf(stop), answer, context: [...titles, ...protocols] };
     const heading = { title: `${title} › ${withGaps(body.headline)}`, answer: textOf(stop, body) };
-    return [{ kind: 'lesson', id, stop: i + 1, ...heading, texts, protocols, weight: weights[stop.kind] }];
+    return [
+      { kind: 'lesson', id, stop: i + 1, stopId: stop.id, ...heading, texts, protocols, weight: weights[stop.kind] },
+    ];
   });
   const story = lesson.stops.filter(({ kind }) => kind === 'watch');
   const protocols = [...new Set(stops.flatMap((stop) => stop.protocols ?? []))];

@@ -27,10 +27,10 @@ export function search(index: SearchIndex, typed: string, current = [...index.pr
     ...rank(index, query, typed, current).toSorted((a, b) => Number(a.isWeak) - Number(b.isWeak)),
   ]);
   const shown = hits.filter(({ isWeak }, place) => place < (isWeak ? most.weak : most.results));
-  return shown.map(({ findable: { kind, id, stop, title, answer }, isWeak }) => ({
+  return shown.map(({ findable: { kind, id, stop, stopId, title, answer }, isWeak }) => ({
     kind,
     id,
-    ...(stop !== undefined && { stop }),
+    ...(stop !== undefined && { stop, stopId }),
     title,
     answer,
     isWeak,

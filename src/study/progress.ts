@@ -19,8 +19,10 @@ const attemptSchema = v.object({
 export const readingsSchema = v.array(
   v.object({
     lesson: v.string(),
-    /** The furthest stop that the user has reached, from 0. */
+    /** The furthest stop that the user has reached, by its position from 0 before stops had ids. Earlier versions know only this. */
     stop: count,
+    /** The ids of the stops that have been the furthest. Only the lesson knows their order, so joining keeps all. */
+    reached: v.optional(v.array(v.string())),
     isDone: v.boolean(),
     /** When the user last turned to the lesson. */
     at: time,
@@ -62,10 +64,12 @@ export function joined(first: Progress, second: Progress): Progress {
 export function lessonsOf(...all: readonly Pick<Progress, 'lessons'>[]): Pick<Progress, 'lessons'> {
   const byLesson = new Map<string, Reading>();
   for (const reading of all.flatMap(({ lessons = [] }) => lessons)) {
-    const { stop, isDone, at } = byLesson.get(reading.lesson) ?? reading;
+    const { stop, reached: earlier = [], isDone, at } = byLesson.get(reading.lesson) ?? reading;
+    const reached = [...new Set([...earlier, ...(reading.reached ?? [])])].toSorted();
     byLesson.set(reading.lesson, {
       ...reading,
       stop: Math.max(stop, reading.stop),
+      ...(reached.length > 0 && { reached }),
       isDone: isDone || reading.isDone,
       at: Math.max(at, reading.at),
     });
@@ -79,7 +83,11 @@ export const readingOf = ({ lessons }: Progress, id: string): Reading | undefine
 /** The same progress if the reading says nothing new, so that scrolling back writes nothing. */
 export function withReading(progress: Progress, reading: Reading): Progress {
   const last = progress.lessons?.at(-1);
-  const isKnown = last?.lesson === reading.lesson && last.stop >= reading.stop && (last.isDone || !reading.isDone);
+  const isKnown =
+    last?.lesson === reading.lesson &&
+    last.stop >= reading.stop &&
+    (last.isDone || !reading.isDone) &&
+    (reading.reached ?? []).every((id) => last.reached?.includes(id));
   return isKnown ? progress : { ...progress, ...lessonsOf(progress, { lessons: [reading] }) };
 }
 

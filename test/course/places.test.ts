@@ -5,6 +5,7 @@ import { fragmentOf, placeInFragment } from '../../src/page/course-address';
 const fragments = [
   '#course',
   '#lesson=figure-8&stop=4',
+  '#lesson=figure-8&stop=can-s5-win',
   '#revise=all&lesson=figure-8',
   '#question=who-leads',
   '#background=kafka',

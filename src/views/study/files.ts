@@ -85,7 +85,7 @@ export async function openData(study: Study, files: readonly File[], drafted: Ti
     before,
   );
   const count = progress.attempts.length - before.attempts.length;
-  const extentOf = (reading?: Reading): string => `${reading?.stop} ${reading?.isDone}`;
+  const extentOf = (reading?: Reading): string => `${reading?.stop} ${reading?.reached} ${reading?.isDone}`;
   const lessons = (progress.lessons ?? []).filter(
     (each) => extentOf(each) !== extentOf(readingOf(before, each.lesson)),
   ).length;

@@ -1,8 +1,10 @@
 import { type JSX, use, useEffect, useMemo, useState } from 'react';
+import type { StopName } from '../../../course/lesson';
 import type { PerformedLesson } from '../../../course/perform-lesson';
+import { withStopRead } from '../../../course/reading-on';
+import { stopIndex, stopNameAt } from '../../../course/stop-names';
 import { useWords } from '../../../i18n/use-words';
 import { moveToStop } from '../../../page/open-link';
-import { withReading } from '../../../study/progress';
 import { LessonView } from '../lesson-view';
 import { useCourse, useFollow, useHeading } from '../use-course';
 import { Contents } from './contents';
@@ -10,30 +12,30 @@ import { LessonEnd } from './lesson-end';
 import { PlaceLink, useNamed, WayBack } from './links';
 
 /** A lesson of the course. Its stop is in the address, and in the progress. */
-export function ShippedLesson({ id, stop }: { readonly id: string; readonly stop: number }): JSX.Element {
+export function ShippedLesson({ id, stop }: { readonly id: string; readonly stop: StopName }): JSX.Element {
   const { lessons, lateLesson } = useCourse();
   const lesson = lessons.some((each) => each.id === id) ? use(lateLesson(id)) : null;
   return lesson?.stops.length ? <Opened {...{ lesson, stop }} /> : <Contents missing={{ view: 'lesson', id }} />;
 }
 
-function Opened({ lesson, stop }: { readonly lesson: PerformedLesson; readonly stop: number }): JSX.Element {
+function Opened({ lesson, stop }: { readonly lesson: PerformedLesson; readonly stop: StopName }): JSX.Element {
   const t = useWords();
   const { lessons, main, store } = useCourse();
   const follow = useFollow();
   const { id, part, stops } = lesson;
   const { number, title } = useNamed()(lesson);
-  const isThere = stop >= 0 && stop < stops.length;
+  const index = stopIndex(lesson, stop);
   const [wasMissing, setMissing] = useState(false);
   useHeading(title);
   useEffect(() => {
-    if (!isThere) {
+    if (index === null) {
       setMissing(true);
       return moveToStop(main, id, 0);
     }
     const { progress } = store.getState();
-    const next = withReading(progress, { lesson: id, stop, isDone: stop === stops.length - 1, at: Date.now() });
+    const next = withStopRead(progress, lesson, { index, at: Date.now() });
     if (next !== progress) store.setState({ progress: next });
-  }, [main, store, id, stops, stop, isThere]);
+  }, [main, store, id, lesson, index]);
   // Scrolling must not render it again.
   const end = useMemo(() => <LessonEnd lesson={lesson} />, [lesson]);
   const caption = (
@@ -51,8 +53,8 @@ function Opened({ lesson, stop }: { readonly lesson: PerformedLesson; readonly s
   return (
     <LessonView
       {...{ lesson, caption, tools, follow }}
-      stop={isThere ? stop : 0}
-      moveTo={(at) => moveToStop(main, id, at)}
+      stop={index ?? 0}
+      moveTo={(at) => moveToStop(main, id, stopNameAt(lesson, at))}
     >
       {end}
     </LessonView>

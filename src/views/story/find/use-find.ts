@@ -170,8 +170,8 @@ export const isInCourse = (choice: Choice): choice is Result => typeof choice ==
 const keyOf = (choice: Choice): string | null =>
   isRun(choice) ? `run ${choice.id}` : isInCourse(choice) ? `${choice.kind} ${choice.id}` : null;
 
-const placeInCourse = ({ kind, id, stop = 1 }: Result): CoursePlace =>
-  kind === 'lesson' ? { view: kind, id, stop: stop - 1 } : { view: kind === 'background' ? kind : 'question', id };
+const placeInCourse = ({ kind, id, stopId }: Result): CoursePlace =>
+  kind === 'lesson' ? { view: kind, id, stop: stopId ?? 0 } : { view: kind === 'background' ? kind : 'question', id };
 
 /** The user's own runs have another list. */
 const none: readonly ScenarioSource[] = [];
