@@ -21,7 +21,8 @@ export interface PerformedLesson extends LessonHead {
 }
 
 export type PerformedStop = {
-  readonly id: Stop['id'];
+  /** Missing in a stop that is not from a file. */
+  readonly id?: Stop['id'];
   readonly texts: Readonly<Record<string, StopText>>;
   readonly picture: Picture;
   readonly stretch: Stretch;

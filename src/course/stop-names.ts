@@ -1,6 +1,6 @@
 import type { LessonHead, Stop, StopName } from './lesson';
 
-type Named = Pick<LessonHead, 'stopNames'> & { readonly stops: readonly Pick<Stop, 'id'>[] };
+type Named = Pick<LessonHead, 'stopNames'> & { readonly stops: readonly Partial<Pick<Stop, 'id'>>[] };
 
 /**
  * The position in `stops` to which a link to a shipped lesson leads. Null if no stop has ever had this name.
@@ -9,7 +9,7 @@ type Named = Pick<LessonHead, 'stopNames'> & { readonly stops: readonly Pick<Sto
 export function stopIndex(lesson: Named, name: StopName): number | null {
   const rank = stopRank(lesson, name);
   if (rank === -1) return null;
-  const index = lesson.stops.findIndex(({ id }) => id !== null && stopRank(lesson, id) >= rank);
+  const index = lesson.stops.findIndex(({ id = null }) => id !== null && stopRank(lesson, id) >= rank);
   return index === -1 ? lesson.stops.length - 1 : index;
 }
 
