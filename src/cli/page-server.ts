@@ -1,15 +1,12 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
 import { relative } from 'node:path';
-import compression from 'compression';
 import serveStatic from 'serve-static';
 import { isHashed } from './built-page';
-
-type Middleware = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
+import { compressedFiles } from './compressed-files';
 
 /** A server for the files in the folder `page`, and for no others. It does not listen yet. `redirect` can name another address for a request. */
 export function createPageServer(page: string, redirect?: (request: IncomingMessage) => string | null): Server {
-  // Its types are those of Express, but it needs only Node's request and response.
-  const compress = compression() as unknown as Middleware;
+  const compressed = compressedFiles(page);
   const sendFile = serveStatic(page, {
     fallthrough: false,
     redirect: false,
@@ -17,21 +14,30 @@ export function createPageServer(page: string, redirect?: (request: IncomingMess
     // Both depend on the time of a file, and some package managers give the files of every version the same time.
     etag: false,
     lastModified: false,
-    setHeaders: (response, path) =>
-      response.setHeader(
-        'Cache-Control',
-        isHashed(relative(page, path)) ? 'public, max-age=31536000, immutable' : 'no-cache',
-      ),
+    setHeaders: (response, path) => response.setHeader('Cache-Control', cacheControlOf(relative(page, path))),
   });
-  return createServer((request, response) => {
+  return createServer(async (request, response) => {
+    response.setHeader('Vary', 'Accept-Encoding');
     response.setHeader('X-Content-Type-Options', 'nosniff');
     // The library throws if it cannot parse the address, which would end the process.
     if (!request.url?.startsWith('/')) return fail(response, 400);
     const location = redirect?.(request);
     if (location) return void response.writeHead(302, { Location: location, 'Cache-Control': 'no-store' }).end();
-    compress(request, response, () => sendFile(request, response, (error) => fail(response, error?.status ?? 404)));
+    const path = request.url.slice(1).split('?')[0] || 'index.html';
+    const file = request.method === 'GET' ? compressed(path, request.headers['accept-encoding'] ?? '') : null;
+    const body = await file?.body;
+    if (!file || !body) return sendFile(request, response, (error) => fail(response, error?.status ?? 404));
+    response.writeHead(200, {
+      'Content-Type': file.type,
+      'Content-Encoding': file.encoding,
+      'Content-Length': body.length,
+      'Cache-Control': cacheControlOf(path),
+    });
+    response.end(body);
   });
 }
+
+const cacheControlOf = (path: string): string => (isHashed(path) ? 'public, max-age=31536000, immutable' : 'no-cache');
 
 function fail(response: ServerResponse, status: number): void {
   if (response.headersSent) return void response.destroy();

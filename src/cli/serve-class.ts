@@ -3,7 +3,7 @@ import type { IncomingMessage, Server } from 'node:http';
 import { joinAddress, lecturerAddress, relayPath } from '../class/addresses';
 import { keyFrom, keyLength } from '../class/keys';
 import type { Translate } from '../i18n/translator';
-import { attachRelay, isForRelay } from '../relay/relay';
+import { attachRelay } from '../relay/relay';
 
 /** What a server prints, and the address that `--open` opens. */
 export interface Announcement {
@@ -11,9 +11,14 @@ export interface Announcement {
   readonly lines: readonly string[];
 }
 
+/** The keyboard of a phone adds capitals, spaces and full stops. */
+const typedPath = new RegExp(`/${relayPath}((?:[/.]|%20|%E3%80%82){0,4})$`, 'i');
+
 /** `/class` is short enough to type. The target is relative, so that it stays under a sub-path. */
-export const toJoinForm = (request: IncomingMessage): string | null =>
-  isForRelay(request) ? joinAddress('./', '') : null;
+export function toJoinForm({ url = '' }: IncomingMessage): string | null {
+  const end = typedPath.exec(url.replace(/\?.*/s, ''))?.[1];
+  return end === undefined ? null : joinAddress('../'.repeat(end.split('/').length - 1) || './', '');
+}
 
 /** Adds the relay to a server that listens. The first of its `pages` is the one for this computer. */
 export function serveClass(

@@ -1,10 +1,12 @@
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readArguments } from './arguments';
+import { compressedFiles } from './compressed-files';
 import { folderWith } from './folder-fixture';
 import { refuse } from './refuse';
 import { roomHosts } from './room-hosts';
@@ -67,10 +69,30 @@ describe('ensemble serve', () => {
     expect((await get('/class/../../outside.txt')).status).toBe(403);
   });
 
-  it('lets browsers keep only the files with a hash', async () => {
+  it.each(['/class/', '/Class', '/CLASS/?from=chat', '/class%20', '/class.'])(
+    'leads %s to the join form',
+    async (path) => {
+      const { get } = await start('--class', '--host', '127.0.0.1', '--port', '0');
+      const { location } = (await get(path)).headers;
+      expect(new URL(location, `https://example.org/hall-a${path}`).href).toBe('https://example.org/hall-a/?join=');
+    },
+  );
+
+  it('compresses a file once, and again after a new build', async () => {
+    const folder = folderWith({ 'page/index.html': 'old', 'outside.txt': 'outside' });
+    const compressed = compressedFiles(join(folder, 'page'));
+    const { body } = compressed('index.html', 'gzip');
+    expect(compressed('index.html', 'br;q=0, GZIP').body).toBe(body);
+    expect(String(gunzipSync(await body))).toBe('old');
+    writeFileSync(join(folder, 'page/index.html'), 'newer');
+    expect(String(gunzipSync(await compressed('index.html', 'gzip').body))).toBe('newer');
+    expect([compressed('../outside.txt', 'gzip'), compressed('index.html', 'identity')]).toEqual([null, null]);
+  });
+
+  it.each(['identity', 'gzip'])('lets browsers keep only the files with a hash, with %s', async (encoding) => {
     const { get } = await start('--port', '0');
     const paths = ['/?embed', '/index.html', '/sw.js', '/assets/index-abc.js', '/assets/index-old.js'];
-    const responses = await Promise.all(paths.map((path) => get(path)));
+    const responses = await Promise.all(paths.map((path) => get(path, { headers: { 'accept-encoding': encoding } })));
     expect(responses.map(({ status, headers }) => [status, headers['cache-control']])).toEqual([
       [200, 'no-cache'],
       [200, 'no-cache'],
