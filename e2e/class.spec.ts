@@ -9,14 +9,14 @@ const slowly = expect.configure({ timeout: 60_000 });
 const secret = 'ABCDEFGHJKMNPQRSTVWX';
 
 /** The page and the real relay, under a sub-path that is removed as a reverse proxy does. */
-async function serveUnder(path) {
+async function serveUnder(path, options = {}) {
   const server = createPageServer('dist');
   for (const event of ['request', 'upgrade'])
     server.prependListener(event, (request) => {
       request.url = request.url.startsWith(path) ? request.url.slice(path.length - 1) : '/outside';
       delete request.headers['accept-encoding'];
     });
-  const stop = attachRelay(server);
+  const stop = attachRelay(server, options);
   await once(server.listen({ host: '127.0.0.1', port: 0 }), 'listening');
   const close = () => {
     stop();
@@ -175,4 +175,19 @@ test('without a relay, the QR code opens the present stop', async ({ page, baseU
   );
   await page.keyboard.press('PageDown');
   await slowly(page.getByTestId('stop-headline')).toHaveText(/^\(c\)/);
+});
+
+test('the QR code keeps the chosen address after a reload, and follows the network', async ({ page }) => {
+  let pages = ['http://cable.example/', 'http://campus.example/'];
+  const { address, close } = await serveUnder('/', { pages: () => pages, limits: { networkMs: 50 } });
+  try {
+    await page.goto(`${address}#class=${secret}`);
+    await page.locator('select', { hasText: 'campus' }).selectOption({ label: pages[1] });
+    await page.reload();
+    await slowly(page.getByTestId('qr-code')).toHaveAttribute('data-link', /campus/);
+    pages = ['http://hotspot.example/'];
+    await slowly(page.getByTestId('qr-code')).toHaveAttribute('data-link', /hotspot/);
+  } finally {
+    close();
+  }
 });

@@ -80,6 +80,7 @@ export function lecturerSession(wire: Wire, shelf: Shelf, choose: (stored: Class
 
   function receive(message: ToLecturer): void {
     if (message.type === 'present') store.setState({ phones: message.phones });
+    else if (message.type === 'pages') store.setState({ pages: message.pages });
     else if (message.type === 'opened') {
       store.setState({ link: 'online', pages: message.pages });
       sentScene = '';

@@ -115,6 +115,8 @@ export type FromPhone = v.InferOutput<typeof fromPhoneSchema>;
 export const toLecturerSchema = v.variant('type', [
   /** `pages` are the addresses at which the room can reach a laptop. */
   message('opened', { room: key, pages: v.array(v.string()) }),
+  /** The laptop has changed its network. A page that does not know this message ignores it. */
+  message('pages', { pages: v.array(v.string()) }),
   message('present', { phones: count }),
   message('answers', { answers: list(answerSchema, classLimits.batch) }),
 ]);

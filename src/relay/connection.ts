@@ -10,7 +10,7 @@ import {
 } from '../class/messages';
 import { freshBucket, spent } from './bucket';
 import type { RelayLimits } from './limits';
-import type { Member, Room } from './room';
+import { encoded, type Member, type Room } from './room';
 import type { Rooms } from './rooms';
 
 interface Visitor {
@@ -59,7 +59,7 @@ export function serveConnection(socket: WebSocket, visitor: Visitor, rooms: Room
     const room = greeting.type === 'open' ? rooms.open(greeting.secret) : rooms.find(greeting, visitor.address);
     if (typeof room === 'string') return member.refuse(room);
     seat = { room, token: greeting.type === 'join' ? greeting.token : null };
-    if (seat.token === null) room.seatLecturer(member, visitor.pages());
+    if (seat.token === null) room.seatLecturer(member, followPages(socket, member, visitor, limits));
     else room.seatPhone(member, seat.token);
   }
 
@@ -91,4 +91,16 @@ export function serveConnection(socket: WebSocket, visitor: Visitor, rooms: Room
     clearInterval(pulse);
     seat?.room.leave(member, seat.token);
   });
+}
+
+/** Returns the addresses for the room, and sends each change. A connection on loopback stays open when the network changes. */
+function followPages(socket: WebSocket, lecturer: Member, visitor: Visitor, limits: RelayLimits): readonly string[] {
+  let sent = visitor.pages();
+  const timer = setInterval(() => {
+    const pages = [...visitor.pages()];
+    if (pages.join() !== sent.join()) lecturer.send(encoded({ type: 'pages', pages }));
+    sent = pages;
+  }, limits.networkMs).unref();
+  socket.on('close', () => clearInterval(timer));
+  return sent;
 }

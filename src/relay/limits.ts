@@ -18,6 +18,8 @@ export interface RelayLimits {
   readonly beatMs: number;
   /** Answers and moves are collected for this long, and then passed on together. */
   readonly batchMs: number;
+  /** How often the relay checks whether the laptop of a lecturer has other addresses. */
+  readonly networkMs: number;
 }
 
 export const relayLimits: RelayLimits = {
@@ -31,4 +33,5 @@ export const relayLimits: RelayLimits = {
   abandonedMs: 3_600_000,
   beatMs: classLimits.beatMs,
   batchMs: 40,
+  networkMs: 2_000,
 };

@@ -46,8 +46,7 @@ export function attachRelay(server: Server, { pages = () => [], limits: changed 
 }
 
 /** A reverse proxy may pass on the sub-path of the page. */
-export const isForRelay = ({ url = '' }: IncomingMessage): boolean =>
-  url.replace(/\?.*/s, '').endsWith(`/${relayPath}`);
+const isForRelay = ({ url = '' }: IncomingMessage): boolean => url.replace(/\?.*/s, '').endsWith(`/${relayPath}`);
 
 /** A page of another site cannot set either header of the host. A reverse proxy must pass on one of them. */
 function isOwnOrigin({ headers }: IncomingMessage): boolean {

@@ -21,7 +21,7 @@ export interface Room {
 }
 
 /** A message is encoded once, however many phones get it. */
-const encoded = (message: ToLecturer | ToPhone): Buffer => Buffer.from(JSON.stringify(message));
+export const encoded = (message: ToLecturer | ToPhone): Buffer => Buffer.from(JSON.stringify(message));
 
 export function createRoom(id: string, batchMs: number): Room {
   const phones = new Map<string, Member>();

@@ -8,9 +8,19 @@ import { missesIn } from '../../src/class/misses';
 import { missesOf } from '../../src/class/phone';
 import { browserShelf } from '../../src/sharing/shelf';
 import { limit } from '../../src/sharing/storage-fixture';
-import { classAt, closedAfter, joining, lecturerAt, phoneAt, until } from './fixture';
+import { classAt, closedAfter, joining, lecturerAt, phoneAt, startRelay, until } from './fixture';
 
 describe('a class', { timeout: 20_000 }, () => {
+  it('learns the new address of the laptop without a new connection', async () => {
+    let pages = ['http://campus/'];
+    const lecturer = await lecturerAt(await startRelay({ networkMs: 5 }, () => pages));
+    const socket = lecturer.socket();
+    pages = ['http://hotspot/'];
+    await until(lecturer, (state) => state.pages[0] !== 'http://campus/');
+    expect(lecturer.state().pages).toEqual(pages);
+    expect(lecturer.socket()).toBe(socket);
+  });
+
   it('counts the last answer of a phone once', async () => {
     const { lecturer, phone } = await classAt();
     phone.choose(0);

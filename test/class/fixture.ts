@@ -26,9 +26,9 @@ export const topic = {
 export const placeAt = (stop, isTurned = false) => ({ lecture: 'one', stop, isTurned, aside: null });
 
 /** A relay on loopback. `restart` replaces it by one that knows nothing. */
-export async function startRelay(limits = {}) {
+export async function startRelay(limits = {}, pages = () => ['http://laptop/']) {
   const server = createServer();
-  const attach = () => attachRelay(server, { limits: { batchMs: 1, ...limits }, pages: () => ['http://laptop/'] });
+  const attach = () => attachRelay(server, { limits: { batchMs: 1, ...limits }, pages });
   let stop = attach();
   await once(server.listen({ host: '127.0.0.1', port: 0 }), 'listening');
   onTestFinished(() => {

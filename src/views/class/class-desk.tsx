@@ -13,7 +13,7 @@ import { PlaceLink } from '../course/around/links';
 import { useCourse, useHeading } from '../course/use-course';
 import { classShelf } from './browser-wire';
 import { giveClass, giving, presentClass } from './giving';
-import { chosenPage, JoinCode, type OfSession, Trouble, useRoomPage } from './join-code';
+import { choosePage, JoinCode, type OfSession, Trouble, useRoomPage } from './join-code';
 import { SaveCounts } from './save-counts';
 
 /** Where a lecturer begins and ends a class, and gets its counts. `secret` is that of the printed address. */
@@ -99,13 +99,7 @@ function Running({ session }: OfSession): JSX.Element {
         // biome-ignore lint/a11y/noLabelWithoutControl: `Select` is one
         <label>
           {t('class.address')}
-          <Select
-            className="field"
-            value={page}
-            values={pages}
-            say={String}
-            choose={(chosen) => chosenPage.setState(chosen)}
-          />
+          <Select className="field" value={page} values={pages} say={String} choose={choosePage} />
         </label>
       )}
       <HomeField session={session} />

@@ -5,6 +5,7 @@ import { joinAddress, relayPath } from '../../class/addresses';
 import { shownCode } from '../../class/keys';
 import type { LecturerSession } from '../../class/lecturer-session';
 import { useWords } from '../../i18n/use-words';
+import { memoryOver } from '../../page/memory';
 import { Button } from '../controls';
 import { isLocal } from '../share/is-local';
 import { thisPage } from './browser-wire';
@@ -14,8 +15,15 @@ export interface OfSession {
   readonly session: LecturerSession;
 }
 
+const memory = memoryOver(() => window.localStorage);
+
 /** A laptop can have several addresses. This is the one that the lecturer has chosen. */
-export const chosenPage = createStore<string | null>(() => null);
+const chosenPage = createStore<string | null>(() => memory.read('roomPage'));
+
+export function choosePage(page: string): void {
+  memory.write('roomPage', page);
+  chosenPage.setState(page);
+}
 
 export function useRoomPage({ store }: LecturerSession): string {
   const chosen = useStore(chosenPage);
