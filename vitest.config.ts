@@ -1,8 +1,42 @@
 import { defineConfig } from 'vitest/config';
 
+/** Both sets run these files: the quick set with a few seeds (test/share.ts), and the long set with all. */
+const seeded = [
+  'src/protocols/*/test/properties/{random-faults,random-faults-1,multi-paxos,fast-paxos,paxos-commit}.test.ts',
+  'test/scenarios/shipped.test.ts',
+];
+
+/** The quick set has every other file. */
+const long = [
+  '{src,test,scripts}/**/*.long.test.{ts,tsx}',
+  // Random runs, mutants, and recordings of real servers.
+  'src/protocols/*/test/{properties,story,conformance,vectors}/*.test.ts',
+  'src/protocols/*/test/{story,reasons,decided,slow-writes}.test.ts',
+  'test/properties/*.test.ts',
+  'test/*/{mutations,properties,round-trip,broken-links,inherited-words}.test.ts',
+  // What earlier releases have made.
+  'test/{released,revisions,stored-formats}/*.test.ts',
+  'test/*/archive.test.ts',
+  // Searches of the checker, and a view of each finding.
+  'test/checker/{trials,counts,models,slow-writes}.test.ts',
+  'src/views/checker/{written-run,comparison,causes}.test.tsx',
+  // Every shipped question, lecture and panel.
+  'test/{study/questions,course/lectures,search/shipped}.test.ts',
+  'src/protocols/atomic-commit/panels/**/{views,comparison}.test.tsx',
+  // They start many processes, or build the project.
+  'test/{study,checker}/cli.test.ts',
+  'test/protocols/one-folder.test.ts',
+];
+
+const all = ['{src,test,bench,scripts}/**/*.test.{ts,tsx}'];
+
 export default defineConfig({
   test: {
-    include: ['{src,test,bench,scripts}/**/*.test.{ts,tsx}'],
+    projects: [
+      { extends: true, test: { name: 'quick', include: all, exclude: [...seeded, ...long] } },
+      { extends: true, test: { name: 'quick-seeds', include: seeded, env: { ENSEMBLE_SEEDS: 'few' } } },
+      { extends: true, test: { name: 'long', include: [...seeded, ...long], env: { ENSEMBLE_SEEDS: 'all' } } },
+    ],
     environment: 'node',
     // A new process and module graph for each file would take more time than the tests. So no test may change a module's state.
     isolate: false,
@@ -18,11 +52,6 @@ export default defineConfig({
       // Vitest would run a setup file again for each test file.
       `--import=${new URL('src/cli/provide-texts.ts', import.meta.url)}`,
       '--enable-source-maps',
-      // Every protocol makes V8 optimize the kernel again. With less inlining, that takes a fraction of the time.
-      '--max-inlined-bytecode-size-cumulative=100',
-      // Most worlds are soon garbage. With more room, V8 copies fewer of them.
-      '--min-semi-space-size=64',
-      '--max-semi-space-size=64',
     ],
     // Long enough for thousands of random runs on a slow machine.
     testTimeout: 240_000,

@@ -49,7 +49,7 @@ const views: readonly View[] = [
   },
 ];
 
-test('the tools have no accessibility problem @repeat', async ({ page }) => {
+test('the tools have no accessibility problem', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   for (const { name, part, open } of views) {
@@ -59,7 +59,7 @@ test('the tools have no accessibility problem @repeat', async ({ page }) => {
   }
 });
 
-test('a screen reader reaches processes, events and logs', async ({ page }) => {
+test('a screen reader reaches processes, events and logs @quick', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await command(page, 'S1 create /walked "x"');

@@ -11,7 +11,7 @@ async function actBefore(page: Page): Promise<void> {
   await page.keyboard.press('k');
 }
 
-test('an act in the past creates a branch, which the list opens, renames and deletes', async ({ page }) => {
+test('an act in the past creates a branch, which the list opens, renames and deletes @quick', async ({ page }) => {
   await openPage(page);
   await page.keyboard.press('b');
   await expect(page.getByTestId('dialog-branches')).toContainText('create another branch');

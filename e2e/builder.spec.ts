@@ -1,5 +1,4 @@
 import { expect, test } from '@playwright/test';
-import { sampleOf } from '../test/share';
 import { violationsIn } from './accessibility';
 import { inWorkbench, openBuilder, openPage } from './ensemble-page';
 
@@ -13,7 +12,7 @@ test('the form of every protocol has no accessibility problem, also on a phone',
   const protocols = await select
     .locator('option')
     .evaluateAll((options) => options.map((each) => each.getAttribute('value')));
-  for (const protocol of sampleOf(protocols)) {
+  for (const protocol of protocols) {
     await select.selectOption(protocol);
     await dialog.locator('details').evaluateAll((groups) => {
       for (const group of groups) group.setAttribute('open', '');

@@ -42,7 +42,7 @@ async function answer(phone, option) {
   await slowly(phone.getByTestId('class-standing')).toHaveAttribute('data-standing', 'counted');
 }
 
-test('a clicker gives a lecture to three phones', async ({ browser }) => {
+test('a clicker gives a lecture to three phones @quick', async ({ browser }) => {
   test.setTimeout(400_000);
   const { address, close } = await serveUnder('/hall-a/');
   const projector = await device(browser, { width: 1280, height: 720 });

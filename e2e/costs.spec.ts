@@ -12,7 +12,7 @@ async function openCosts(page: Page): Promise<void> {
   await expect(page.locator('.costs')).not.toContainText('…');
 }
 
-test('the search leads to the costs of a write, and a figure opens its run', async ({ page }) => {
+test('the search leads to the costs of a write, and a figure opens its run @quick', async ({ page }) => {
   await openCosts(page);
   expect(await violationsIn(page, { part: '[data-testid=dialog-overview-costs]' })).toEqual([]);
   await expect(page.locator('.costs th button').first()).toBeFocused();
@@ -34,7 +34,7 @@ test('a clicker returns from the costs to the story', async ({ page }) => {
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('a question that is typed over the costs goes to the search @repeat', async ({ page }) => {
+test('a question that is typed over the costs goes to the search', async ({ page }) => {
   await openCosts(page);
   await page.keyboard.press('/');
   await page.keyboard.type('stop');
@@ -56,7 +56,7 @@ test('the costs fit on every screen', async ({ page }) => {
   }
 });
 
-test('on a phone, the user chooses the number of servers @repeat', async ({ page }) => {
+test('on a phone, the user chooses the number of servers', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openCosts(page);
   const figure = page.locator('.costs td button').first();

@@ -35,7 +35,9 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
   }
 });
 
-test('a run leads to its lesson, a lesson to the next one and to its runs, and Back returns', async ({ page }) => {
+test('a run leads to its lesson, a lesson to the next one and to its runs, and Back returns @quick', async ({
+  page,
+}) => {
   await page.goto('/#scenario=raft-figure-8');
   await claim(page).waitFor();
   await toEnd(page);

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, type test } from '@playwright/test';
-import { isFullRun } from '../test/share';
 
 /** With `test.use`, the Workbench is open from the start. Without it, the page loads faster. */
 export const inWorkbench: Parameters<typeof test.use>[0] = {
@@ -23,8 +22,6 @@ export async function openPage(
   { moves = false, theme = 'light', language = 'en' }: OpenOptions = {},
 ): Promise<void> {
   await page.emulateMedia({ reducedMotion: moves ? 'no-preference' : 'reduce', colorScheme: theme });
-  // An idle page loads every protocol, which is a third of a short test. A busy one loads what the test opens.
-  if (!isFullRun) await page.addInitScript('window.requestIdleCallback = () => 0');
   await page.goto('/');
   await expect(stage(page)).toBeVisible();
   if (language === 'en') return;

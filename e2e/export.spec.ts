@@ -27,7 +27,7 @@ function inNode(scenario: string): string {
   return result.stdout;
 }
 
-test('a scenario gives exactly the same run in Chromium and in Node @repeat', async ({ page }) => {
+test('a scenario gives exactly the same run in Chromium and in Node', async ({ page }) => {
   await openPage(page);
   await pick(page, 'rec-3-survives');
   const trace = await exported(page, 'trace');
@@ -48,7 +48,7 @@ test('the exported scenario gives the same run', async ({ page }, info) => {
   expect(JSON.parse(inNode(file))).toEqual(trace);
 });
 
-test('the stage exports as SVG and PNG, in both themes', async ({ page }) => {
+test('the stage exports as SVG and PNG, in both themes @quick', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   const step = (await stepNumber(page)) + 1;
@@ -141,7 +141,7 @@ test('a handout works as a single file without a network', async ({ page, contex
   expect(pages).toHaveLength(2);
 });
 
-test('a handout is in the reader’s language @repeat', async ({ page }) => {
+test('a handout is in the reader’s language', async ({ page }) => {
   await openPage(page, { language: 'zh-CN' });
   await toEnd(page);
   await openExport(page);
@@ -194,7 +194,7 @@ test('the user can copy text', async ({ page, context }) => {
   expect(copied).toBe((await saved(page, 'mermaid')).text);
 });
 
-test('the handout of two runs also has the second one @repeat', async ({ page }) => {
+test('the handout of two runs also has the second one', async ({ page }) => {
   await openPage(page);
   await openPair(page, 'rec-3-lost');
   await page.keyboard.press('e');

@@ -19,7 +19,7 @@ test('the entrance has the questions of a first lecture, on one screen', async (
   await expect(questions.last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the user finds a run with a few words, and it plays', async ({ page }) => {
+test('the user finds a run with a few words, and it plays @quick', async ({ page }) => {
   // The search must not lose what the user types before it has loaded.
   await page.keyboard.type('/leader dies');
   await expect(page.getByTestId('find')).toHaveValue('leader dies');
@@ -30,7 +30,7 @@ test('the user finds a run with a few words, and it plays', async ({ page }) => 
   await expect(page.getByTestId('claim')).not.toHaveText(claim);
 });
 
-test('the search takes every key before it has loaded, and then Enter @repeat', async ({ page }) => {
+test('the search takes every key before it has loaded, and then Enter', async ({ page }) => {
   let load = (): void => undefined;
   const isWanted = new Promise<void>((resolve) => {
     load = resolve;
@@ -50,16 +50,14 @@ test('the search takes every key before it has loaded, and then Enter @repeat', 
   await expect(page).toHaveTitle(/What if the leader dies/);
 });
 
-test('the answer stands under the question, also on a phone @repeat', async ({ page }) => {
+test('the answer stands under the question, also on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByTestId('open-picker').click();
   await page.getByTestId('find').fill('odd number');
   await expect(page.getByTestId('scenario-ops-1').getByText('use an odd number')).toBeVisible(whenIndexed);
 });
 
-test('on a phone, the open search has the focus, so that a space presses none of its buttons @repeat', async ({
-  page,
-}) => {
+test('on a phone, the open search has the focus, so that a space presses none of its buttons', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByTestId('open-picker').click();
   await expect(page.getByTestId('dialog-picker')).toBeFocused();
@@ -209,7 +207,7 @@ test('the key for "why" only asks, and the Workbench answers too', async ({ page
   await expect(page.getByTestId('workbench-page').getByTestId('claim')).toBeVisible();
 });
 
-test('an old error disappears when the user goes to another chapter @repeat', async ({ page }) => {
+test('an old error disappears when the user goes to another chapter', async ({ page }) => {
   await page.keyboard.type('/crash S9');
   await expect(page.getByTestId('find-command')).toContainText('crash S9', whenIndexed);
   await page.keyboard.press('Enter');
@@ -229,7 +227,7 @@ test('a search for seven servers opens the form with seven', async ({ page }) =>
   await expect(page.getByTestId('claim')).toHaveText('S7 leads epoch 1.');
 });
 
-test('a command that fitted the first letters does not stay in the list @repeat', async ({ page }) => {
+test('a command that fitted the first letters does not stay in the list', async ({ page }) => {
   await pick(page, 'rec-5');
   const offer = page.getByText(/^What if S3 dies now/);
   while (!(await offer.isVisible())) await page.keyboard.press('ArrowRight');

@@ -18,7 +18,7 @@ async function handIn(page: Page): Promise<string> {
   return page.getByTestId('share-code').inputValue();
 }
 
-test('a teacher sets homework, two students hand in codes, and the teacher grades them', async ({ page }) => {
+test('a teacher sets homework, two students hand in codes, and the teacher grades them @quick', async ({ page }) => {
   await page.addInitScript(() => Object.assign(Math, { random: () => 1.5e-6 }));
   await page.goto('/#homework');
   await page.getByText(/^Electing a leader \(/).click();

@@ -13,7 +13,7 @@ async function tabTo(page: Page, selector: string): Promise<void> {
   throw new Error(`${selector} is not reached by the Tab key`);
 }
 
-test('the user can run and crash servers with the keyboard alone', async ({ page }) => {
+test('the user can run and crash servers with the keyboard alone @quick', async ({ page }) => {
   await openPage(page);
   await page.keyboard.press('End');
   const first = await leaderName(page);
@@ -76,7 +76,7 @@ test('keys list all keys and change the speed', async ({ page }) => {
   await expect(page.getByTestId('dialog-keys')).toHaveCount(0);
 });
 
-test('space plays and pauses, even if a button has the focus @repeat', async ({ page }) => {
+test('space plays and pauses, even if a button has the focus', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await leaders(page).click();

@@ -63,7 +63,9 @@ test('a lecturer adapts a lesson, adds a broken run and questions, and presents 
   await expect(page.getByTestId('slide-options')).toContainText('Nothing');
 });
 
-test('a lecture moves by file, a mistake in it names its line, and a deleted one comes back', async ({ page }) => {
+test('a lecture moves by file, a mistake in it names its line, and a deleted one comes back @quick', async ({
+  page,
+}) => {
   const text = '---\ntitle: Mine\n---\n## watch: One.\n~~~stage\nopen {servers: 3}\nuntil settled\n~~~\n';
   const open = (content) =>
     page

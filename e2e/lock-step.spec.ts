@@ -95,7 +95,7 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   await expect(page.getByTestId('presenter')).toHaveCount(0);
 });
 
-test('on a projector, both runs have texts of at least 24 px, and the speaker can end the comparison @repeat', async ({
+test('on a projector, both runs have texts of at least 24 px, and the speaker can end the comparison', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -116,7 +116,7 @@ test('on a projector, both runs have texts of at least 24 px, and the speaker ca
   await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
 });
 
-test('each label of the dialog has room while presenting @repeat', async ({ page }) => {
+test('each label of the dialog has room while presenting', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page);
   await page.keyboard.press('s');

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { violationsIn } from './accessibility';
 import { openPage, stepNumber, toEnd } from './ensemble-page';
 
-test('the logs take the place of the time line, follow the run, and fold on a phone', async ({ page }) => {
+test('the logs take the place of the time line, follow the run, and fold on a phone @quick', async ({ page }) => {
   await openPage(page);
   const logs = page.getByRole('table');
   const follower = logs.getByRole('row', { name: /^S1/ }).getByRole('cell');

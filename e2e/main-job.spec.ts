@@ -42,7 +42,7 @@ test('after the user crashes the leader, another one leads in a larger epoch', a
   expect(await epoch(page)).toBeGreaterThan(firstEpoch);
 });
 
-test('N steps back and N forward give the same picture', async ({ page }) => {
+test('N steps back and N forward give the same picture @quick', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await page.keyboard.press('k');
@@ -66,7 +66,7 @@ test('N steps back and N forward give the same picture', async ({ page }) => {
   expect(await stepNumber(page)).toBe(last);
 });
 
-test('a typed command runs, and a wrong one shows where the mistake is', async ({ page }) => {
+test('a typed command runs, and a wrong one shows where the mistake is @quick', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await command(page, 'S2 create /typed "by hand"');
@@ -86,7 +86,7 @@ test('a typed command runs, and a wrong one shows where the mistake is', async (
   await expect(page.getByTestId('command-input')).toHaveValue('run 1ms');
 });
 
-test('a long message about a command covers nothing @repeat', async ({ page }) => {
+test('a long message about a command covers nothing', async ({ page }) => {
   await openPage(page);
   await command(page, 'run until noon');
   const boxOf = async (part: Locator) => (await part.boundingBox()) ?? new DOMRect();

@@ -75,7 +75,7 @@ test('the menu of a process works with the keyboard, and the space bar only play
   await expect(undo(page)).toContainText('cut S2 S1');
 });
 
-test('in the Workbench, the menu of a process takes a factor @repeat', async ({ page }) => {
+test('in the Workbench, the menu of a process takes a factor', async ({ page }) => {
   await openBench(page);
   await page.locator('[data-process="S2"]').click();
   await page.locator('[data-verb="more"]').click();
@@ -87,7 +87,7 @@ test('in the Workbench, the menu of a process takes a factor @repeat', async ({ 
   await expect(undo(page)).toContainText('slow disk S2 25x');
 });
 
-test('after an act, a click on the process stops time and shows its verbs again @repeat', async ({ page }) => {
+test('after an act, a click on the process stops time and shows its verbs again', async ({ page }) => {
   await openStory(page);
   const leader = page.locator('[data-process="S5"]');
   await leader.click();
@@ -137,7 +137,7 @@ test('a message that is dragged back is delayed, and Escape cancels', async ({ p
   await expect(undo(page)).toContainText('delay PROPOSAL S5 -> S2 1.2 by 15ms');
 });
 
-test('a message that is dragged up is lost @repeat', async ({ page }) => {
+test('a message that is dragged up is lost', async ({ page }) => {
   await openBusy(page);
   await pull(page, { x: 0, y: -70 }, /closes its connection/);
   await page.mouse.up();
@@ -158,7 +158,7 @@ async function middleOf(part: Locator): Promise<{ readonly x: number; readonly y
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-test('a stroke, a click and the keys cut the network and move a card, each as one act', async ({ page }) => {
+test('a stroke, a click and the keys cut the network and move a card, each as one act @quick', async ({ page }) => {
   await openStory(page);
   const expectRow = (row: string) => expect.poll(() => rowIn(page)).toBe(row);
   const gap = await middleOf(page.getByRole('button', { name: 'Cut the network between S2 and S3' }));

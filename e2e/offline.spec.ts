@@ -82,7 +82,9 @@ test('the page works offline from the first visit on, in both languages, with ev
   await expect(page.getByTestId('notes')).toBeVisible();
 });
 
-test('a first visit loads no lesson, and after a look at the contents every lesson works offline', async ({ page }) => {
+test('a first visit loads no lesson, and after a look at the contents every lesson works offline @quick', async ({
+  page,
+}) => {
   await visit(page);
   await toEnd(page);
   await page.getByTestId('next-in-lesson').waitFor();

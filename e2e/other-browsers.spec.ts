@@ -107,7 +107,9 @@ test('the keys of an input method do nothing else', async ({ page }) => {
   await expect(field).toHaveAttribute('aria-activedescendant', 'find-choice-1');
 });
 
-test('an export is copied although it takes a while', async ({ page }) => {
+test('an export is copied although it takes a while', async ({ page, context }) => {
+  // A whole browser allows this after a click. The headless shell refuses every permission.
+  await context.grantPermissions(['clipboard-write']);
   await openPage(page);
   await page.keyboard.press('e');
   await page.getByTestId('export-copy-mermaid').click();

@@ -34,8 +34,6 @@ function npm(args: readonly string[], cwd: string) {
 
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'ensemble-'));
-  // The page is built already.
-  node(['node_modules/vite/bin/vite.js', 'build', '--config', 'vite.command.config.ts'], '.');
   const packed = npm(['pack', '--ignore-scripts', '--silent', '--pack-destination', folder], resolve('.')).trim();
   npm(['install', '--no-audit', '--no-fund', `./${packed}`], folder);
 });

@@ -47,7 +47,7 @@ test('every dialog fits on a phone', async ({ page }) => {
   }
 });
 
-test('the user can crash servers with a finger', async ({ page }) => {
+test('the user can crash servers with a finger @quick', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   const name = await leaderName(page);
@@ -59,7 +59,7 @@ test('the user can crash servers with a finger', async ({ page }) => {
   expect(await leaderName(page)).not.toBe(name);
 });
 
-test('a tap elsewhere closes the verbs of a server @repeat', async ({ page }) => {
+test('a tap elsewhere closes the verbs of a server', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   const verbs = page.getByTestId('verbs');
@@ -90,7 +90,7 @@ test('after an act, the verbs and the offer to undo it cover no messages', async
   await expect(page.getByTestId('verbs')).toBeHidden();
 });
 
-test('a table shows why a vote wins @repeat', async ({ page }) => {
+test('a table shows why a vote wins', async ({ page }) => {
   await page.goto('/#scenario=main-job&step=0');
   await expect(claim(page)).toContainText('none of them leads yet');
   await page.getByRole('button', { name: 'Next sentence' }).tap();
@@ -100,7 +100,7 @@ test('a table shows why a vote wins @repeat', async ({ page }) => {
 test.describe('the story', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('wraps a long question, so that the sign that closes it stays on the screen @repeat', async ({ page }) => {
+  test('wraps a long question, so that the sign that closes it stays on the screen', async ({ page }) => {
     await openPage(page);
     await page.keyboard.press('y');
     const asked = page.getByTestId('asked');
@@ -134,7 +134,7 @@ test('a finger scrolls over the time line without moving the run, and drags it s
   await expect.poll(() => stepNumber(page)).toBeLessThan(end);
 });
 
-test('a leader keeps its crown while it writes to its disk @repeat', async ({ page }) => {
+test('a leader keeps its crown while it writes to its disk', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await command(page, 'leader create /crown');
@@ -142,7 +142,7 @@ test('a leader keeps its crown while it writes to its disk @repeat', async ({ pa
   await expect(leaders(page).locator('.card-sign')).toHaveCount(1);
 });
 
-test('the phase and the terms of a commit protocol stay readable @repeat', async ({ page }) => {
+test('the phase and the terms of a commit protocol stay readable', async ({ page }) => {
   await page.goto('/#scenario=main-skeen&step=0');
   const isInside = (inner: string, outer: string): Promise<boolean> =>
     page.evaluate(
@@ -165,7 +165,7 @@ test('the phase and the terms of a commit protocol stay readable @repeat', async
   }
 });
 
-test('the list of tools opens at its top @repeat', async ({ page }) => {
+test('the list of tools opens at its top', async ({ page }) => {
   await openPage(page);
   await page.getByTestId('open-picker').first().tap();
   await page.locator('.find-body').evaluate((questions) => questions.scrollTo(0, 9999));
@@ -174,7 +174,7 @@ test('the list of tools opens at its top @repeat', async ({ page }) => {
   expect(await page.locator('.find-body').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 });
 
-test('an answer does not cover the outline of the chosen server @repeat', async ({ page }) => {
+test('an answer does not cover the outline of the chosen server', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await server(page, 'S2').tap();
@@ -196,7 +196,7 @@ test('two fingers zoom the page', async ({ page }) => {
   expect(actions.filter((action) => !/pinch-zoom|auto|manipulation/.test(action))).toEqual([]);
 });
 
-test('the presentation and a run with many servers also fit @repeat', async ({ page }) => {
+test('the presentation and a run with many servers also fit', async ({ page }) => {
   await openPage(page);
   await pick(page, 'ops-1');
   await toEnd(page);

@@ -48,7 +48,7 @@ test('the page is readable from the back row at 1280 by 720', async ({ page }) =
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
 });
 
-test('the search is readable from the back row too, and covers only the time line @repeat', async ({ page }) => {
+test('the search is readable from the back row too, and covers only the time line', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await present(page);
   await page.keyboard.type('/leader dies');
@@ -62,7 +62,7 @@ test('the search is readable from the back row too, and covers only the time lin
   expect(dialog?.y).toBeGreaterThan((stage?.y ?? 720) + 150);
 });
 
-test('a clicker goes from sentence to sentence, and back', async ({ page }) => {
+test('a clicker goes from sentence to sentence, and back @quick', async ({ page }) => {
   await present(page);
   await page.keyboard.press('Home');
   const heard = [await said(page)];
@@ -150,7 +150,7 @@ test('Escape, the button and the key of the start end the presentation and resto
   await expect(presenter(page)).toHaveCount(0);
 });
 
-test('the search and the menus take the keys, and Escape closes only them @repeat', async ({ page }) => {
+test('the search and the menus take the keys, and Escape closes only them', async ({ page }) => {
   await present(page);
   await page.keyboard.press('/');
   await page.keyboard.type('b.l');
@@ -207,7 +207,7 @@ test('the notes show what comes next, and control the presentation', async ({ pa
   await expect(notes.getByTestId('notes-next')).toBeDisabled();
 });
 
-test('the notes say at once that the page plays, and what a second press does @repeat', async ({ page }) => {
+test('the notes say at once that the page plays, and what a second press does', async ({ page }) => {
   await present(page, true);
   await page.keyboard.press('Home');
   const notes = await openNotes(page);
@@ -221,7 +221,7 @@ test('the notes say at once that the page plays, and what a second press does @r
   await expect(button).toHaveText('Next');
 });
 
-test('the notes take the keys of a clicker @repeat', async ({ page }) => {
+test('the notes take the keys of a clicker', async ({ page }) => {
   await present(page);
   await page.keyboard.press('Home');
   const notes = await openNotes(page);
@@ -239,7 +239,7 @@ test('the notes take the keys of a clicker @repeat', async ({ page }) => {
   }
 });
 
-test('the notes show the answer that the audience sees @repeat', async ({ page }) => {
+test('the notes show the answer that the audience sees', async ({ page }) => {
   await present(page);
   await page.keyboard.press('End');
   const notes = await openNotes(page);
@@ -259,7 +259,7 @@ test('the notes show the answer that the audience sees @repeat', async ({ page }
   await expect(claim(page)).not.toHaveText(before);
 });
 
-test('the offer to undo an act covers no messages @repeat', async ({ page }) => {
+test('the offer to undo an act covers no messages', async ({ page }) => {
   await present(page);
   await page.keyboard.press('End');
   const card = page.locator('[data-process="S5"]');
@@ -275,7 +275,7 @@ test('the page and the notes have no accessibility problem', async ({ page }) =>
   for (const one of [page, await openNotes(page)]) expect(await violationsIn(one)).toEqual([]);
 });
 
-test('the verbs leave the stage when the speaker goes on @repeat', async ({ page }) => {
+test('the verbs leave the stage when the speaker goes on', async ({ page }) => {
   await present(page, true);
   await page.locator('[data-process="S5"]').click();
   await expect(page.getByTestId('verbs')).toBeVisible();
@@ -283,7 +283,7 @@ test('the verbs leave the stage when the speaker goes on @repeat', async ({ page
   await expect(page.getByTestId('verbs')).toHaveCount(0);
 });
 
-test('a run opens with its name, and the corner closes again after a dialog @repeat', async ({ page }) => {
+test('a run opens with its name, and the corner closes again after a dialog', async ({ page }) => {
   await present(page);
   await expect(page.locator('.story-chapters')).toContainText('Why five servers, and not one?');
   await page.mouse.move((page.viewportSize()?.width ?? 0) - 10, 10);

@@ -59,7 +59,7 @@ test('the page has text and no accessibility problem', async ({ page }) => {
   });
 });
 
-test('a browser that prefers Chinese gets Chinese', async ({ browser }) => {
+test('a browser that prefers Chinese gets Chinese @quick', async ({ browser }) => {
   const context = await browser.newContext({ locale: 'zh-TW' });
   const page = await context.newPage();
   await openPage(page);

@@ -15,7 +15,6 @@ import {
   untilShown,
 } from '../scripts/release/page';
 import { releases, samplesOf } from '../scripts/release/samples';
-import { sampleOf } from '../test/share';
 import { openHomework, openPage } from './ensemble-page';
 
 const patiently = { timeout: 60_000 };
@@ -37,14 +36,14 @@ function oneOfEach(samples, kindOf) {
 
 for (const release of releases()) {
   const links = oneOfEach(samplesOf(release, 'links'), ({ name }) => name.split(', ').at(-1));
-  for (const { name, link, shows } of sampleOf(links))
+  for (const { name, link, shows } of links)
     test(`a link of ${release.name} opens: ${name}`, async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto(`/${link}`);
       await expectShown(page, shows);
     });
 
-  for (const { file, shows } of sampleOf(oneOfEach(samplesOf(release, 'opened-files'), ({ file }) => extname(file))))
+  for (const { file, shows } of oneOfEach(samplesOf(release, 'opened-files'), ({ file }) => extname(file)))
     test(`a file of ${release.name} opens when it is dropped: ${file}`, async ({ page }) => {
       await openPage(page);
       await expect(page.locator('html')).toHaveAttribute('data-kept');
@@ -68,7 +67,7 @@ for (const release of releases()) {
       await fillStorage(page, stored);
       await openPage(page);
       await expectShown(page, newest.shows);
-      for (const { title, shows } of sampleOf(others)) {
+      for (const { title, shows } of others) {
         const before = await page.title();
         await (await savedRunButtons(page)).filter({ hasText: title }).click();
         await page.waitForFunction((old) => document.title !== old, before);
@@ -76,7 +75,7 @@ for (const release of releases()) {
       }
     });
 
-  for (const sample of sampleOf(samplesOf(release, 'study')))
+  for (const sample of samplesOf(release, 'study'))
     test(`the study mode of ${release.name} opens: ${sample.name}`, async ({ page }) => {
       const { stored, link = '#study', tab, files, words = [], marks, grades } = sample;
       if (stored) await fillStorage(page, stored);
@@ -91,7 +90,7 @@ for (const release of releases()) {
     });
 
   const ofCourse = samplesOf(release, 'course').filter(({ words, marks, csv }) => words ?? marks ?? csv);
-  for (const { kind, name, stored, link, file, words = [], marks = {}, csv } of sampleOf(ofCourse))
+  for (const { kind, name, stored, link, file, words = [], marks = {}, csv } of ofCourse)
     test(`the course of ${release.name} opens: ${kind}, ${name}`, async ({ page }) => {
       if (stored) await fillStorage(page, stored);
       await page.goto(`/${link}`);
@@ -105,7 +104,7 @@ for (const release of releases()) {
       }
     });
 
-  for (const [i, { address, first, talk }] of sampleOf([...samplesOf(release, 'embeds').entries()], 1))
+  for (const [i, { address, first, talk }] of [...samplesOf(release, 'embeds').entries()])
     test(`frame ${i + 1} of ${release.name} answers: ${address.slice(0, 50)}`, async ({ page }) => {
       await openFrame(page, address);
       await page.waitForFunction('reports.length > 0');

@@ -43,7 +43,7 @@ async function severalActs(page: Page): Promise<void> {
   await command(page, 'S2 create /late "x"');
 }
 
-test('a link opens exactly the same picture', async ({ page, context }) => {
+test('a link opens exactly the same picture @quick', async ({ page, context }) => {
   await openPage(page);
   await severalActs(page);
   await page.getByTestId('stepBack').click();

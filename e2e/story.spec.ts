@@ -58,7 +58,7 @@ test('a phone shows cards, claim, time and play without overlap', async ({ page 
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test('on a phone, no answer overlaps the way back to the run @repeat', async ({ page }) => {
+test('on a phone, no answer overlaps the way back to the run', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openStory(page);
   await page.keyboard.press('Home');

@@ -12,7 +12,7 @@ async function saved(page: Page, button: string): Promise<string> {
   return download.path();
 }
 
-test('on a phone, a wrong answer becomes a run, and the progress survives a reload and moves in a file', async ({
+test('on a phone, a wrong answer becomes a run, and the progress survives a reload and moves in a file @quick', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -3,9 +3,6 @@
 /** @typedef {{ readonly numPassedTests: number, readonly numFailedTests: number, readonly testResults: readonly TestFile[] }} VitestReport */
 /** @typedef {{ readonly expected: number, readonly unexpected: number, readonly flaky: number }} PlaywrightStats */
 /** @typedef {{ readonly stats: PlaywrightStats, readonly errors: readonly unknown[] }} PlaywrightReport */
-/** @typedef {{ readonly error?: { readonly message?: string, readonly location?: { readonly line: number } } }} Result */
-/** @typedef {{ readonly ok: boolean, readonly file: string, readonly title: string, readonly tests?: readonly { readonly results: readonly Result[] }[] }} Spec */
-/** @typedef {{ readonly specs?: readonly Spec[], readonly suites?: readonly Suite[] }} Suite */
 
 /**
  * Counts the tests in a JSON report of Vitest. A file that does not load has no tests, so it counts as one failure.
@@ -26,22 +23,6 @@ export function countPlaywright(report, hasSucceeded) {
   if (report === null) return { passed: 0, failed: 1 };
   const { expected, unexpected, flaky } = report.stats;
   return atLeastOneFailure(expected, unexpected + flaky + report.errors.length, hasSucceeded);
-}
-
-/**
- * The tests that failed in a JSON report of Playwright, each with its place and its error.
- * @type {(suite: Suite | null) => readonly string[]}
- */
-export const failedIn = (suite) => [
-  ...(suite?.specs ?? []).filter(({ ok }) => !ok).map(failureText),
-  ...(suite?.suites ?? []).flatMap(failedIn),
-];
-
-/** @type {(spec: Spec) => string} */
-function failureText({ file, title, tests = [] }) {
-  const { location, message = '' } = tests[0]?.results[0]?.error ?? {};
-  const [error] = message.split('Call log:');
-  return `${file}${location ? `:${location.line}` : ''}: ${title}\n${error}`.trim();
 }
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countPlaywright, countVitest, failedIn } from './count-tests.mjs';
+import { countPlaywright, countVitest } from './count-tests.mjs';
 
 describe('countVitest', () => {
   const passing = {
@@ -46,16 +46,4 @@ describe('countPlaywright', () => {
       failed: 1,
     });
   });
-});
-
-it('names the failed tests of Playwright, however deep their suite is', () => {
-  const spec = (title: string, ok: boolean) => ({ file: 'a.spec.ts', title, ok });
-  const file = { specs: [spec('opens', true), spec('closes', false)], suites: [{ specs: [spec('scrolls', false)] }] };
-  expect([failedIn({ suites: [file] }), failedIn(null)]).toEqual([['a.spec.ts: closes', 'a.spec.ts: scrolls'], []]);
-});
-
-it('says where and why a test of Playwright failed', () => {
-  const error = { message: 'Expected: 1\nReceived: 0\n\nCall log:\n  - waiting', location: { line: 7 } };
-  const spec = { file: 'a.spec.ts', title: 'opens', ok: false, tests: [{ results: [{ error }] }] };
-  expect(failedIn({ specs: [spec] })).toEqual(['a.spec.ts:7: opens\nExpected: 1\nReceived: 0']);
 });

@@ -18,7 +18,8 @@ const nextOutput = (): Promise<void> =>
     heard = resolve;
   });
 
-beforeEach(() => {
+beforeEach(({ skip }) => {
+  skip(process.platform === 'win32', 'skipped on Windows, which has no POSIX shell, signals or process groups');
   printed = '';
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
 });

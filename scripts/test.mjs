@@ -1,115 +1,58 @@
-// `npm test` runs all checks, even after a failure, and prints the count in the last line. It first installs missing
+// Runs a set of tests, `quick` or `long`, to its end, and prints the count in the last line. It first installs missing
 // dependencies and a browser.
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { problemsOfPage, problemsOfSize, problemsOfYaml, sizeTable } from './check-dist.mjs';
+import { firstOf, problemsOfPage, problemsOfSize, problemsOfYaml, sizeTable, totalOf } from './check-dist.mjs';
 import { problemsOfOffline } from './check-offline.mjs';
-import { countPlaywright, countVitest, failedIn } from './count-tests.mjs';
+import { countPlaywright, countVitest } from './count-tests.mjs';
 import { ensureDependencies, projectRoot } from './dependencies.mjs';
 import { browserVariable, ensureBrowser } from './find-browser.mjs';
 import { runStage, stopStagesOnInterrupt } from './run-stage.mjs';
+import { withoutPassedTests } from './without-passed-tests.mjs';
 
 /** @typedef {import('./count-tests.mjs').Count} Count */
-/** @typedef {(output: string) => void} Print */
-/** @typedef {{ readonly name: string, readonly run: (print: Print) => Count | Promise<Count>, readonly after?: string }} Stage */
 
+const set = process.argv[2] === 'long' ? 'long' : 'quick';
+const progressEveryMs = { quick: 20_000, long: 60_000 }[set];
 const dist = join(projectRoot, 'dist');
 const results = join(projectRoot, 'test-results');
-const browserReport = join(results, 'e2e.json');
+const soFar = { unit: 0, browser: 0 };
 
-// Colours make a log file unreadable.
-const lint = ['ci', '--error-on-warnings', process.stdout.isTTY ? '--colors=force' : '--colors=off'];
+stopStagesOnInterrupt();
+const browser = ensureDependencies() ? await ensureBrowser((output) => process.stdout.write(output)) : null;
+const start = performance.now();
+const counts = browser === null ? [oneCheck(false)] : await runAll(browser);
+const total = counts.reduce((a, b) => ({ passed: a.passed + b.passed, failed: a.failed + b.failed }));
+console.log(countText(total));
+process.exitCode = total.failed === 0 ? 0 : 1;
 
 /**
- * All stages run at the same time, so that no core is idle: the build uses only one, and browsers wait most of the time.
- * @type {readonly Stage[]}
+ * The stages run at the same time, so that no core is idle: the build uses only one, and browsers often wait.
+ * @type {(browser: string) => Promise<readonly Count[]>}
  */
-const stages = [
-  { name: 'type check', run: check(tool('typescript', 'bin', 'tsc'), '--noEmit', '-p', 'tsconfig.json') },
-  { name: 'lint', run: check(tool('@biomejs/biome', 'bin', 'biome'), ...lint) },
-  { name: 'build', run: runBuild },
-  { name: 'end-to-end tests', run: runPlaywright, after: 'build' },
-  { name: 'unit, scenario, property and architecture tests', run: runVitest },
-];
-
-if (ensureDependencies()) {
-  stopStagesOnInterrupt();
-  await runAll();
-} else {
-  console.log('0 passed, 1 failed');
-  process.exitCode = 1;
-}
-
-async function runAll() {
+async function runAll(browser) {
   mkdirSync(results, { recursive: true });
-  const start = performance.now();
-  const counted = await runTogether();
-  const passed = counted.reduce((sum, stage) => sum + stage.passed, 0);
-  const failed = counted.reduce((sum, stage) => sum + stage.failed, 0);
-  console.log(heading('summary'));
-  // Their own output is thousands of lines further up.
-  for (const test of failedIn(readJson(browserReport))) console.log(`failed in the browser: ${test}`);
-  for (const stage of counted) {
-    console.log(`${stage.name.padEnd(50)} ${countText(stage).padEnd(26)} ${stage.seconds.padStart(8)}`);
-  }
-  console.log(`${'all'.padEnd(77)} ${secondsSince(start).padStart(8)}`);
-  console.log(countText({ passed, failed }));
-  process.exitCode = failed === 0 ? 0 : 1;
+  say(`the ${set} tests, with ${browser}`);
+  setInterval(() => say(`... ${soFar.unit} unit tests, ${soFar.browser} browser tests`), progressEveryMs).unref();
+  const built = reported('build', runBuild());
+  const inBrowser = built.then(() => reported('browser tests', runPlaywright(browser)));
+  return Promise.all([...(set === 'quick' ? checkCode() : []), built, inBrowser, reported('unit tests', runVitest())]);
 }
 
-/** Prints the output of each stage separately, as soon as the stages before it have ended. */
-async function runTogether() {
-  /** @type {Map<string | undefined, { output: string[], counted: ReturnType<typeof timed> }>} */
-  const started = new Map();
-  let printing = stages[0]?.name;
-  for (const stage of stages) {
-    /** @type {string[]} */
-    const output = [];
-    /** @type {Print} */
-    const print = (text) => (printing === stage.name ? write(text) : output.push(text));
-    const counted = Promise.resolve(started.get(stage.after)?.counted).then(() => timed(stage, print));
-    started.set(stage.name, { output, counted });
-  }
-  const all = [];
-  for (const [name, { output, counted }] of started) {
-    printing = name;
-    write(output.join(''));
-    all.push(await counted);
-  }
-  return all;
+/** @type {() => readonly Promise<Count>[]} */
+function checkCode() {
+  return Object.entries({
+    lint: [tool('@biomejs/biome/bin/biome'), 'ci', '--error-on-warnings', '--colors=off'],
+    'type check': [tool('typescript/bin/tsc'), '--noEmit', '-p', 'tsconfig.json'],
+  }).map(([name, args]) => reported(name, runStage(args).then(oneCheck)));
 }
 
-/**
- * @param {Stage} stage
- * @param {Print} print
- */
-async function timed(stage, print) {
-  print(`${heading(stage.name)}\n`);
-  const start = performance.now();
-  const count = await stage.run(print);
-  const seconds = secondsSince(start);
-  print(`${stage.name}: ${countText(count)} in ${seconds}\n`);
-  return { name: stage.name, ...count, seconds };
-}
-
-/** @type {Stage['run']} */
-async function runVitest(print) {
-  const report = join(results, 'unit.json');
-  rmSync(report, { force: true });
-  // With this option, a missing golden fails and is not written.
-  const options = ['--update=none', '--allowOnly=false', '--reporter=default', '--reporter=json'];
-  const ok = await runStage([tool('vitest', 'vitest.mjs'), 'run', ...options, `--outputFile.json=${report}`], {
-    print,
-    isPatient: true,
-  });
-  return countVitest(readJson(report), ok);
-}
-
-/** @type {Stage['run']} */
-async function runBuild(print) {
+/** @type {() => Promise<Count>} */
+async function runBuild() {
   // Otherwise, after a failed build, the tests would use the old one.
   rmSync(dist, { recursive: true, force: true });
-  if (!(await runStage([tool('vite', 'bin', 'vite.js'), 'build'], { print }))) return oneCheck(false);
+  for (const config of ['vite.command.config.ts', 'vite.config.ts'])
+    if (!(await runStage([tool('vite/bin/vite.js'), 'build', '-c', config, '--logLevel=warn']))) return oneCheck(false);
   const page = readFileSync(join(dist, 'index.html'), 'utf8');
   const problems = [
     ...problemsOfPage(page),
@@ -117,23 +60,45 @@ async function runBuild(print) {
     ...problemsOfSize(dist),
     ...problemsOfYaml(dist),
   ];
-  print([sizeTable(dist), ...problems, ''].join('\n'));
+  writeFileSync(join(results, 'sizes.txt'), sizeTable(dist));
+  say([`the first download has ${(totalOf(firstOf(dist)) / 1000).toFixed(1)} kB`, ...problems].join('\n'));
   return oneCheck(problems.length === 0);
 }
 
-/** @type {Stage['run']} */
-async function runPlaywright(print) {
-  rmSync(browserReport, { force: true });
-  const browser = await ensureBrowser(print);
-  if (browser === null) return oneCheck(false);
-  print(`Browser: ${browser}\n`);
-  const ok = await runStage([tool('playwright', 'cli.js'), 'test'], { env: { [browserVariable]: browser }, print });
-  return countPlaywright(readJson(browserReport), ok);
+/** @type {() => Promise<Count>} */
+async function runVitest() {
+  const report = join(results, `unit-${set}.json`);
+  rmSync(report, { force: true });
+  // A missing golden fails and is not written.
+  const options = [`--project=${set}*`, '--update=none', '--allowOnly=false'];
+  const reporters = ['--reporter=verbose', '--reporter=json', `--outputFile.json=${report}`];
+  const print = withoutPassedTests(console.log, () => soFar.unit++);
+  const ok = await runStage([tool('vitest/vitest.mjs'), 'run', ...options, ...reporters], { print, isPatient: true });
+  return countVitest(readJson(report), ok);
 }
 
-/** @type {(...args: readonly string[]) => Stage['run']} */
-function check(...args) {
-  return async (print) => oneCheck(await runStage(args, { print }));
+/** @type {(browser: string) => Promise<Count>} */
+async function runPlaywright(browser) {
+  const report = join(results, `e2e-${set}.json`);
+  rmSync(report, { force: true });
+  const ok = await runStage([tool('playwright/cli.js'), 'test', `--project=${set}*`, '--reporter=list,json'], {
+    env: { [browserVariable]: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: report },
+    print: withoutPassedTests(console.log, () => soFar.browser++),
+  });
+  return countPlaywright(readJson(report), ok);
+}
+
+/** @type {(name: string, stage: Promise<Count>) => Promise<Count>} */
+async function reported(name, stage) {
+  const count = await stage;
+  say(`${name}: ${countText(count)}`);
+  return count;
+}
+
+/** @type {(text: string) => void} */
+function say(text) {
+  const seconds = Math.round((performance.now() - start) / 1000);
+  console.log(`[${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}] ${text}`);
 }
 
 /** @type {(ok: boolean) => Count} */
@@ -141,14 +106,9 @@ function oneCheck(ok) {
   return ok ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
 }
 
-/** @param {string} text */
-function write(text) {
-  process.stdout.write(text);
-}
-
-/** @type {(...path: readonly string[]) => string} */
-function tool(...path) {
-  return join(projectRoot, 'node_modules', ...path);
+/** @type {(path: string) => string} */
+function tool(path) {
+  return join(projectRoot, 'node_modules', path);
 }
 
 /** @param {string} path */
@@ -160,17 +120,7 @@ function readJson(path) {
   }
 }
 
-/** @type {(name: string) => string} */
-function heading(name) {
-  return `\n==== ${name} ${'='.repeat(Math.max(4, 90 - name.length))}\n`;
-}
-
 /** @type {(count: Count) => string} */
 function countText(count) {
   return `${count.passed} passed, ${count.failed} failed`;
-}
-
-/** @type {(start: number) => string} */
-function secondsSince(start) {
-  return `${((performance.now() - start) / 1000).toFixed(1)} s`;
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { finished, search } from '../../src/checker/search';
-import { sampleOf } from '../share';
 import { counts, noLimits, twoPhase } from './labs/counts';
 import { paxosLab } from './labs/paxos-lab';
 
@@ -9,7 +8,7 @@ describe('the counts of TLC', () => {
   // The benchmark has the larger ones.
   const large = counts.filter(({ states }) => states >= 100_000 && states < 300_000);
 
-  it.each([...small, ...sampleOf(large, 1)])('$name', ({ run, states, depth }) => {
+  it.each([...small, ...large])('$name', ({ run, states, depth }) => {
     expect(run()).toMatchObject({ states, ...(depth !== null && { depth: depth - 1 }), stoppedBy: null });
   });
 

@@ -1,17 +1,15 @@
-import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/checker/check';
 import { countsIn, mostOf } from '../../src/checker/counters';
 import { smallSetup } from '../../src/checker/question';
 import { entries } from '../../src/cli/entries';
 import { foundText } from '../../src/findings/found-text';
-import { findingIn, goldenOf, goldenText, planFor, searched } from '../../src/findings/search-fixture';
+import { findingIn, goldenOf, goldenText, planFor } from '../../src/findings/search-fixture';
 import { languages } from '../../src/i18n/languages';
 import { createTranslator } from '../../src/i18n/translator';
 import { repeat } from '../../src/kernel/run';
 import { scriptOf } from '../../src/protocols/shared/test/script';
 import { perform } from '../../src/scenario/play';
-import { sampleOf } from '../share';
 import { ask, explore, subjects } from './fixture';
 
 const withoutQuorums = ({ quorums: _, ...others }: Readonly<Record<string, unknown>> = {}) => others;
@@ -31,9 +29,6 @@ describe.each(subjects)('what each rule of $id is for', (subject) => {
     expect(Object.keys(model.trials).sort()).toEqual(switches.sort());
   });
 
-  // The other trials replay their golden, so each rule still breaks its invariant.
-  const searching = sampleOf(Object.keys(model.trials).filter((rule) => !('whyNot' in model.trials[rule])));
-
   it.each(Object.entries(model.trials))('%s', async (rule, trial) => {
     if ('whyNot' in trial) {
       for (const language of languages) expect(createTranslator(language)(trial.whyNot)).not.toContain(trial.whyNot);
@@ -41,8 +36,7 @@ describe.each(subjects)('what each rule of $id is for', (subject) => {
     }
     const question = ask(subject, trial, rule);
     expect(planFor(id, rule).question).toEqual(question);
-    const isSearched = searching.includes(rule) || !existsSync(goldenOf(id, rule, null));
-    const finding = isSearched ? explore(model, question) : searched(id, rule)[1];
+    const finding = explore(model, question);
     if (finding.type !== 'found' || finding.run === null) throw new Error(JSON.stringify(finding));
     await expectGolden(finding, rule, null);
     const text = foundText(entry, finding.run, rule, model.goals.find(({ id }) => id === trial.goal) ?? null);
@@ -54,7 +48,6 @@ describe.each(subjects)('what each rule of $id is for', (subject) => {
     const reached = countsIn(model, trace.head.world);
     expect(Object.keys(most).filter((name) => Number(reached[name]) > Number(most[name]))).toEqual([]);
     if (trial.goal === undefined) expect(text).toContain(`expect invariant ${finding.what} broken`);
-    if (!isSearched) return;
     // It is the rule that matters, and not a setup that is broken anyway. A rule about quorums refuses the setup itself.
     const fair = smallSetup(entry, model, trial, []).ok ? trial : { ...trial, fields: withoutQuorums(trial.fields) };
     expect(explore(model, ask(subject, fair), { states: finding.states }).type).not.toBe('found');
@@ -63,7 +56,7 @@ describe.each(subjects)('what each rule of $id is for', (subject) => {
   const reached = Object.entries(model.trials).flatMap(([rule, { reaches = {} }]) =>
     Object.keys(reaches).map((goal) => [rule, goal]),
   );
-  for (const [rule, goal] of sampleOf(reached))
+  for (const [rule, goal] of reached)
     it(`${rule} reaches ${goal}, in the cluster of that rule`, () =>
       expectGolden(explore(model, planFor(id, rule, { goal }).question), rule, goal));
 });

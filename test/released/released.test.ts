@@ -11,10 +11,6 @@ import { readScenarioFile } from '../../src/player/scenario-file';
 import { madeRunOf } from '../../src/runs/made-run';
 import { currentTrace } from '../../src/runs/selectors';
 import { readTrace } from '../../src/trace-formats/read-trace';
-import { sampleOf } from '../share';
-
-/** Only the lists with an entry for each shipped scenario are long. */
-const shareOf = (samples) => (samples.length > 150 ? sampleOf(samples) : samples);
 
 it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(expect.arrayContaining(['243f39a2', 'bbfd09a7', 'e41f8297']));
@@ -25,12 +21,12 @@ describe.each(releases())('what $name has made', (release) => {
     expect(await showsOfLink(link)).toMatchObject(shows);
   });
 
-  it.each(shareOf(samplesOf(release, 'scenario-links')))('opens as a link: %s', async (link, ...expected) => {
+  it.each(samplesOf(release, 'scenario-links'))('opens as a link: %s', async (link, ...expected) => {
     const { run } = await opened(link);
     expect([currentTrace(run).steps.length, run.step + 1, run.playhead]).toEqual(expected);
   });
 
-  it.each(shareOf(samplesOf(release, 'opened-files')))('opens as a file: $file', ({ file, shows }) => {
+  it.each(samplesOf(release, 'opened-files'))('opens as a file: $file', ({ file, shows }) => {
     const text = readFileSync(join(release.folder, file), 'utf8');
     expect(showsOf((file.endsWith('.txt') ? runOfScenario : runOfTrace)(basename(file), text))).toMatchObject(shows);
   });
@@ -39,7 +35,7 @@ describe.each(releases())('what $name has made', (release) => {
     expect(contentsOf(sample, release.folder)).toMatchObject(sample.contents);
   });
 
-  const calls = shareOf(samplesOf(release, 'calls')).map((call) => [call.args.join(' '), call]);
+  const calls = samplesOf(release, 'calls').map((call) => [call.args.join(' '), call]);
   it.each(calls)('works as a call: %s', async (_, call) => {
     const { args, input, lines, status, ...expected } = call;
     const outcome = await outcomeOf(call, release.folder);

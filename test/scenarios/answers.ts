@@ -9,7 +9,6 @@ import type { Trace } from '../../src/kernel/trace';
 import { at } from '../../src/kernel/vector';
 import type { World } from '../../src/kernel/world';
 import { packages } from '../../src/protocols/packages';
-import { isFullRun } from '../share';
 
 const english = createTranslator('en');
 const limits = [
@@ -19,7 +18,7 @@ const limits = [
 const hole = 'undefined';
 const mostSentences = 5;
 /** Neighbouring steps have almost the same answers. */
-const everyNth = isFullRun ? 13 : 4 * 13;
+const everyNth = 13;
 
 const explainers = new Map<string, Explainer<ProtocolTypes>>();
 for (const { explain } of packages)

@@ -8,15 +8,14 @@ import { perform } from '../../src/scenario/play';
 import { readScript } from '../../src/scenario/read-script';
 import { readCommand } from '../../src/scenario/script';
 import { expectations, fitted, verbs } from '../../src/scenario/verbs';
-import { sampleOf } from '../share';
 
 /** Every object inherits `constructor`, `__proto__` and others, so `table[word]` finds them. */
 const inherited = Object.getOwnPropertyNames(Object.prototype);
 
 /** Replaces each word of the text with an inherited one. */
 const spoilt = (text: string, word: RegExp): readonly string[] =>
-  [...text.matchAll(word)].flatMap(({ index, 0: found }, turn) =>
-    sampleOf(inherited, turn).map((put) => text.slice(0, index) + put + text.slice(index + found.length)),
+  [...text.matchAll(word)].flatMap(({ index, 0: found }) =>
+    inherited.map((put) => text.slice(0, index) + put + text.slice(index + found.length)),
   );
 
 describe.each(entries)('an inherited word in a scenario of $protocol.id', (entry) => {

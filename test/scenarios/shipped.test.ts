@@ -13,7 +13,7 @@ import { transcript } from '../../src/scenario/transcript';
 import { readTrace } from '../../src/trace-formats/read-trace';
 import { writeEvents } from '../../src/trace-formats/write-events';
 import { writeTrace } from '../../src/trace-formats/write-trace';
-import { sampleOf, seedsOf } from '../share';
+import { isFullRun, seedsOf } from '../share';
 import { problemsOfAnswers, problemsOfDecisions } from './answers';
 import { plain } from './entry';
 import { problemsOfLogs } from './logs';
@@ -26,9 +26,6 @@ const shipped = shippedScenarios().map(({ id, path }) => {
   return { id, path, text, golden: join(dirname(dirname(path)), 'goldens', `${id}.txt`), script: read.script };
 });
 const ids = shipped.map(({ id }) => id);
-const alsoAsFiles = entries.flatMap((entry) =>
-  sampleOf(shipped.filter(({ script }) => script.entry.protocol.id === entry.protocol.id)).map(({ id }) => id),
-);
 
 /** Chinese has a space next to Latin letters and digits. */
 const spaceMissing = /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u;
@@ -109,6 +106,9 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
     await expect(`${shown.join('\n')}\n`).toMatchFileSnapshot(golden);
   });
 
+  // The quick set has only the golden.
+  if (!isFullRun) return;
+
   it('has sentences with all their values that can all be visited, and a handout with every key one', () =>
     expectWholeSentences(playerOver(sourceOf(id, text), entry, performance)));
 
@@ -122,16 +122,15 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
     it('has logs that agree with its cards', () => expect(problemsOfLogs(performance.trace, entry)).toEqual([]));
 
   // Every protocol has its own requests, and a file must be able to contain each of them.
-  if (alsoAsFiles.includes(id))
-    it('reads back from a file without any difference', () => {
-      const events = (run: Trace<ProtocolTypes>) => [...writeEvents(run, entry), ''].join('\n');
-      for (const write of [(run: Trace<ProtocolTypes>) => writeTrace(run, entry), events]) {
-        const written = write(performance.trace);
-        const read = readTrace(written, entries);
-        expect(read.ok ? null : read.problem).toBeNull();
-        expect(read.ok && write(read.trace) === written).toBe(true);
-      }
-    });
+  it('reads back from a file without any difference', () => {
+    const events = (run: Trace<ProtocolTypes>) => [...writeEvents(run, entry), ''].join('\n');
+    for (const write of [(run: Trace<ProtocolTypes>) => writeTrace(run, entry), events]) {
+      const written = write(performance.trace);
+      const read = readTrace(written, entries);
+      expect(read.ok ? null : read.problem).toBeNull();
+      expect(read.ok && write(read.trace) === written).toBe(true);
+    }
+  });
 
   // A scenario must not depend on the random latencies of one seed.
   it('ends the same way with other seeds', () => {

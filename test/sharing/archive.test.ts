@@ -9,7 +9,6 @@ import { linkOf } from '../../src/sharing/link';
 import { openLink } from '../../src/sharing/open-link';
 import { savedRunOf } from '../../src/sharing/save-run';
 import { scenarioChecksum } from '../../src/sharing/scenario-checksum';
-import { sampleOf } from '../share';
 
 const archive = readScenarioArchive();
 const scenarios = shippedScenarios().map(({ id, path }) => ({ id, parts: partsOf(readFileSync(path, 'utf8')) }));
@@ -29,7 +28,7 @@ describe('the archive of scenarios', () => {
 
   // Editions that differ only in their checksum have the same run.
   const distinct = new Map(archive.editions.map(({ checksum, ...edition }) => [JSON.stringify(edition), edition]));
-  it.each(sampleOf([...distinct.values()]))('has a text that gives the run of $id in revision $revision', (edition) => {
+  it.each([...distinct.values()])('has a text that gives the run of $id in revision $revision', (edition) => {
     expect(standsFor(archive.texts[edition.text] ?? todaysText(edition.id), edition)).toBe(true);
   });
 

@@ -12,7 +12,6 @@ import { gradesOf, mistakesIn, tableOf } from '../../src/study/grades';
 import { readQuestion } from '../../src/study/question';
 import { archivedQuestion } from '../../src/study/question-archive';
 import { needsArchive, todaysTask } from '../../src/study/task';
-import { sampleOf } from '../share';
 import { afterEdit, library, must } from './fixture';
 
 const { questions, archive } = library;
@@ -28,7 +27,7 @@ describe('the archive of questions', () => {
   it('names only questions that are still shipped, because assignments use their ids', () =>
     expect(archive.editions.filter(({ id }) => !questions.some((each) => each.id === id))).toEqual([]));
 
-  it.each(sampleOf(archive.editions.filter(textOf)))(
+  it.each(archive.editions.filter(textOf))(
     'gives the exercises of $id $edition in revision $revision; if not, the engine needs a new revision',
     (listed) => expect(exercisesOf(textOf(listed), listed.revision)).toBe(listed.exercises),
   );

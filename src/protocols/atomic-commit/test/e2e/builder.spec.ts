@@ -3,7 +3,7 @@ import { command, inWorkbench, notice, openBuilder, openPage, stage } from '../.
 
 test.use(inWorkbench);
 
-test('the user can build and run a cluster of any protocol', async ({ page }) => {
+test('the user can build and run a cluster of any protocol @quick', async ({ page }) => {
   await openPage(page);
   const dialog = await openBuilder(page);
   await expect(dialog.locator('[name=protocol]')).toHaveValue('zookeeper');

@@ -4,7 +4,7 @@ import { expectReadableCharts } from '../../../../../e2e/readable-charts';
 
 test.use(inWorkbench);
 
-test('the charts of Skeen’s protocol are readable in every state @repeat', async ({ page }) => {
+test('the charts of Skeen’s protocol are readable in every state', async ({ page }) => {
   await expectReadableCharts(page, ['C', 'P1'], { protocol: 'three-phase-commit', variant: 'skeen' });
 });
 

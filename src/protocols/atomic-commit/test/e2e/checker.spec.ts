@@ -7,7 +7,7 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
 const openChecker = (page) => page.getByTestId('open-check').click();
 
-test('a rule that was just turned off shows its counterexample next to the rule on', async ({ page }) => {
+test('a rule that was just turned off shows its counterexample next to the rule on @quick', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
   await expect(page.getByTestId('story')).toContainText('Two-phase commit');
   const title = await page.title();
@@ -178,7 +178,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('claim')).toHaveText('So far, abort is still possible.');
 });
 
-test('a comparison keeps its moments after a reload, and its presentation leads back to the checker @repeat', async ({
+test('a comparison keeps its moments after a reload, and its presentation leads back to the checker', async ({
   page,
 }) => {
   await page.goto('/#scenario=rule-prepared-before-yes');
@@ -226,7 +226,7 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   expect(Math.min(...tops.map(Math.abs))).toBeLessThan(2);
 });
 
-test('the way back keeps the rule off, also the second time @repeat', async ({ page }) => {
+test('the way back keeps the rule off, also the second time', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
   await openChecker(page);
   await page.getByRole('button', { name: 'Paxos Commit', exact: true }).click();
@@ -242,7 +242,7 @@ test('the way back keeps the rule off, also the second time @repeat', async ({ p
   }
 });
 
-test('a question about a protocol is asked afresh @repeat', async ({ page }) => {
+test('a question about a protocol is asked afresh', async ({ page }) => {
   await page.goto('/');
   const press = (name: string) => page.getByRole('button', { name }).last().press('Enter');
   await openChecker(page);

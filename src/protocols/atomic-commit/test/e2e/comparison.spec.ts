@@ -1,7 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { whenIndexed } from '../../../../../e2e/ensemble-page';
-import { isFullRun } from '../../../../../test/share';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -61,7 +60,7 @@ test('Back returns from a run to the comparison, as the user left it', async ({ 
   await expect(dialog(page).getByRole('button', { pressed: true })).toHaveText('P1 dies');
 });
 
-test('a button returns from a run to the comparison, and the search opens it anew @repeat', async ({ page }) => {
+test('a button returns from a run to the comparison, and the search opens it anew', async ({ page }) => {
   await page.keyboard.type('/2pc or 3pc');
   await page.getByTestId('find-overview-commit').click();
   await result(page, 'skeen').getByRole('combobox').selectOption('book');
@@ -84,10 +83,8 @@ const screens = ['en-US', 'zh-CN'].flatMap((locale) =>
     { width: 390, height: 844 },
   ].map((size) => ({ locale, ...size })),
 );
-/** The narrowest screen in English and the lowest one in Chinese. */
-const tightest = screens.filter(({ locale, width }) => width === (locale === 'en-US' ? 390 : 1280));
 
-for (const { locale, width, height } of isFullRun ? screens : tightest)
+for (const { locale, width, height } of screens)
   test.describe(`on a screen of ${width} by ${height}, in ${locale}`, () => {
     test.use({ locale, viewport: { width, height } });
 
@@ -157,7 +154,7 @@ for (const height of [844, 640])
     expect(places.size).toBe(1);
   });
 
-test('on a phone, two buttons that a thumb can hit go through the moments @repeat', async ({ page }) => {
+test('on a phone, two buttons that a thumb can hit go through the moments', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('/');
   await page.getByTestId('find-overview-commit').click();
@@ -172,9 +169,7 @@ test('on a phone, two buttons that a thumb can hit go through the moments @repea
   }
 });
 
-test('on a phone, the fields, the repair and each decision have a name, and no icon is cut @repeat', async ({
-  page,
-}) => {
+test('on a phone, the fields, the repair and each decision have a name, and no icon is cut', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.keyboard.press('/');
   await page.getByTestId('find-overview-commit').click();
@@ -188,7 +183,7 @@ test('on a phone, the fields, the repair and each decision have a name, and no i
   await expect(result(page, 'alone').locator('.is-abort > span:not(.visually-hidden)')).toHaveCount(3);
 });
 
-test('the notes of the speaker show both results @repeat', async ({ page }) => {
+test('the notes of the speaker show both results', async ({ page }) => {
   await page.keyboard.press('s');
   await expect(page.getByTestId('presenter')).toBeVisible();
   const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);

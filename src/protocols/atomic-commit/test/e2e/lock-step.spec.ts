@@ -52,7 +52,7 @@ test('the same run without a safety rule breaks', async ({ page }) => {
   await expect(run(page, 1).locator('.is-broken')).toHaveCount(0);
 });
 
-test('on a projector, locked cards of two runs say what tells them apart @repeat', async ({ page }) => {
+test('on a projector, locked cards of two runs say what tells them apart', async ({ page }) => {
   await openPage(page);
   await openPair(page, 's-3pc-3');
   await page.keyboard.press('s');
@@ -62,7 +62,7 @@ test('on a projector, locked cards of two runs say what tells them apart @repeat
   await expect(processIn(page, 1, 'P3')).toContainText('PreCommit');
 });
 
-test('only the run whose participants disagree has red decisions @repeat', async ({ page }) => {
+test('only the run whose participants disagree has red decisions', async ({ page }) => {
   await openPage(page);
   await openPair(page, 'main-book');
   await page.keyboard.press('End');

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { freeze, type Recorded, recording } from '../../../../../test/properties/recorded-steps';
-import { sampleOf } from '../../../../../test/share';
 import type { Protocol } from '../../../../kernel/protocol';
 import { eventName } from '../../../../kernel/run';
 import { chartEvent, step } from '../../../shared/machine';
@@ -41,7 +40,7 @@ describe('a step of atomic commitment', () => {
     const theirs = new Map(
       [...new Set(steps.map(([state]) => chartOf(state)))].map((each) => [each, publicMachine(each)]),
     );
-    const stepsDiffer = sampleOf(steps).filter(([state, event]) => {
+    const stepsDiffer = steps.filter(([state, event]) => {
       const own = addressed(state.context, chartEvent(event));
       return !isDeepStrictEqual(step(chartOf(state), state, own), theirs.get(chartOf(state))?.step(state, own));
     });
@@ -53,7 +52,7 @@ describe('a step of atomic commitment', () => {
       const other = structuredClone(state);
       return !isDeepStrictEqual(stepOf(state)(freeze(state), freeze(event)), stepOf(other)(freeze(other), event));
     };
-    expect(sampleOf(steps, 1).filter(isImpure).length).toBe(0);
+    expect(steps.filter(isImpure).length).toBe(0);
     const bootsImpure = boots.filter(
       (input) =>
         !isDeepStrictEqual(

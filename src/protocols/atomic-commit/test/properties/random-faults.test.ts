@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { seedsOf, shareOf } from '../../../../../test/share';
+import { isFullRun, seedsOf } from '../../../../../test/share';
 import { inFlight } from '../../../../kernel/intervene';
 import { extend, replay, worldAt } from '../../../../kernel/run';
 import { toArray } from '../../../../kernel/vector';
@@ -37,7 +37,7 @@ describe('two-phase commit with all faults', () => {
   it.each(twoPhaseVariants)('%s keeps its invariants, and all processes decide after a repair', (variant) => {
     const reached = runAll(variant, 'all', seedsPerVariant, keepsAndRecovers);
     const wanted = protocolOf(variant).milestones.filter((name) => name !== 'answered');
-    expect([...reached]).toEqual(expect.arrayContaining([...wanted]));
+    if (isFullRun) expect([...reached]).toEqual(expect.arrayContaining([...wanted]));
   });
 });
 
@@ -56,14 +56,14 @@ describe('blocking in two-phase commit', () => {
         doubtful(later).join() === blockedIn(later).join() && blockedIn(later).join() === blockedIn(muchLater).join();
       return isSame ? [] : [`in doubt ${doubtful(later)}, blocked ${blockedIn(later)}, later ${blockedIn(muchLater)}`];
     });
-    expect(blocked).toBeGreaterThan(shareOf(100));
+    if (isFullRun) expect(blocked).toBeGreaterThan(100);
   });
 });
 
 describe('three-phase commit', () => {
   it('(Skeen) keeps its invariants if processes only crash, and decides once all have restarted', () => {
     const reached = runAll('skeen', 'crashes', seedsPerVariant, keepsAndRecovers);
-    expect([...reached]).toEqual(expect.arrayContaining(['preCommitted', 'backupElected']));
+    if (isFullRun) expect([...reached]).toEqual(expect.arrayContaining(['preCommitted', 'backupElected']));
   });
 
   it.each(threePhaseVariants)('(%s) does not block when the coordinator dies', (variant) => {

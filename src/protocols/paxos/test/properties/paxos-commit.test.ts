@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { seedsOf, shareOf } from '../../../../../test/share';
+import { isFullRun, seedsOf, shareOf } from '../../../../../test/share';
 import { replay } from '../../../../kernel/run';
 import { toArray } from '../../../../kernel/vector';
 import { perform } from '../../../../scenario/play';
@@ -41,6 +41,7 @@ describe('paxos-commit with all faults', () => {
       for (const { milestone, facts } of toArray(later.milestones)) seen.add(`${milestone} ${facts.decision ?? ''}`);
       if (seed % 50 === 0) expect(toArray(replay(trace).steps)).toEqual(toArray(trace.steps));
     }
+    if (!isFullRun) return;
     for (const each of ['finished commit', 'finished abort', 'decided commit', 'asked ']) expect(seen).toContain(each);
     for (const reason of ['notTold', 'notSaved', 'tooFewLeft', 'onlyCoordinator']) expect(seen).toContain(reason);
   });

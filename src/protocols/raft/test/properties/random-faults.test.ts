@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { seedsOf, shareOf } from '../../../../../test/share';
+import { isFullRun, seedsOf, shareOf } from '../../../../../test/share';
 import { replay } from '../../../../kernel/run';
 import { toArray } from '../../../../kernel/vector';
 import { perform } from '../../../../scenario/play';
@@ -43,15 +43,16 @@ describe('raft with all faults', () => {
       if (leaders.length !== 1) expect.fail(`seed ${seed}: ${leaders.length} leaders after a repair`);
       if (seed % 50 === 0) expect(toArray(replay(trace).steps)).toEqual(toArray(trace.steps));
     }
-    expect([...reached].sort()).toEqual([...raft.milestones].sort());
+    if (isFullRun) expect([...reached].sort()).toEqual([...raft.milestones].sort());
   });
 
   // The scenarios break the other rules. That takes a certain order of events.
-  it.each(['remembers-answers', 'sessions-in-snapshot'])('executes commands twice without the rule %s', (rule) => {
-    const isBroken = (_: unknown, i: number): boolean =>
-      toArray(chaos(i + 1, [rule]).violations).some(({ invariant }) => invariant === 'commands-once');
-    expect(Array.from({ length: seeds }).findIndex(isBroken)).not.toBe(-1);
-  });
+  if (isFullRun)
+    it.each(['remembers-answers', 'sessions-in-snapshot'])('executes commands twice without the rule %s', (rule) => {
+      const isBroken = (_: unknown, i: number): boolean =>
+        toArray(chaos(i + 1, [rule]).violations).some(({ invariant }) => invariant === 'commands-once');
+      expect(Array.from({ length: seeds }).findIndex(isBroken)).not.toBe(-1);
+    });
 
   it.each(switchesIn(rules))('breaks in the scenario without the rule %s, and not with it', (id) => {
     const text = readFileSync(new URL(`../../scenarios/raft-without-${id}.txt`, import.meta.url), 'utf8');

@@ -4,7 +4,7 @@ import { inWorkbench, stage, toEnd } from '../../../../../e2e/ensemble-page';
 
 test.use(inWorkbench);
 
-test('a command of the console is an act of the run', async ({ page }) => {
+test('a command of the console is an act of the run @quick', async ({ page }) => {
   await page.goto('/#scenario=lock-holder-silent');
   await expect(stage(page)).toBeVisible();
   await toEnd(page);
@@ -58,7 +58,7 @@ test.describe('on the story page', () => {
     await expect(page.getByTestId('study-two').locator('.service-box')).toHaveCount(2);
   });
 
-  test('the console grows for a long answer, and shows its beginning @repeat', async ({ page }) => {
+  test('the console grows for a long answer, and shows its beginning', async ({ page }) => {
     await page.goto('/#scenario=lock-holder-silent');
     await page.getByTestId('tool-console').click();
     const dialog = page.getByTestId('dialog-console');

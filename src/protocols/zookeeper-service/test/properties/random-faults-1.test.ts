@@ -1,4 +1,3 @@
 import { testRandomFaults } from './random-faults';
 
-// This seed reaches the milestone `missed`.
-testRandomFaults(1, [752]);
+testRandomFaults(1);

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { freeze, type Recorded, recording } from '../../../../../test/properties/recorded-steps';
-import { sampleOf } from '../../../../../test/share';
 import { eventName } from '../../../../kernel/run';
 import { chartEvent, start, step } from '../../../shared/machine';
 import { publicMachine } from '../../../shared/test/public-machine';
@@ -38,7 +37,7 @@ describe('a step of a server', () => {
       const own = chartEvent(event);
       return !isDeepStrictEqual(step(serverChart, state, own), theirs.step(state, own));
     };
-    expect(differing(sampleOf(steps), stepsDiffer)).toBe(0);
+    expect(differing(steps, stepsDiffer)).toBe(0);
     expect(differing(boots, (input) => !isDeepStrictEqual(start(serverChart, input), theirs.start(input)))).toBe(0);
   });
 
@@ -48,7 +47,7 @@ describe('a step of a server', () => {
       const other: ServerSnapshot = i % 5 === 0 ? structuredClone(state) : state;
       return !isDeepStrictEqual(zookeeper.step(freeze(state), freeze(event)), zookeeper.step(freeze(other), event));
     };
-    expect(sampleOf(steps, 1).filter(isImpure).length).toBe(0);
+    expect(steps.filter(isImpure).length).toBe(0);
     expect(
       differing(
         boots,

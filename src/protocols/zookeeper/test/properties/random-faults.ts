@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { seedsOf } from '../../../../../test/share';
+import { isFullRun, seedsOf } from '../../../../../test/share';
 import { replay } from '../../../../kernel/run';
 import { toArray } from '../../../../kernel/vector';
 import { zookeeper } from '../../model/protocol';
@@ -32,11 +32,12 @@ export function testRandomFaults(part: number): void {
       });
     }
 
-    it('reaches every milestone in some run', () => {
-      // Servers rarely exit, so other tests check that.
-      const often = zookeeper.milestones.filter((milestone) => milestone !== 'exited');
-      expect([...reached]).toEqual(expect.arrayContaining(often));
-    });
+    if (isFullRun)
+      it('reaches every milestone in some run', () => {
+        // Servers rarely exit, so other tests check that.
+        const often = zookeeper.milestones.filter((milestone) => milestone !== 'exited');
+        expect([...reached]).toEqual(expect.arrayContaining(often));
+      });
   });
 }
 

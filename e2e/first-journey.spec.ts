@@ -1,0 +1,39 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { epoch, leaderName, leaders, openPage, server, toEnd } from './ensemble-page';
+
+test('the user kills the leader, sees the new one, exports the step trace and replays it @quick', async ({
+  page,
+  browser,
+}, info) => {
+  await openPage(page);
+  await toEnd(page);
+  const [first, firstEpoch] = [await leaderName(page), await epoch(page)];
+  await leaders(page).click();
+  await page.locator('[data-verb="crash"]').click();
+  await expect(server(page, first)).toHaveAttribute('data-life', 'down');
+  await toEnd(page);
+  const second = await leaderName(page);
+  expect(second).not.toBe(first);
+  expect(await epoch(page)).toBeGreaterThan(firstEpoch);
+
+  await page.keyboard.press('e');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('export-trace').click()]);
+  const file = info.outputPath(download.suggestedFilename());
+  await download.saveAs(file);
+  const text = readFileSync(file, 'utf8');
+  const replayed = execFileSync(process.execPath, ['lib/ensemble.js', 'replay', file], { encoding: 'utf8' });
+  expect(replayed).toContain(`${JSON.parse(text).steps.length} steps`);
+
+  // This page shares no storage with the first.
+  const other = await browser.newPage();
+  await openPage(other);
+  await other.keyboard.press('/');
+  await other.locator('input[type=file]').setInputFiles(file);
+  await expect(other.getByTestId('dialog-picker')).toHaveCount(0);
+  await toEnd(other);
+  await expect(server(other, first)).toHaveAttribute('data-life', 'down');
+  expect(await leaderName(other)).toBe(second);
+  await other.close();
+});
