@@ -1,0 +1,128 @@
+import type { Page } from '@playwright/test';
+
+/** Brings a new page into the state that a screenshot shows. */
+export type Scene = (page: Page) => Promise<void>;
+
+/** By the name of the file in `docs/images`. */
+export const scenes: Readonly<Record<string, Scene>> = {
+  kill: openLeaderMenu,
+  election: showElection,
+  async export(page) {
+    await showElection(page);
+    await page.keyboard.press('e');
+    await page.getByTestId('export-trace').scrollIntoViewIfNeeded();
+  },
+  async stage(page) {
+    await openAtEnd(page, 'main-job');
+    await page.keyboard.press('x');
+    await stepUntil(page, /S5.*(thinks|cannot)/);
+  },
+  async workbench(page) {
+    await openAtEnd(page, 'main-job');
+    await page.keyboard.press('d');
+    for (const line of ['S2 create /hello/again "hi"', 'run committed']) {
+      await page.getByTestId('command-input').fill(line);
+      await page.keyboard.press('Enter');
+    }
+    await page.getByRole('tab', { name: /znodes/i }).click();
+  },
+  async logs(page) {
+    await openAtEnd(page, 'main-job');
+    for (const key of ['w', 'End', 'w', 'End', 'x', 'w', 'End', 'w', 'End', 'g']) await page.keyboard.press(key);
+    await page.getByRole('table').waitFor();
+  },
+  async console(page) {
+    await openAtEnd(page, 'session-stale-read');
+    await page.getByRole('button', { name: /console/i }).click();
+    for (const line of ['create /jobs', 'ls -w /jobs', 'create -e -s /jobs/job- mine', 'ls /jobs']) {
+      await page.getByTestId('dialog-console').getByRole('textbox').fill(line);
+      await page.keyboard.press('Enter');
+    }
+  },
+  async presenting(page) {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await showElection(page);
+    await page.keyboard.press('s');
+    await page.getByTestId('open-share').waitFor({ state: 'hidden' });
+  },
+  async sharing(page) {
+    await showElection(page);
+    await page.getByTestId('open-share').click();
+    await page.getByTestId('share-link').waitFor();
+  },
+  async search(page) {
+    await openAtEnd(page, 'main-job');
+    await page.keyboard.press('/');
+    await page.getByTestId('find').fill('split brain');
+    await page
+      .getByRole('option', { name: /Lesson/ })
+      .first()
+      .waitFor();
+  },
+  async course(page) {
+    await page.goto('/#course');
+    await page.getByText('Inside ZooKeeper').waitFor();
+  },
+  async lesson(page) {
+    await page.goto('/#lesson=figure-8&stop=4');
+    await page.getByTestId('lesson-present').waitFor();
+    await page.locator('[data-process=S1]:visible').first().waitFor();
+  },
+  async practice(page) {
+    await page.goto('/#study');
+    await page.getByTestId('study-begin').click();
+    await page.getByText('Question 1 of').waitFor();
+  },
+  async lecture(page) {
+    await page.goto('/#teach');
+    await page.getByTestId('lecture-lessons').selectOption('figure-8');
+    await page.getByTestId('lecture-stop').nth(2).click();
+    await page.locator('[data-process=S1]:visible').first().waitFor();
+  },
+  async checker(page) {
+    await openAtEnd(page, 'main-two-phase');
+    await page.keyboard.press('/');
+    await page.getByRole('button', { name: 'Build your own' }).click();
+    await page.locator('details:has([name=in-doubt-waits]) summary').click();
+    await page.locator('[name=in-doubt-waits]').uncheck();
+    await page.getByRole('button', { name: 'What does this break?' }).click();
+    await page.getByTestId('play-found').waitFor();
+  },
+  async 'real-logs'(page) {
+    await page.goto('/#logs');
+    await page.getByRole('button', { name: 'Show an example' }).click();
+    await page.getByTestId('history').getByRole('combobox').selectOption({ index: 1 });
+  },
+  async phone(page) {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await openAtEnd(page, 'main-job');
+  },
+};
+
+async function openAtEnd(page: Page, scenario: string): Promise<void> {
+  await page.goto(`/#scenario=${scenario}`, { waitUntil: 'networkidle' });
+  await page.getByTestId('stage').waitFor();
+  await page.keyboard.press('End');
+}
+
+async function openLeaderMenu(page: Page): Promise<void> {
+  await openAtEnd(page, 'main-job');
+  await page.getByTestId('stage').locator('[data-process=S5]').click();
+  await page.locator('[data-verb=crash]').waitFor();
+}
+
+async function showElection(page: Page): Promise<void> {
+  await openAtEnd(page, 'main-job');
+  await page.keyboard.press('k');
+  await stepUntil(page, /S4.*vote/);
+}
+
+const mostClaims = 20;
+
+async function stepUntil(page: Page, claim: RegExp): Promise<void> {
+  for (let count = 0; count < mostClaims; count++) {
+    if (claim.test(await page.getByTestId('claim').innerText())) return;
+    await page.keyboard.press('ArrowRight');
+  }
+  throw new Error(`None of the next ${mostClaims} claims matches ${claim}.`);
+}
