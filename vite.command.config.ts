@@ -1,4 +1,5 @@
 // Builds the command into lib/, with all its libraries. So the package has no dependencies.
+import { chmodSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 import { licenceFile } from './scripts/vite-licences.mjs';
@@ -31,8 +32,13 @@ function withoutPageParts(): Plugin {
   };
 }
 
+/** npx sets the mode only when it first links a checkout, and each build writes a new file. */
+function executable(): Plugin {
+  return { name: 'executable', writeBundle: ({ dir = '' }) => chmodSync(resolve(dir, 'ensemble.js'), 0o755) };
+}
+
 export default defineConfig({
-  plugins: [sourceAddresses(), withoutPageParts()],
+  plugins: [sourceAddresses(), withoutPageParts(), executable()],
   logLevel: 'warn',
   publicDir: false,
   define: wsWithoutAddons,

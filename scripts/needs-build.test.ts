@@ -1,5 +1,7 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { describe, expect, it } from 'vitest';
+import { dirname, join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { projectRoot } from './dependencies.mjs';
 import { needsBuild } from './needs-build.mjs';
 
@@ -21,4 +23,17 @@ describe('prepare', () => {
     ['npm install in a checkout', { ...here, npm_command: 'install' }],
     ['npm pack --ignore-scripts', { ...here, npm_command: 'pack', npm_config_ignore_scripts: 'true' }],
   ])('does not build for %s', (_, env) => expect(needsBuild(env, projectRoot)).toBe(false));
+
+  it('builds for npx in a checkout only if the command or the page is missing', () => {
+    const root = mkdtempSync(join(tmpdir(), 'ensemble-'));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    const env = { npm_config_local_prefix: root, npm_command: 'exec' };
+    for (const file of ['lib/ensemble.js', 'dist/index.html']) {
+      expect(needsBuild(env, root)).toBe(true);
+      mkdirSync(dirname(join(root, file)));
+      writeFileSync(join(root, file), '');
+    }
+    expect(needsBuild(env, root)).toBe(false);
+    expect(needsBuild({ ...env, npm_command: 'pack' }, root)).toBe(true);
+  });
 });
