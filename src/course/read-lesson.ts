@@ -1,5 +1,4 @@
 import type { Code, Heading, RootContent } from 'mdast';
-import { fromMarkdown } from 'mdast-util-from-markdown';
 import type { Source } from '../scenario/cut';
 import { cutScenario } from '../scenario/front-matter';
 import type { Diagnostic } from '../scenario/problem';
@@ -18,11 +17,9 @@ import {
   type Stop,
   stopKinds,
 } from './lesson';
+import { parseMarkdown } from './parse-markdown';
 import { type Locate, readBlock, readPhrases } from './read-blocks';
 import { readStopNames } from './read-stop-names';
-
-/** A Markdown parser needs more than linear time for a paragraph with very many signs. */
-const longestParagraph = 5_000;
 
 /** The version of the format. A file without one has the first. */
 export const lessonVersion = 1;
@@ -44,15 +41,14 @@ export function readLesson({ file, text }: Source): Tried<Lesson> {
   const head = readHead({ ...cut, file });
   if (!head.ok) return head;
   const { lines, firstLine } = cut.parts;
-  const long = firstLongParagraph(lines);
-  if (long !== -1)
-    return fail({ ...start, line: firstLine + long }, '', `course.expected.paragraph ${longestParagraph}`);
+  const blocks = parseMarkdown(lines, { ...start, line: firstLine });
+  if (!blocks.ok) return blocks;
   const locate: Locate = ({ position }) => ({
     file,
     line: firstLine - 1 + (position?.start.line ?? 1),
     column: position?.start.column ?? 1,
   });
-  const stops = tryEach(sectionsOf(fromMarkdown(lines.join('\n')).children, 2), (nodes) => readStop(nodes, locate));
+  const stops = tryEach(sectionsOf(blocks.value, 2), (nodes) => readStop(nodes, locate));
   if (!stops.ok) return stops;
   const named = readStopNames(stops.value);
   if (!named.ok) return named;
@@ -62,15 +58,6 @@ export function readLesson({ file, text }: Source): Tried<Lesson> {
 }
 
 const expectedStop = `course.expected.stop ${stopKinds.join(', ')}`;
-
-function firstLongParagraph(lines: readonly string[]): number {
-  let [length, isStage] = [0, false];
-  return lines.findIndex((line) => {
-    if (/^\s*(?:```|~~~|$)/.test(line)) isStage = /^(?:```|~~~)stage\s*$/.test(line);
-    length = line.trim() === '' || isStage ? 0 : length + line.length;
-    return length > longestParagraph;
-  });
-}
 
 function readHead(source: CutSource): Tried<Omit<LessonHead, 'stopNames'>> {
   const { version = lessonVersion } = source.parts.fields;

@@ -5,8 +5,10 @@ import {
   isNode,
   isScalar,
   isSeq,
+  Lexer,
   LineCounter,
   type Pair,
+  Parser,
   parseDocument,
   type YAMLMap,
 } from 'yaml';
@@ -15,7 +17,7 @@ import { oncePer } from '../kernel/once-per';
 import { scenarioLimits } from './limits';
 import type { Locate, Parts } from './parts';
 import type { Diagnostic, Place } from './problem';
-import { type Manner, properYaml } from './proper-yaml';
+import { type Flaw, type Manner, properYaml } from './proper-yaml';
 
 export type ReadFields =
   | { readonly ok: true; readonly fields: Parts['fields']; readonly locate: Locate }
@@ -23,7 +25,8 @@ export type ReadFields =
 
 /** Reads the lines of front matter as YAML. `start` is the place of the first one. */
 export function readFields(lines: readonly string[], start: Omit<Place, 'column'>, manner: Manner): ReadFields {
-  const yaml = properYaml(lines, manner);
+  const proper = properYaml(lines, manner);
+  const yaml = typeof proper === 'string' ? (hiddenNesting(proper) ?? proper) : proper;
   if (typeof yaml !== 'string') {
     const { line, column, cause } = yaml;
     const expected = cause === 'nesting' ? `scenario.nesting ${scenarioLimits.nesting}` : `scenario.yaml ${cause}`;
@@ -48,6 +51,24 @@ export function readFields(lines: readonly string[], start: Omit<Place, 'column'
   if (fault !== null) return wrongAt(startOf(fault.node) ?? 0, fault.expected);
   const fields: Parts['fields'] = isEmpty ? {} : parsed.toJS();
   return { ok: true, fields, locate: (path, found) => placeAt(offsetOf(root, path, found)) };
+}
+
+/** A shorter text cannot exhaust the call stack. */
+const harmlessLength = 400;
+
+/**
+ * The library also nests what is no YAML, such as `[a: b: c: …`, and closes all levels by recursion. So this reads one token at a time.
+ * Proper YAML needs at most two entries of the parser's stack for each level.
+ */
+function hiddenNesting(yaml: string): Flaw | null {
+  if (yaml.length < harmlessLength) return null;
+  const parser = new Parser();
+  for (const token of new Lexer().lex(yaml)) {
+    Array.from(parser.next(token));
+    if (parser.stack.length <= 3 * scenarioLimits.nesting) continue;
+    return { line: yaml.slice(0, parser.offset).split('\n').length - 1, column: 0, cause: 'nesting' };
+  }
+  return null;
 }
 
 const wrong = (place: Place, rest: string, expected: string): ReadFields => ({

@@ -52,7 +52,9 @@ const table: Readonly<Record<string, readonly string[]>> = {
   study: ['kernel', 'scenario', 'story', 'runs', 'sharing', 'trace-formats', 'valibot', 'ts-fsrs'],
   course: ['kernel', 'scenario', 'story', 'runs', 'study', 'i18n'],
   // The build reads the shipped lessons, so the page needs no parser for them.
-  'course/read-lesson': ['kernel', 'scenario', 'study', 'mdast', 'mdast-util-from-markdown'],
+  'course/read-lesson': ['kernel', 'scenario', 'study', 'mdast'],
+  'course/parse-markdown': ['scenario', 'study', 'mdast', 'mdast-util-from-markdown'],
+  'course/markdown-limits': ['mdast-util-from-markdown'],
   'course/read-blocks': ['scenario', 'study', 'mdast'],
   class: ['sharing', 'valibot', 'zustand'],
   // It knows no protocol.
