@@ -11,6 +11,7 @@ import { readShippedLesson, shippedLessonFiles, shippedLibrary } from '../../src
 import { plainText, type StopName } from '../../src/course/lesson';
 import type { PerformedStop } from '../../src/course/perform-lesson';
 import { stopIndex } from '../../src/course/stop-names';
+import { phrasesIn } from '../../src/course/stop-text';
 import { unpackLecture } from '../../src/lecture/lecture-link';
 import { readLectures } from '../../src/lecture/lecture-shelf';
 import { lectureFile, performSource } from '../../src/lecture/open-lecture';
@@ -18,6 +19,7 @@ import { placeInFragment } from '../../src/page/course-address';
 import { browserShelf, type Shelf } from '../../src/sharing/shelf';
 import { fakeStorage } from '../../src/sharing/storage-fixture';
 import { readDesk } from '../../src/study/desk-shelf';
+import { progressSchema } from '../../src/study/progress';
 import type { CourseSample } from './samples';
 import { courseOf } from './shows';
 
@@ -27,13 +29,19 @@ type Source = Pick<CourseSample, 'kind' | 'link' | 'stored' | 'file'>;
 export function contentsOf({ kind, link, stored, file }: Source, folder: string): unknown {
   const place = placeInFragment(link);
   const shelf = browserShelf(() => fakeStorage(stored?.localStorage));
+  const text = file === undefined ? null : readFileSync(join(folder, file), 'utf8');
   switch (kind) {
     case 'lesson link':
       return place?.view === 'lesson' && hasStop(place.id, place.stop) ? { id: place.id, stop: place.stop } : null;
     case 'lesson progress':
       return readDesk(shelf).desk.progress.lessons ?? null;
+    case 'progress file':
+      return v.parse(progressSchema, JSON.parse(text ?? '')).lessons ?? null;
+    case 'typed lesson':
+      // It names no revision, so it runs on the engine of the day.
+      return lectureIn(text, wordsIn);
     case 'lecture file':
-      return file === undefined ? null : lectureIn(readFileSync(join(folder, file), 'utf8'));
+      return lectureIn(text);
     case 'lecture link':
       return place?.view === 'lecture' ? lectureIn(unpackLecture(place.id)) : null;
     case 'lecture record':
@@ -50,15 +58,23 @@ export function contentsOf({ kind, link, stored, file }: Source, folder: string)
 const hasStop = (id: string, stop: StopName): boolean =>
   shippedLessonFiles().some((file) => file.id === id && stopIndex(readShippedLesson(file), stop) !== null);
 
-function lectureIn(text: string | null): unknown {
+function lectureIn(text: string | null, read = stopIn): unknown {
   if (text === null) return null;
   const lecture = performSource({ file: lectureFile, text }, shippedLibrary(entries));
   if (!lecture.ok) throw new Error(`the lecture does not open: ${JSON.stringify(lecture.problem)}`);
-  return { title: lecture.value.title, stops: lecture.value.stops.map(stopIn) };
+  return { title: lecture.value.title, stops: lecture.value.stops.map(read) };
 }
 
-function stopIn(stop: PerformedStop): unknown {
+function stopIn(stop: PerformedStop): object {
   const stretches = 'second' in stop ? [stop.stretch, stop.second] : [stop.stretch];
+  return { ...wordsIn(stop), runs: stretches.map(({ from, to, trace }) => ({ from, to, ...courseOf(trace) })) };
+}
+
+function wordsIn(stop: PerformedStop): object {
+  const notes = Object.entries(stop.texts).map(([language, { blocks, afterwards }]) => [
+    language,
+    phrasesIn([...blocks, ...afterwards]),
+  ]);
   const texts = Object.entries(stop.texts).map(([language, { headline, choices }]) => [
     language,
     [headline, ...choices.map(plainText)],
@@ -67,7 +83,9 @@ function stopIn(stop: PerformedStop): unknown {
     kind: stop.kind,
     texts: Object.fromEntries(texts),
     answer: stop.kind === 'predict' ? stop.answer : null,
-    runs: stretches.map(({ from, to, trace }) => ({ from, to, ...courseOf(trace) })),
+    notes: Object.fromEntries(notes),
+    goal: stop.kind === 'try' ? stop.condition : null,
+    picture: stop.picture,
   };
 }
 

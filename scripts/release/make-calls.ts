@@ -1,11 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formats } from '../../src/cli/arguments';
 import { shippedLessons } from '../../src/cli/lesson-files';
 import { shippedQuestions } from '../../src/cli/study-files';
 import { linkTo } from '../../src/study/assignment-link';
 import { lectureNote, savedLecture } from './make-course';
-import { homeworkFiles } from './make-homework';
+import { goalFiles, homeworkFiles } from './make-homework';
+import { typedLesson } from './make-lectures';
 import { classFiles } from './make-study';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from './outputs';
 import type { Call, Samples } from './samples';
@@ -57,15 +58,7 @@ const failover = [
 
 /** Calls each command, and records what a program can rely on. */
 export async function makeCalls(files: readonly Samples['opened-files'][], folder: string): Promise<readonly Call[]> {
-  const calls: Call[] = [];
-  const save = (name: string, text: string): void => writeFileSync(join(folder, 'files', name), text);
-  const call = async (line: string, read: Reader = () => ({}), input?: string): Promise<string> => {
-    const asked = { args: line.split(' '), ...(input === undefined ? {} : { input }) };
-    const { status, output, errors } = await outcomeOf(asked, folder);
-    if (status === 2 && read.length > 0) throw new Error(`ensemble ${line} was refused: ${errors.join('\n')}`);
-    calls.push({ ...asked, status, ...read(output) });
-    return output;
-  };
+  const { calls, call, save } = recorderIn(folder);
   for (const [name, text] of Object.entries(ownFiles)) save(name, text);
   for (const { file } of files) {
     if (file.endsWith('-own.txt')) await call(`run ${file} --format facts`, shape);
@@ -110,4 +103,75 @@ export async function makeCalls(files: readonly Samples['opened-files'][], folde
   save('sheet-answers.json', `${JSON.stringify(JSON.parse(sheet), ['id', 'answer'], 2)}\n`);
   await call('grade files/sheet.json files/sheet-answers.json');
   return calls;
+}
+
+/** Together, these recordings fill every list of a report. */
+const incidents = ['zk-leader-killed', 'zk-trunc', 'zk-wrong-address', 'etcd34-leader-killed'];
+
+/** Instants and lines are estimates and evidence, which a later version can improve. */
+const report: Reader = (output) => {
+  const { system, servers, leaders, syncs, findings } = JSON.parse(output);
+  const lists = { servers, leaders, syncs, findings };
+  const kept = [...Object.keys(lists), 'id', 'hasLog', 'epoch', 'wonBy', 'ended', 'mode', 'kind'];
+  return { ...wholeShape(output), fields: { system }, items: JSON.parse(JSON.stringify(lists, kept)) };
+};
+
+export async function makeLogCalls(folder: string): Promise<readonly Call[]> {
+  const { calls, call } = recorderIn(folder);
+  for (const incident of incidents) {
+    const copy = join(folder, 'files', incident);
+    cpSync(join('test/real-logs/testdata', incident), copy, {
+      recursive: true,
+      filter: (path) => !path.endsWith('.json'),
+    });
+    const logs = readdirSync(copy).map((file) => `files/${incident}/${file}`);
+    await call(`logs ${logs.join(' ')} --format json`, report);
+  }
+  return calls;
+}
+
+/** Calls each command that can write to a file. */
+export async function makeOutputCalls(folder: string): Promise<readonly Call[]> {
+  const { calls, call, save } = recorderIn(folder);
+  const toFile: Recorder['call'] = (line, ...rest) => call(`${line} --output OUTPUT`, ...rest);
+  const has =
+    (word: string): Reader =>
+    () => ({ words: [word] });
+  const scenario = save('one-transfer.txt', ownFiles['one-transfer.txt']);
+  const trace = save('output.trace.json', await toFile(`run ${scenario} --format trace`, shape));
+  await toFile(`replay ${trace}`, facts);
+  await toFile(`run ${save('fails.txt', ownFiles['fails.txt'])} --format facts`, shape);
+  await call(`run ${scenario} --format csv --output -`, firstLine);
+  await toFile('check rule-prepared-before-yes --crashes 1 --format json', finding);
+  await toFile('console', has('Created /a'), 'create /a x\n');
+  await toFile('logs - --format json', shape, ownFiles['etcd.log']);
+  await toFile(`grade ${goalFiles.join(' ')}`, scores);
+  for (const line of [`lesson ${typedLesson}`, 'find who leads', 'ask --count 1 --seed 3'])
+    await toFile(`${line} --format json`, (output) => ({ shape: shapeOf(JSON.parse(output), 1) }));
+  for (const line of ['list', 'coverage']) await toFile(line, has('main-job'));
+  return calls;
+}
+
+interface Recorder {
+  readonly calls: readonly Call[];
+  /** Adds a call to `calls`, and returns its output. */
+  call(line: string, read?: Reader, input?: string): Promise<string>;
+  /** Writes a file, and returns the argument that names it. */
+  save(name: string, text: string): string;
+}
+
+function recorderIn(folder: string): Recorder {
+  const calls: Call[] = [];
+  const call = async (line: string, read: Reader = () => ({}), input?: string): Promise<string> => {
+    const asked = { args: line.split(' '), ...(input === undefined ? {} : { input }) };
+    const { status, output, errors } = await outcomeOf(asked, folder);
+    if (status === 2 && read.length > 0) throw new Error(`ensemble ${line} was refused: ${errors.join('\n')}`);
+    calls.push({ ...asked, status, ...read(output) });
+    return output;
+  };
+  const save = (name: string, text: string): string => {
+    writeFileSync(join(folder, 'files', name), text);
+    return `files/${name}`;
+  };
+  return { calls, call, save };
 }

@@ -1,16 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { shippedLessons } from '../../src/cli/lesson-files';
 import { stopNameAt } from '../../src/course/stop-names';
 import { assert } from '../../src/kernel/assert';
 import { fragmentOf } from '../../src/page/course-address';
 import { contentsOf } from './course-contents';
+import { type Made, writeFullLecture, writeLecture } from './make-lectures';
 import { downloadOf, readStorage } from './page';
 import type { CourseSample } from './samples';
 import type { Visit } from './with-page';
-
-type Made = Omit<CourseSample, 'contents'>;
 
 /** As the editor saves it. */
 export const savedLecture = 'files/lecture.md';
@@ -57,10 +56,12 @@ export async function makeCourse(visit: Visit, folder: string): Promise<readonly
     const link = fragmentOf({ view: 'lesson', id, stop: stopNameAt({ stops }, stops.length - 1) });
     return { kind: 'lesson link', name: id, link };
   });
-  const progress = await visit((page) => readLessons(page, lessons));
-  const { link, samples } = await visit((page) => writeLecture(page, folder));
+  const progress = await visit((page) => readLessons(page, lessons, folder));
+  const lecture = { title, text: typedLecture, headline: question, note: lectureNote, file: savedLecture };
+  const { link, samples } = await visit((page) => writeLecture(page, lecture, folder));
+  const full = await visit((page) => writeFullLecture(page, folder));
   const ofClass = await visit((projector) => visit((phone) => giveClass(projector, phone, link)));
-  return [...lessons, progress, ...samples, ...ofClass].map((sample) => {
+  return [...lessons, ...progress, ...samples, ...full, ...ofClass].map((sample) => {
     const contents = contentsOf(sample, folder);
     assert(Object.keys(contents ?? {}).length > 0, `the ${sample.kind} "${sample.name}" contains something`);
     return { ...sample, contents };
@@ -68,7 +69,7 @@ export async function makeCourse(visit: Visit, folder: string): Promise<readonly
 }
 
 /** Finishes one lesson, and begins another. */
-async function readLessons(page: Page, [done, begun]: readonly Made[]): Promise<Made> {
+async function readLessons(page: Page, [done, begun]: readonly Made[], folder: string): Promise<readonly Made[]> {
   assert(done !== undefined && begun !== undefined, 'the course has two lessons');
   const marks = { [done.name]: 'done', [begun.name]: 'begun' };
   for (const link of [done.link, fragmentOf({ view: 'lesson', id: begun.name, stop: 1 })]) {
@@ -76,27 +77,21 @@ async function readLessons(page: Page, [done, begun]: readonly Made[]): Promise<
     await page.goto(`/${link}`);
     await page.getByTestId('stop-picture').waitFor();
   }
-  return { kind: 'lesson progress', name: 'two lessons', stored: await readStorage(page), link: '#course', marks };
-}
-
-async function writeLecture(page: Page, folder: string): Promise<{ link: string; samples: readonly Made[] }> {
-  await page.goto('/#teach');
-  const buffer = Buffer.from(typedLecture);
-  await page.getByTestId('lecture-open').setInputFiles({ name: 'mine.md', mimeType: 'text/markdown', buffer });
-  const download = await downloadOf(page, 'lecture-save');
-  await download.saveAs(join(folder, savedLecture));
-  await page.getByTestId('lecture-link').click();
-  const link = new URL(await page.getByTestId('share-link').inputValue()).hash;
-  const editor = new URL(page.url()).hash;
-  const samples: readonly Made[] = [
-    { kind: 'lecture file', name: title, link: '#teach', file: savedLecture, words: [question] },
-    { kind: 'lecture link', name: title, link, words: [title, lectureNote, question] },
-    { kind: 'lecture record', name: title, stored: await readStorage(page), link: editor, words: [question] },
+  const stored = await readStorage(page);
+  await page.goto('/#study');
+  await page.getByTestId('study-tab-all').click();
+  const file = 'files/progress-with-lessons.json';
+  await (await downloadOf(page, 'study-save')).saveAs(join(folder, file));
+  return [
+    { kind: 'lesson progress', name: 'two lessons', stored, link: '#course', marks },
+    { kind: 'progress file', name: 'two lessons', file, link: '#study', marks },
   ];
-  return { link, samples };
 }
 
-/** One phone gives a wrong answer. Then the lecturer begins the next class, which keeps only the counts of the first. */
+/**
+ * One phone answers rightly, then wrongly in a second round, and votes on a fault. Then the lecturer begins the next class, which keeps
+ * only the counts of the first.
+ */
 async function giveClass(projector: Page, phone: Page, lecture: string): Promise<readonly Made[]> {
   const begin = async (): Promise<void> => {
     await projector.goto('/#class');
@@ -109,13 +104,21 @@ async function giveClass(projector: Page, phone: Page, lecture: string): Promise
   const room = new URL((await projector.getByTestId('qr-code').getAttribute('data-link')) ?? '').search;
   const code = await projector.getByTestId('class-code').innerText();
   await phone.goto(`/${room}`);
-  await projector.keyboard.press('PageDown');
-  await phone.getByTestId('class-option').first().click();
-  await phone.locator('[data-testid=class-standing][data-standing=counted]').waitFor();
-  await projector.keyboard.press('PageDown');
-  await projector.getByTestId('class-votes').first().waitFor();
+  const vote = async (key: string, option: Locator, result: string): Promise<void> => {
+    await projector.keyboard.press(key);
+    await phone.locator('[data-testid=class-standing][data-standing=none]').waitFor();
+    await option.click();
+    await phone.locator('[data-testid=class-standing][data-standing=counted]').waitFor();
+    await projector.keyboard.press('PageDown');
+    await projector.getByTestId(result).first().waitFor();
+  };
+  await vote('PageDown', phone.getByTestId('class-option').last(), 'class-votes');
+  await vote('PageUp', phone.getByTestId('class-option').first(), 'class-votes');
   await projector.keyboard.press('PageDown');
   await phone.locator('[data-testid=class-option][data-right=true]').waitFor();
+  await vote('w', phone.getByRole('button', { name: 'Kill S2' }), 'class-ranking');
+  await projector.keyboard.press('PageDown');
+  await projector.getByTestId('class-fault').waitFor();
   await projector.keyboard.press('Escape');
   await projector.goto('/#class');
   await projector.getByTestId('class-end').click();

@@ -45,6 +45,41 @@ export async function makeHomework(visit: Visit, folder: string): Promise<readon
   return [...ann.samples, ...ofTeacher];
 }
 
+/** Homework with one goal, then the code of a student who has reached it. */
+export const goalFiles = ['files/goal-homework.json', 'files/goal-code.txt'] as const;
+
+export async function makeReachedGoal(visit: Visit, folder: string): Promise<readonly StudySample[]> {
+  const link = await visit(async (page) => {
+    await page.goto('/');
+    await page.locator('html[data-kept]').waitFor();
+    await page.keyboard.press('End');
+    await openTeacher(page);
+    await page.getByTestId('study-kind-homework').check();
+    await page.locator('details:has([data-testid=study-goal]) summary').click();
+    await page.getByTestId('study-goal').fill('Make S4 lead.');
+    await page.getByTestId('study-hidden').fill('expect leader S4');
+    await (await downloadOf(page, 'study-save')).saveAs(join(folder, goalFiles[0]));
+    return new URL(await page.getByTestId('share-assignment').inputValue()).hash;
+  });
+  const handedIn = await visit(async (page): Promise<StudySample> => {
+    await begin(page, link, 'Ann');
+    await page.getByTestId('stage').locator('[data-process=S5]').click();
+    await page.locator('[data-verb=crash]').click();
+    await page.locator('body').press('End');
+    await page.getByTestId('study-keep').click();
+    const code = await handIn(page);
+    writeFileSync(join(folder, goalFiles[1]), `${code}\n`);
+    return { name: 'homework with a reached goal', stored: await readStorage(page), link, words: [code] };
+  });
+  const grades = await visit(async (page) => {
+    await openTeacher(page);
+    await page.getByTestId('study-open').setInputFiles(goalFiles.map((file) => join(folder, file)));
+    await page.getByTestId('study-grades').locator('tbody tr', { hasText: '✓' }).waitFor();
+    return gradeRows(page);
+  });
+  return [handedIn, { name: 'a code with a reached goal', tab: 'teacher', files: goalFiles, grades }];
+}
+
 async function handIn(page: Page): Promise<string> {
   while (await answerPrompt(page));
   await page.getByTestId('study-hand-in').click();

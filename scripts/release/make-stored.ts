@@ -1,7 +1,8 @@
+import type { Page } from '@playwright/test';
 import { packages } from '../../src/protocols/packages';
 import { examples, linkTo, playerOf } from './make-runs';
 import { readStorage, savedRunButtons, sharedLink, untilShown } from './page';
-import type { Samples } from './samples';
+import { isPair, type Samples } from './samples';
 import { showsOfLink } from './shows';
 import type { Visit } from './with-page';
 
@@ -24,6 +25,22 @@ export function makeSavedRuns(visit: Visit, links: readonly Samples['links'][]):
     const runs = opened.toReversed().map(({ shows }, i) => ({ title: titles[i] ?? '', shows }));
     return { name: 'a run of each protocol', stored, runs };
   });
+}
+
+/** The page plays a second run on to the instant of the first. So each pair is opened there, and shared again. */
+export async function withJoinedPairs(
+  visit: Visit,
+  links: readonly Samples['links'][],
+): Promise<readonly Samples['links'][]> {
+  const joined = async (page: Page, { name, link, shows }: Samples['links']): Promise<Samples['links']> => {
+    await page.goto(`/${link}`);
+    await untilShown(page, shows);
+    const shared = await sharedLink(page);
+    return { name, link: shared, shows: await showsOfLink(shared) };
+  };
+  const samples: Samples['links'][] = [];
+  for (const sample of links) samples.push(isPair(sample) ? await visit((page) => joined(page, sample)) : sample);
+  return samples;
 }
 
 /** For each protocol that the checker knows, turns a rule off and plays what the checker finds. */

@@ -1,15 +1,35 @@
 // Calls the command line, and reads its output as a program of a user would.
-import { join } from 'node:path';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
 import type { Call, Course } from './samples';
 
-/** Runs a call in this process. Arguments that begin with `files/` name files in `folder`. */
-export async function outcomeOf(
-  { args, input = '' }: Pick<Call, 'args' | 'input'>,
-  folder: string,
-): Promise<{ readonly status: number; readonly output: string; readonly errors: readonly string[] }> {
+interface Outcome {
+  readonly status: number;
+  readonly output: string;
+  readonly errors: readonly string[];
+}
+
+/**
+ * Runs a call in this process. Arguments that begin with `files/` name files in `folder`. The argument `OUTPUT` names a new file,
+ * whose text is then the output.
+ */
+export async function outcomeOf(call: Pick<Call, 'args' | 'input'>, folder: string): Promise<Outcome> {
+  if (!call.args.includes('OUTPUT')) return printedBy(call, folder);
+  const file = join(mkdtempSync(join(tmpdir(), 'ensemble-output-')), 'output');
+  try {
+    const outcome = await printedBy({ ...call, args: call.args.map((arg) => (arg === 'OUTPUT' ? file : arg)) }, folder);
+    if (outcome.output !== '') throw new Error(`a call with --output has printed: ${outcome.output}`);
+    return outcome.status === 2 ? outcome : { ...outcome, output: readFileSync(file, 'utf8') };
+  } finally {
+    rmSync(dirname(file), { recursive: true });
+  }
+}
+
+async function printedBy({ args, input = '' }: Pick<Call, 'args' | 'input'>, folder: string): Promise<Outcome> {
   const request = readArguments(args.map((arg) => (arg.startsWith('files/') ? join(folder, arg) : arg)));
   const printed: string[] = [];
   const warned: string[] = [];

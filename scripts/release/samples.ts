@@ -39,6 +39,8 @@ export interface Call {
   readonly shape?: readonly string[];
   readonly facts?: unknown;
   readonly fields?: unknown;
+  /** For each of these lists of the output, some of its items with some of their fields. */
+  readonly items?: Readonly<Record<string, readonly unknown[]>>;
   readonly course?: Course;
   readonly scores?: Readonly<Record<string, string>>;
   readonly words?: readonly string[];
@@ -60,6 +62,8 @@ export interface CourseSample {
   readonly kind:
     | `lesson ${'link' | 'progress'}`
     | `lecture ${'file' | 'link' | 'record'}`
+    | 'typed lesson'
+    | 'progress file'
     | 'class'
     | 'seat'
     | 'misses link';
@@ -72,6 +76,15 @@ export interface CourseSample {
   readonly words?: readonly string[];
   readonly marks?: Readonly<Record<string, string>>;
   readonly csv?: string;
+}
+
+export interface ScreenSample {
+  readonly kind: 'list' | 'background' | 'draft' | 'notes' | 'zoo.cfg' | 'settings';
+  readonly link: string;
+  readonly stored?: Stored;
+  /** An id in the list, or a name in the title of a background page. */
+  readonly item?: string;
+  readonly seen: object;
 }
 
 /** A message to a frame, or a report of it. */
@@ -94,8 +107,12 @@ export interface Samples {
     readonly first: Message;
     readonly talk: readonly (readonly [Message, Message])[];
   };
+  readonly screens: ScreenSample;
   readonly calls: Call;
+  readonly hosting: { readonly args: readonly string[]; readonly seen: object };
 }
+
+export const isPair = ({ shows }: Samples['links']): boolean => shows.playheads.length > 1;
 
 export interface Release {
   readonly name: string;

@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { assert } from '../../src/kernel/assert';
 import { at, toArray } from '../../src/kernel/vector';
+import { createPlayer } from '../../src/player/create-player';
+import { stillClock } from '../../src/player/player-fixture';
 import type { AnyTrace } from '../../src/runs/any-trace';
 import type { MadeRun } from '../../src/runs/made-run';
 import { currentTrace } from '../../src/runs/selectors';
@@ -28,6 +31,16 @@ export async function opened(link: string): Promise<OpenedRuns> {
 export async function showsOfLink(link: string): Promise<Shows> {
   const { run, beside } = await opened(link);
   return showsOf(run, beside?.run);
+}
+
+/** The course of the second run of a link, once it has been played to the playhead of the first. */
+export async function playedOn(link: string): Promise<Course> {
+  const { run, beside } = await opened(link);
+  assert(beside !== null, 'the link has two runs');
+  const { getState } = createPlayer(known, stillClock());
+  getState().show(beside.run, beside.view);
+  getState().seek(run.playhead);
+  return courseOf(currentTrace(getState()));
 }
 
 export function showsOf(run: MadeRun, beside?: MadeRun): Shows {

@@ -2,12 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../src/cli/provide-texts';
 import { engineVersion } from '../../src/trace-formats/version';
-import { makeCalls } from './make-calls';
+import { makeHosting } from './hosting';
+import { makeCalls, makeLogCalls, makeOutputCalls } from './make-calls';
 import { makeCourse } from './make-course';
 import { makeEmbeds } from './make-embeds';
-import { makeHomework } from './make-homework';
+import { makeHomework, makeReachedGoal } from './make-homework';
 import { examples, makeFiles, makeLinks, makeScenarioLinks } from './make-runs';
-import { makeFindings, makeSavedRuns } from './make-stored';
+import { makeScreens } from './make-screens';
+import { makeFindings, makeSavedRuns, withJoinedPairs } from './make-stored';
 import { makeStudy } from './make-study';
 import type { Samples } from './samples';
 import { withPage } from './with-page';
@@ -27,10 +29,20 @@ export async function writeSamples(folder: string, commit: string): Promise<void
   write('scenario-links', await makeScenarioLinks());
   await withPage(async (visit) => {
     write('embeds', await makeEmbeds(visit, links));
-    write('study', [...(await makeStudy(visit, folder)), ...(await makeHomework(visit, folder))]);
+    write('study', [
+      ...(await makeStudy(visit, folder)),
+      ...(await makeHomework(visit, folder)),
+      ...(await makeReachedGoal(visit, folder)),
+    ]);
     write('course', await makeCourse(visit, folder));
+    write('screens', await makeScreens(visit));
     write('saved-runs', [await makeSavedRuns(visit, links)]);
-    write('links', [...links, ...(await makeFindings(visit))]);
+    write('links', [...(await withJoinedPairs(visit, links)), ...(await makeFindings(visit))]);
   });
-  write('calls', await makeCalls(files, folder));
+  write('hosting', await makeHosting());
+  write('calls', [
+    ...(await makeCalls(files, folder)),
+    ...(await makeLogCalls(folder)),
+    ...(await makeOutputCalls(folder)),
+  ]);
 }

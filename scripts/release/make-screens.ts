@@ -1,0 +1,58 @@
+import type { Page } from '@playwright/test';
+import { compose } from './make-study';
+import { readStorage } from './page';
+import type { ScreenSample } from './samples';
+import { notesField, seenOn, zooCfgField } from './screens';
+import type { Visit } from './with-page';
+
+/** Each link, with one of the things that it lists. */
+const places: Readonly<Record<string, string>> = {
+  '#revise=all&lesson=figure-8': 'erase-an-entry',
+  '#revise=frequent': 'who-leads',
+  '#question=who-leads': 'who-leads',
+  '#runs': 'raft-election',
+  '#systems': 'kafka',
+};
+
+type Typing = readonly [kind: ScreenSample['kind'], link: string, type: (page: Page) => Promise<void>];
+
+const zooCfg = '# 我的集群\ntickTime=500\nserver.8=a:1:2\nserver.9=b';
+const typings: readonly Typing[] = [
+  ['draft', '#homework', writeDraft],
+  ['notes', '#scenario=main-job', async (page) => (await notesField(page)).fill('Ask who votes.\n谁投票？')],
+  ['zoo.cfg', '#scenario=session-stale-read', writeZooCfg],
+  ['settings', '', changeSettings],
+];
+
+/** Links to places of the course, and what a user has typed or chosen. Another browser reads each of them. */
+export async function makeScreens(visit: Visit): Promise<readonly ScreenSample[]> {
+  const made: Omit<ScreenSample, 'seen'>[] = [
+    ...Object.entries(places).map(([link, item]) => ({ kind: 'list', link, item }) as const),
+    { kind: 'list', link: '#revise=missed' },
+    { kind: 'background', link: '#background=kafka', item: 'Kafka' },
+  ];
+  for (const [kind, link, type] of typings)
+    await visit(async (page) => {
+      await page.goto(`/${link}`);
+      await type(page);
+      made.push({ kind, link, stored: await readStorage(page) });
+    });
+  const samples: ScreenSample[] = [];
+  for (const sample of made) samples.push({ ...sample, seen: await visit((page) => seenOn(page, sample)) });
+  return samples;
+}
+
+async function writeDraft(page: Page): Promise<void> {
+  await compose(page, 'homework');
+  await page.getByTestId('study-codes').fill('Ann: ENSHW');
+}
+
+async function writeZooCfg(page: Page): Promise<void> {
+  await page.getByTestId('workbench').click();
+  await (await zooCfgField(page)).fill(zooCfg);
+}
+
+async function changeSettings(page: Page): Promise<void> {
+  for (const button of ['workbench', 'theme', 'language-zh-CN']) await page.getByTestId(button).click();
+  await page.locator('html[lang=zh-CN]').waitFor();
+}
