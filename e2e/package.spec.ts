@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -40,7 +40,13 @@ test.beforeAll(() => {
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test('npx runs the main job from the packed file, which needs no other package', () => {
-  const story = npm(['exec', '--no', '--', 'ensemble', 'run', 'main-job', '--format', 'story'], folder);
+  const env = { ...process.env, npm_config_offline: 'true', npm_config_local_prefix: folder };
+  const story = execSync('npx --no-install ensemble run main-job --format story', {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+  });
+  expect(story).toBe(ensemble(['run', 'main-job', '--format', 'story']));
   expect(story).toContain('1.1 is committed');
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['ensemble']);
 });
