@@ -25,7 +25,11 @@ test('on a phone, a wrong answer becomes a run, and the progress survives a relo
   // No key gets past the question.
   const asked = await stepNumber(page);
   for (const key of ['ArrowRight', 'End', 'ArrowRight', 'k']) await page.keyboard.press(key);
-  expect([await stepNumber(page), await leaders(page).count(), new URL(page.url()).hash]).toEqual([asked, 0, '']);
+  expect([await stepNumber(page), await leaders(page).count(), new URL(page.url()).hash]).toEqual([
+    asked,
+    0,
+    '#round=practice',
+  ]);
   expect(await violationsIn(page)).toEqual([]);
   await server(page, 'S4').click();
   await page.getByRole('button', { name: /Largest live id/ }).click();

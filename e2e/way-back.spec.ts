@@ -16,6 +16,8 @@ test('Back returns to both runs of a pair, with the act in the second one, and F
   await expect(page.getByTestId('pair')).toHaveCount(0);
   const title = await page.title();
   await page.goBack();
+  await expect(page.getByTestId('find')).toHaveValue('main-leader-dies');
+  await page.keyboard.press('Escape');
   await expect(second.locator('[data-process=P1]')).toHaveAccessibleName(/dead/);
   await page.goForward();
   await expect(page).toHaveTitle(title);

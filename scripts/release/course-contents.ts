@@ -15,7 +15,7 @@ import { phrasesIn } from '../../src/course/stop-text';
 import { unpackLecture } from '../../src/lecture/lecture-link';
 import { readLectures } from '../../src/lecture/lecture-shelf';
 import { lectureFile, performSource } from '../../src/lecture/open-lecture';
-import { placeInFragment } from '../../src/page/course-address';
+import { routeAt } from '../../src/page/routes';
 import { browserShelf, type Shelf } from '../../src/sharing/shelf';
 import { fakeStorage } from '../../src/sharing/storage-fixture';
 import { readDesk } from '../../src/study/desk-shelf';
@@ -27,12 +27,12 @@ type Source = Pick<CourseSample, 'kind' | 'link' | 'stored' | 'file'>;
 
 /** Null, or an empty list, if the page would find nothing there. */
 export function contentsOf({ kind, link, stored, file }: Source, folder: string): unknown {
-  const place = placeInFragment(link);
+  const place = routeAt(link);
   const shelf = browserShelf(() => fakeStorage(stored?.localStorage));
   const text = file === undefined ? null : readFileSync(join(folder, file), 'utf8');
   switch (kind) {
     case 'lesson link':
-      return place?.view === 'lesson' && hasStop(place.id, place.stop) ? { id: place.id, stop: place.stop } : null;
+      return place?.screen === 'lesson' && hasStop(place.id, place.stop) ? { id: place.id, stop: place.stop } : null;
     case 'lesson progress':
       return readDesk(shelf).desk.progress.lessons ?? null;
     case 'progress file':
@@ -43,15 +43,15 @@ export function contentsOf({ kind, link, stored, file }: Source, folder: string)
     case 'lecture file':
       return lectureIn(text);
     case 'lecture link':
-      return place?.view === 'lecture' ? lectureIn(unpackLecture(place.id)) : null;
+      return place?.screen === 'lecture' ? lectureIn(unpackLecture(place.id)) : null;
     case 'lecture record':
-      return place?.view === 'edit' ? lectureIn(readLectures(shelf)[place.id]?.text ?? null) : null;
+      return place?.screen === 'edit' ? lectureIn(readLectures(shelf)[place.id]?.text ?? null) : null;
     case 'class':
       return countsIn(shelf);
     case 'seat':
       return shelf.keys('class.seat.').flatMap((key) => missesIn(v.parse(seatSchema, shelf.read(key))));
     case 'misses link':
-      return place?.view === 'misses' ? unpackMisses(place.code) : null;
+      return place?.screen === 'misses' ? unpackMisses(place.code) : null;
   }
 }
 

@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { shippedLessons } from '../../src/cli/lesson-files';
 import { stopNameAt } from '../../src/course/stop-names';
 import { assert } from '../../src/kernel/assert';
-import { fragmentOf } from '../../src/page/course-address';
+import { addressOf } from '../../src/page/routes';
 import { contentsOf } from './course-contents';
 import { type Made, writeFullLecture, writeLecture } from './make-lectures';
 import { downloadOf, readStorage } from './page';
@@ -53,7 +53,7 @@ question who-leads
 /** A student reads lessons, a lecturer writes a lecture, and a class answers it. */
 export async function makeCourse(visit: Visit, folder: string): Promise<readonly CourseSample[]> {
   const lessons = shippedLessons().map(({ id, stops }): Made => {
-    const link = fragmentOf({ view: 'lesson', id, stop: stopNameAt({ stops }, stops.length - 1) });
+    const link = addressOf({ screen: 'lesson', id, stop: stopNameAt({ stops }, stops.length - 1) });
     return { kind: 'lesson link', name: id, link };
   });
   const progress = await visit((page) => readLessons(page, lessons, folder));
@@ -72,7 +72,7 @@ export async function makeCourse(visit: Visit, folder: string): Promise<readonly
 async function readLessons(page: Page, [done, begun]: readonly Made[], folder: string): Promise<readonly Made[]> {
   assert(done !== undefined && begun !== undefined, 'the course has two lessons');
   const marks = { [done.name]: 'done', [begun.name]: 'begun' };
-  for (const link of [done.link, fragmentOf({ view: 'lesson', id: begun.name, stop: 1 })]) {
+  for (const link of [done.link, addressOf({ screen: 'lesson', id: begun.name, stop: 1 })]) {
     await page.goto('about:blank');
     await page.goto(`/${link}`);
     await page.getByTestId('stop-picture').waitFor();

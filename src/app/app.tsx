@@ -1,29 +1,28 @@
 import { type JSX, useEffect } from 'react';
 import type { PageStore } from '../page/contract';
-import { sectionOf } from '../page/section';
+import { hasRun } from '../page/routes';
 import { usePresenting } from '../page/talk/presenting';
 import { useDialogId, usePage } from '../page/use-page';
 import {
+  AddToLecture,
   Answer,
   BesideDialog,
   BranchesDialog,
   Builder,
-  Course,
   ExportDialog,
   FindPage,
   KeysSheet,
-  Lectures,
-  Overview,
   PageBars,
   PartitionDialog,
   Presenter,
   ShareDialog,
   StopsDialog,
   Story,
-  Study,
+  ToolDialog,
   Workbench,
 } from './late-parts';
 import { PageFrame } from './page-frame';
+import { Screen } from './screens';
 
 export const App = ({ page }: { readonly page: PageStore }): JSX.Element => (
   <PageFrame page={page}>
@@ -34,16 +33,13 @@ export const App = ({ page }: { readonly page: PageStore }): JSX.Element => (
 function Shown(): JSX.Element {
   const isPresenting = usePresenting((now) => now.isOn);
   const isWorkbench = usePage((state) => state.isWorkbench);
-  const Instead = usePage(({ where }) => {
-    // An overview is about runs, and can present one.
-    const section = where.dialog?.id.startsWith('overview-') ? null : sectionOf(where);
-    return section && (section.id === 'study' ? Study : Course);
-  });
+  const route = usePage(({ where }) => where.route);
   useEffect(repeatClick, []);
   const page = isPresenting ? <Presenter answer={Answer} /> : isWorkbench ? <Workbench /> : <Story />;
   return (
     <>
-      {Instead ? <Instead>{page}</Instead> : page}
+      {hasRun(route) && page}
+      <Screen route={route} />
       <PageBars />
       <OpenDialog />
     </>
@@ -77,16 +73,14 @@ function OpenDialog(): JSX.Element | null {
     case 'share':
       return <ShareDialog />;
     case 'lecture':
-      return <Lectures place={null} />;
+      return <AddToLecture />;
     case 'keys':
       return <KeysSheet />;
     case 'partition':
       return <PartitionDialog />;
-    case 'study':
-    case 'course':
     case null:
       return null;
     default:
-      return <Overview id={dialog} />;
+      return <ToolDialog id={dialog} />;
   }
 }

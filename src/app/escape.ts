@@ -1,7 +1,10 @@
 import { endPair } from '../page/compare/pair';
 import type { PageStore } from '../page/contract';
 import { currentState } from '../page/current-run';
+import { playRoute } from '../page/route';
+import { factsOf } from '../page/routes';
 import { presenting } from '../page/talk/presenting';
+import { leaveCover } from '../page/way-back';
 import { askedNow, stopAsking } from '../views/story/talk/asking';
 import { closeNotice, isNoticed } from '../views/story/talk/notice-line';
 
@@ -9,11 +12,14 @@ import { closeNotice, isNoticed } from '../views/story/talk/notice-line';
 export function closeInnermost(page: PageStore): void {
   const state = currentState(page);
   const { isOn, isBlank } = presenting.get();
-  const { pair, dialog } = page.getState().where;
+  const { route, pair, dialog } = page.getState().where;
+  const { frame } = factsOf(route);
   if (isBlank) presenting.setBlank(false);
-  else if (dialog?.id === 'course') presenting.leave();
   // This dialog still loads.
   else if (dialog !== null) page.getState().closeDialog();
+  else if (frame === 'course') presenting.leave();
+  else if (frame === 'cover') leaveCover(page);
+  else if (frame === 'study') page.getState().navigate(playRoute);
   else if (state.selection?.type === 'process') state.select(null);
   else if (askedNow() !== null) stopAsking();
   else if (isNoticed(state)) closeNotice(state);

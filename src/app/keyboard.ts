@@ -1,7 +1,6 @@
 import { turnToOther } from '../page/compare/pair';
 import type { PageStore } from '../page/contract';
-import { currentRun, currentState } from '../page/current-run';
-import { isSection } from '../page/section';
+import { currentRun, currentState, isRunInFront } from '../page/current-run';
 import { presenting } from '../page/talk/presenting';
 import type { Player } from '../player/contract';
 import { bindKeys } from '../views/keys/key-scopes';
@@ -57,8 +56,8 @@ export function attachKeyboard(
     const action = actionOf(event, focused);
     if (action === null || !isOffered(action)) return false;
     // A dialog that is still loading does not have the focus yet. What the user types is meant for it.
-    const { dialog } = page.getState().where;
-    if (dialog !== null && action !== 'escape' && !(action === 'find' && isSection(dialog))) return false;
+    const { where } = page.getState();
+    if (!isRunInFront(where) && action !== 'escape' && !(action === 'find' && where.dialog === null)) return false;
     perform[action](currentState(page), page, document);
     return true;
   });

@@ -1,8 +1,9 @@
-import { type ComponentType, type JSX, useEffect } from 'react';
+import { type ComponentType, Fragment, type JSX, useEffect } from 'react';
 import type { Workshop } from '../page/compare/second-run';
 import type { OverviewId, PageStore } from '../page/contract';
 import { usePair } from '../page/use-page';
 import type { Registry } from '../runs/registry';
+import { framed, type Load } from '../views/late/framed';
 import { late } from '../views/late/late';
 import { StoryPage } from '../views/story/story-page';
 import { AfterRunContext } from '../views/story/talk/onward';
@@ -15,7 +16,6 @@ import { WaitingSearch } from './waiting-search';
 
 const views = () => import('./protocol-views');
 const protocolParts = () => import('./protocol-parts');
-const loadAddOns = async (page: PageStore) => (await loadVisit()).loadAddOns(page);
 
 export const Answer = late(async () => (await views()).ProtocolAnswer);
 export const EventList = late(async () => (await import('../views/events/event-list')).EventList);
@@ -49,10 +49,15 @@ export const PartitionDialog = late(
 );
 export const ShareDialog = late(sharing, MissingDialog);
 export const StopsDialog = late(async () => (await import('../views/stops/stops-dialog')).StopsDialog, MissingDialog);
-export const Overview = late(overviewOfAll, MissingDialog);
-export const Study = late(studyOfAll, MissingDialog);
-export const Course = late(courseOfAll, MissingDialog);
-export const Lectures = late(lecturesOfAll, MissingDialog);
+export const ToolDialog = late(toolOfAll, MissingDialog);
+export const AddToLecture = late(
+  atDesk(async () => (await import('../views/lecture/add-dialog')).AddDialog),
+  MissingDialog,
+);
+export const LectureList = late(
+  atDesk(async () => (await import('../views/lecture/lecture-list')).LectureList),
+  Fragment,
+);
 export const FindPage = late(findPageOfAll, MissingDialog, WaitingSearch);
 
 /** One run, or two. It also stands in for a presentation that has not loaded. */
@@ -74,49 +79,30 @@ async function pageBars(page: PageStore) {
 
 /** The entrance, with all scenarios and saved runs. */
 async function findPageOfAll(page: PageStore) {
-  const [{ ProtocolFind, prepareViews }, { loadOverviews }, { earlierRuns }, registry, addOns] = await Promise.all([
+  const [{ ProtocolFind, prepareViews }, { loadOverviews }, { earlierRuns }, registry] = await Promise.all([
     views(),
     protocolParts(),
     loadVisit(),
     loadProtocols(page),
-    loadAddOns(page),
   ]);
   const earlier = earlierRuns(page);
-  const [overviews] = await Promise.all([loadOverviews(registry, addOns), prepareViews(registry)]);
+  const [overviews] = await Promise.all([loadOverviews(registry), prepareViews(registry)]);
   const workshop = workshopOf(registry);
   const loadLibrary = async () => (await import('./search-library')).loadStudyLibrary();
   return () => <ProtocolFind typed={takeText} loadLibrary={loadLibrary} {...{ workshop, earlier, overviews }} />;
 }
 
-async function studyOfAll(page: PageStore) {
-  const [{ studyOver }, registry] = await Promise.all([import('./study'), loadProtocols(page)]);
-  return studyOver(page, registry);
+/** A view of the user's lectures. */
+export function atDesk<Props extends object>(load: Load<Props>): Load<Props> {
+  return framed(load, async (page) => (await import('./lectures')).deskFrame(page));
 }
 
-async function courseOfAll(page: PageStore) {
-  const [{ courseOver }, registry, addOns] = await Promise.all([
-    import('./course'),
-    loadProtocols(page),
-    loadAddOns(page),
-  ]);
-  return courseOver(page, registry, Lectures, addOns);
-}
-
-async function lecturesOfAll(page: PageStore) {
-  const [{ lecturesOver }, registry] = await Promise.all([import('./lectures'), loadProtocols(page)]);
-  return lecturesOver(page, registry);
-}
-
-async function overviewOfAll(page: PageStore) {
-  const [{ loadOverviews }, registry, addOns] = await Promise.all([
-    protocolParts(),
-    loadProtocols(page),
-    loadAddOns(page),
-  ]);
-  const overviews = await loadOverviews(registry, addOns);
+async function toolOfAll(page: PageStore) {
+  const [{ loadOverviews }, registry] = await Promise.all([protocolParts(), loadProtocols(page)]);
+  const overviews = await loadOverviews(registry);
   return ({ id }: { readonly id: OverviewId }) => {
-    const Shown = overviews.find((each) => each.id === id)?.component;
-    // After an update, the history can name an overview that no longer exists.
+    const Shown = overviews.find((each) => each.id === id && each.address === undefined)?.component;
+    // After an update, the history can name a dialog that no longer exists.
     useEffect(() => (Shown ? undefined : page.getState().closeDialog()), [Shown]);
     return Shown && <Shown registry={registry} />;
   };

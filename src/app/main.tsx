@@ -7,6 +7,7 @@ import { createPage } from '../page/create-page';
 import { currentState, followCurrentRun } from '../page/current-run';
 import { memoryOver } from '../page/memory';
 import { prefersCalm } from '../page/prefers-calm';
+import { routeAt } from '../page/routes';
 import { beginStory } from '../player/beginning';
 import { createPlayer } from '../player/create-player';
 import type { Registry } from '../runs/registry';
@@ -18,17 +19,20 @@ import { ownKeyboard } from '../views/keys/key-scopes';
 import { missingNotice, watchDownloads } from '../views/late/failed-downloads';
 import { fetchLateParts } from '../views/late/late';
 import { reopenDialog } from '../views/late/reload-page';
+import { WaitingScreen } from '../views/screen/waiting-screen';
 import { App } from './app';
 import { browserClock } from './browser-clock';
 import { leaveToInputMethod } from './input-method';
 import { attachKeyboard } from './keyboard';
 import { loadedVisit, loadVisit } from './load-visit';
+import { PageFrame } from './page-frame';
 import { firstRegistry } from './registry';
 import { followRoot } from './root-element';
+import { prefetchScreen } from './screens';
 import { hasGivenUp, showNotLoaded } from './shell/not-loaded';
 import { collectText } from './typed-ahead';
 import type { Arrival } from './visit/arrive';
-import { isRunExpected } from './visit/expected';
+import { type Address, isRunExpected } from './visit/expected';
 import './theme.css';
 import './controls.css';
 import './shell/shell.css';
@@ -79,8 +83,21 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
     setLanguage('en');
     memory.write('language', language);
   });
-  const arrival = isRunExpected(window.location, memory) ? await visitFirst(page) : 'nothing';
-  const isElsewhere = arrival !== 'nothing';
+  const address = presentAddress();
+  const route = routeAt(address.hash);
+  const view = createRoot(root);
+  if (route !== null) {
+    page.getState().navigate(route);
+    prefetchScreen(page, route);
+    // The screen itself waits for the saved run, because it can ask about that run or replace it.
+    view.render(
+      <PageFrame page={page}>
+        <WaitingScreen />
+      </PageFrame>,
+    );
+  }
+  const arrival = isRunExpected(address, memory) ? await visitFirst(page, address) : 'nothing';
+  const isElsewhere = route !== null || arrival !== 'nothing';
   const { step, isWorkbench } = player.getState();
   if (step === beforeFirst && !isWorkbench) {
     const { entry, ...run } = player.getState();
@@ -91,7 +108,7 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
   reopenDialog(page);
   // React renders a transition in short parts.
   startTransition(() =>
-    createRoot(root).render(
+    view.render(
       <StrictMode>
         <App page={page} />
       </StrictMode>,
@@ -100,7 +117,7 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
   // A run from the address or the last visit opens paused. With reduced motion, the first scenario does too.
   if (!isElsewhere && !prefersCalm()) player.getState().play();
   // Start saving at once. Until then, a reload would lose what the user does.
-  void startVisit(page, arrival === 'failed');
+  void startVisit(page, address, arrival === 'failed');
   whenIdle(window, () => void fetchLateParts(page));
 }
 
@@ -108,31 +125,39 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
  * Shows the run from the address or from the last visit, before the first picture. Without one, the page opens the first
  * scenario.
  */
-async function visitFirst(page: PageStore): Promise<Arrival | 'failed'> {
+async function visitFirst(page: PageStore, address: Address): Promise<Arrival | 'failed'> {
   try {
     const [{ arrive }] = await Promise.all([loadVisit(), loadTexts(page.getState().language)]);
-    return await arrive(page, window.location);
+    return await arrive(page, address);
   } catch {
     return 'failed';
   }
 }
 
 /** From now on the page saves the run, and can open other links and files. If the first run `hasFailed` to load, a reload tries it again. */
-async function startVisit(page: PageStore, hasFailed: boolean): Promise<void> {
+async function startVisit(page: PageStore, opened: Address, hasFailed: boolean): Promise<void> {
   loadVisit().catch(() => undefined);
   // After a failure, each act tries again, because it must be saved.
   const stopTrying = followCurrentRun(page, ({ undoable, tell }, before) => {
     if (undoable !== before.undoable) loadVisit().catch(() => tell(missingNotice));
   });
-  const { addOns, arriveAgain, attachFileDrop, followHistory, forgetLink, keepRun, openFile } = await loadedVisit;
+  const { arriveAgain, attachFileDrop, attachLogPaste, followHistory, forgetLink, keepRun, openFile } =
+    await loadedVisit;
   stopTrying();
-  followHistory(page, window, addOns);
+  const entered = presentAddress();
+  followHistory(page, window);
   keepRun(page, memory, window, { isStandIn: hasFailed, onFirstSave: () => forgetLink(window) });
   attachFileDrop(document, (...files) => void openFile(page, ...files));
-  for (const { listen } of addOns) listen(document, page);
-  window.addEventListener('hashchange', () => {
-    if (window.location.hash.length > 1) void arriveAgain(page, window.location).then(() => forgetLink(window));
-  });
+  attachLogPaste(document, page);
+  const follow = (address: Address): void => void arriveAgain(page, address).then(() => forgetLink(window));
+  window.addEventListener('hashchange', () => follow(presentAddress()));
+  // The user has entered another address while the page was loading.
+  if (entered.hash !== opened.hash) follow(entered);
+}
+
+/** A copy, because the address can change while its run loads. */
+function presentAddress(): Address {
+  return { hash: window.location.hash, search: window.location.search };
 }
 
 /** Safari has no `requestIdleCallback`, so it waits for a moment instead. */

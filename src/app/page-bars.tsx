@@ -1,8 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../i18n/use-words';
-import { sectionOf } from '../page/section';
 import { usePresenting } from '../page/talk/presenting';
-import { useOpenDialog, usePage } from '../page/use-page';
+import { useNavigate, usePage } from '../page/use-page';
 import { usePlayer } from '../player/use-player';
 import { RunLine } from '../views/checker/run-line';
 import { useMeasures } from '../views/story/measures';
@@ -47,13 +46,15 @@ function BackToOverview(): JSX.Element | null {
 /** On a phone, it stands next to the buttons of the time line. */
 function AskMe(): JSX.Element | null {
   const t = useWords();
-  const openDialog = useOpenDialog();
+  const navigate = useNavigate();
   const isPhone = useMeasures(false).kind === 'phone';
-  const isShown = usePage(({ where, isWorkbench }) => where.pair === null && sectionOf(where) === null && !isWorkbench);
+  const isShown = usePage(
+    ({ where, isWorkbench }) => where.pair === null && where.route.screen === 'play' && !isWorkbench,
+  );
   if (!isPhone || !isShown) return null;
   return (
     <aside className="story ask-me" data-kind="phone" aria-label={t('story.section.practise')}>
-      <button type="button" onClick={() => openDialog('study', { wish: { type: 'live' } })}>
+      <button type="button" onClick={() => navigate({ screen: 'quiz' })}>
         {t('find.quiz')}
       </button>
     </aside>

@@ -1,3 +1,5 @@
+import { tool as realLogs } from '../add-ons/logs/tool';
+import type { Model } from '../kernel/model';
 import { explaining } from '../page/talk/speaker-notes';
 import type { BuildOffer } from '../player/cluster-draft';
 import type { Explanation, ProtocolViews } from '../protocols/package';
@@ -5,7 +7,6 @@ import { packages } from '../protocols/packages';
 import type { Measured } from '../runs/counted-write';
 import type { Registry } from '../runs/registry';
 import type { Overview } from '../views/inspector/panel';
-import type { AddOn } from './add-ons';
 import { checkerOverviews } from './checker/overviews';
 import { costsOverviews } from './costs/overview';
 
@@ -31,21 +32,21 @@ async function load(protocol: string): Promise<ProtocolParts> {
   return { ...none, ...explanation, ...panels };
 }
 
-/** The dialogs that compare many runs, of one family of protocols or of all, and the tools of each protocol and add-on. */
-export async function loadOverviews(
-  { entries }: Registry,
-  addOns: readonly AddOn[] = [],
-): Promise<readonly Overview[]> {
+/** The tables that compare many runs, of one family of protocols or of all, and the tools of the page and of each protocol. */
+export async function loadOverviews({ entries }: Registry): Promise<readonly Overview[]> {
   const parts = await Promise.all(entries.map(({ protocol }) => partsOf(protocol.id)));
   const measured = await loadMeasured({ entries });
   const own = parts.flatMap(({ overview, tools = [] }) => (overview === null ? tools : [overview, ...tools]));
+  const checks = checkerOverviews(await loadModels({ entries }), entries);
+  return [...costsOverviews(measured), ...checks, { ...realLogs, group: null }, ...new Set(own)];
+}
+
+/** What the checker knows about these protocols. */
+export async function loadModels({ entries }: Pick<Registry, 'entries'>): Promise<readonly Model[]> {
   const explained = await Promise.all(packages.map(({ explain }) => explain()));
-  const models = explained
+  return explained
     .flatMap((each) => each.models ?? [])
     .filter((model) => entries.some(({ protocol }) => protocol.id === model.protocol.id));
-  const tabs = addOns.map(({ dialog, tabId }) => ({ id: dialog.id, labelId: tabId }));
-  const added = addOns.map(({ dialog }) => dialog);
-  return [...costsOverviews(measured), ...checkerOverviews({ models, tabs }, entries), ...added, ...new Set(own)];
 }
 
 /** By the id of the protocol. */

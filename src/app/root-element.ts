@@ -1,5 +1,6 @@
-import type { PageStore, Theme } from '../page/contract';
-import { currentState, followCurrentRun } from '../page/current-run';
+import type { PageStore } from '../page/contract';
+import { followTitle } from './follow-title';
+import { themeSeen } from './theme-seen';
 
 /** Keeps the theme, the language and the title of the document up to date. */
 export function followRoot(page: PageStore, window: Window): void {
@@ -17,26 +18,6 @@ function followTheme(page: PageStore, root: HTMLElement, prefersDark: MediaQuery
   prefersDark.addEventListener('change', apply);
   page.subscribe((state, before) => {
     if (state.theme !== before.theme) apply();
-  });
-  apply();
-}
-
-/** The chosen theme, or the system's. */
-export function themeSeen(theme: Theme, prefersDark: Pick<MediaQueryList, 'matches'>): 'light' | 'dark' {
-  const system = prefersDark.matches ? 'dark' : 'light';
-  return theme === 'system' ? system : theme;
-}
-
-/** Shows the current run, or the place in the course, in the title of the window. */
-function followTitle(page: PageStore, document: Document): void {
-  const apply = (): void => {
-    document.title = `${page.getState().heading ?? currentState(page).title} – Ensemble`;
-  };
-  followCurrentRun(page, (state, before) => {
-    if (state.title !== before.title) apply();
-  });
-  page.subscribe((state, before) => {
-    if (state.heading !== before.heading) apply();
   });
   apply();
 }

@@ -1,3 +1,4 @@
+import type { PageStore } from '../page/contract';
 import { memoryOver } from '../page/memory';
 import { unsaved } from '../player/unsaved';
 import { browserShelf } from '../sharing/shelf';
@@ -9,13 +10,13 @@ import { onStorageChange } from './on-storage-change';
 let only: StudyStore | null = null;
 
 /** The store of the study mode and the course, over the storage of this browser. */
-export function browserStudyStore(window: Window): StudyStore {
-  only ??= storeOver(window);
+export function browserStudyStore(page: PageStore): StudyStore {
+  only ??= storeOver(page);
   return only;
 }
 
-function storeOver(window: Window): StudyStore {
-  const store = createStudyStore({
+function storeOver(page: PageStore): StudyStore {
+  const store = createStudyStore(page, {
     keep: deskKeeper(browserShelf(() => window.localStorage)),
     onChange: (callback) => onStorageChange(window, callback),
     tab: memoryOver(() => window.sessionStorage),

@@ -10,9 +10,11 @@ export interface SearchHints {
   readonly tools?: readonly Tool[];
 }
 
-/** A dialog that compares many runs, or is a tool for the current one. */
+/** A screen that compares many runs, or a dialog for the current one. */
 export interface Tool {
   readonly id: `overview-${string}`;
+  /** The address of its screen, such as `#table=costs`. A dialog has none. */
+  readonly address?: string;
   /** The text of the button that opens it. */
   readonly labelId: string;
   /** The text of its most important answer. */

@@ -7,7 +7,8 @@ import type { ProtocolTypes, RuleId } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 import type { PlayerState } from '../player/contract';
 import { currentTrace } from '../runs/selectors';
-import type { Dialog, KnownDecision, PageStore } from './contract';
+import type { KnownDecision, OverviewId, PageStore } from './contract';
+import type { Route } from './route';
 
 export { checkDialogs, goalDialog };
 
@@ -21,12 +22,18 @@ export function fileNameOf(state: PlayerState): string {
 export const openCheck = (page: PageStore, own: Setup<ProtocolTypes>, rule: RuleId | null): void =>
   openInquiry(page, { protocol: own.protocol, own, goal: null, rule });
 
-export const openInquiry = (page: PageStore, inquiry: Inquiry): void =>
-  page.getState().go({ dialog: dialogFor(inquiry) });
+export const openInquiry = (page: PageStore, inquiry: Inquiry): void => page.getState().navigate(routeFor(inquiry));
 
-export function dialogFor(inquiry: Inquiry): Dialog {
+/** A view of the checker, about the current run. */
+export const checkRoute = (id: OverviewId): Route => ({ screen: 'check', id, inquiry: null });
+
+export function routeFor(inquiry: Inquiry): Route {
   const { goal, rule } = inquiry;
-  return { id: goal === null ? checkDialogs[rule === null ? 'cluster' : 'rule'] : goalDialog(goal), inquiry };
+  return {
+    screen: 'check',
+    id: goal === null ? checkDialogs[rule === null ? 'cluster' : 'rule'] : goalDialog(goal),
+    inquiry,
+  };
 }
 
 /** The last answer, if it is about the current run. An outcome stays true while the run only grows. */

@@ -1,9 +1,10 @@
 import { createStore } from 'zustand/vanilla';
 import type { Manner, PlayerStore } from '../player/contract';
-import type { Page, PageStore } from './contract';
-import { runsOf } from './current-run';
+import type { Page, PageStore, Whereabouts } from './contract';
+import { currentRun, runsOf } from './current-run';
 import { type Memory, noMemory, rememberedLanguage, rememberedTheme } from './memory';
-import { isSection, sectionOf } from './section';
+import { playRoute, type Route } from './route';
+import { factsOf, hasRun, placeOf } from './routes';
 
 /** Creates the page around a run. The settings that `memory` has from an earlier visit replace those of the run. */
 export function createPage(first: PlayerStore, memory: Memory = noMemory): PageStore {
@@ -17,12 +18,17 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
       set(manner);
       for (const each of runsOf(get())) each.getState().setManner(manner);
     };
+    const go = (changes: Partial<Whereabouts>): void => {
+      const where = { ...get().where, isRedirect: false, ...changes, scenario: first.getState().scenario };
+      if (where.pair?.runs !== get().where.pair?.runs) get().where.pair?.release();
+      set({ where });
+    };
     return {
       language,
       isWorkbench,
       theme: rememberedTheme(memory),
       first,
-      where: { scenario, pair: null, dialog: null, covered: null, origin: null },
+      where: { route: playRoute, back: null, isRedirect: false, scenario, pair: null, dialog: null, origin: null },
       heading: null,
       editing: null,
       decision: null,
@@ -40,20 +46,18 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
         memory.write('workbench', isOn ? 'on' : 'off');
         setManner({ isWorkbench: isOn });
       },
-      openDialog: (id, options) => get().go({ dialog: id && { ...options, id } }),
-      closeDialog: () => get().go({ dialog: get().where.covered }),
-      go: (changes) => {
-        const { dialog = get().where.dialog } = changes;
-        const covered = dialog === null || isSection(dialog) ? null : sectionOf(get().where);
-        const where = { ...get().where, covered, ...changes, scenario: first.getState().scenario };
-        if (where.pair?.runs !== get().where.pair?.runs) get().where.pair?.release();
-        set({ where });
+      navigate: (route, changes) => {
+        if (hasRun(get().where.route) && !hasRun(route)) currentRun(get()).getState().pause();
+        go({ route, back: wayBackFrom(route, get().where), dialog: null, ...changes });
       },
-      moveOn: (arrive) => {
+      openDialog: (id, options) => go({ dialog: id && { ...options, id } }),
+      closeDialog: () => go({ dialog: null }),
+      go,
+      moveOn: (arrive, route = playRoute) => {
         get().where.pair?.release();
         isMoving = true;
         try {
-          get().go({ pair: null, dialog: null, ...arrive(first) });
+          get().navigate(route, { pair: null, ...arrive(first) });
         } finally {
           isMoving = false;
         }
@@ -66,4 +70,11 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
   });
   // React uses this when it renders the page to text, and must get the current state.
   return { ...page, getInitialState: page.getState };
+}
+
+/** A place keeps its way back. A cover leads back to the last screen that was not a cover. */
+function wayBackFrom(next: Route, { route, back }: Whereabouts): Route | null {
+  if (placeOf(next) === placeOf(route)) return back;
+  if (factsOf(next).frame !== 'cover' || factsOf(route).isPassing) return null;
+  return factsOf(route).frame === 'cover' ? back : route;
 }

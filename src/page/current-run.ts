@@ -1,5 +1,5 @@
 import type { Player, PlayerStore } from '../player/contract';
-import type { PageState, PageStore } from './contract';
+import type { PageState, PageStore, Whereabouts } from './contract';
 
 type Shown = Pick<PageState, 'first' | 'where'>;
 
@@ -7,6 +7,9 @@ type Shown = Pick<PageState, 'first' | 'where'>;
 export const currentRun = ({ first, where: { pair } }: Shown): PlayerStore => pair?.runs[pair.side] ?? first;
 
 export const currentState = (page: PageStore): Player => currentRun(page.getState()).getState();
+
+/** Whether neither another screen nor a dialog hides the run. */
+export const isRunInFront = ({ route, dialog }: Whereabouts): boolean => route.screen === 'play' && dialog === null;
 
 /** One run, or both of a pair. */
 export const runsOf = ({ first, where: { pair } }: Shown): readonly PlayerStore[] => pair?.runs ?? [first];

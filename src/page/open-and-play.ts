@@ -11,10 +11,22 @@ import { presenting } from './talk/presenting';
 /** Whether a new run waits: for a speaker, or for users who prefer less motion. */
 export const isStartByHand = (): boolean => prefersCalm() || presenting.get().isOn;
 
-/** Replaces the current run with a scenario, closes the dialog, and plays the run. */
+/** Replaces the current run with a scenario, and plays it. */
 export function openAndPlay(page: PageStore, scenario: ScenarioSource): void {
-  page.getState().openDialog(null);
-  playFromStart(currentRun(page.getState()), scenario);
+  replaceRun(page, (player) => playFromStart(player, scenario));
+}
+
+/** Shows the run that `open` opens. On Play it replaces the current run, which can be one of a pair. */
+export function replaceRun(page: PageStore, open: (player: PlayerStore) => void): void {
+  const { where, closeDialog, moveOn } = page.getState();
+  if (where.route.screen === 'play') {
+    closeDialog();
+    return open(currentRun(page.getState()));
+  }
+  moveOn((first) => {
+    open(first);
+    return {};
+  });
 }
 
 export function playFromStart(player: PlayerStore, scenario: ScenarioSource): void {

@@ -9,7 +9,7 @@ import type { PlayerStore } from '../player/contract';
 import { playerOf, stillClock } from '../player/player-fixture';
 import { currentScene } from '../player/told-run';
 import { silentSide } from '../views/lock-step/silent-side';
-import { checkDialogs } from './checking';
+import { checkDialogs, checkRoute } from './checking';
 import { pairOf } from './compare/pair';
 import type { PageStore } from './contract';
 import { createPage } from './create-page';
@@ -31,7 +31,7 @@ function answered(protocol: string, goal: string, variant?: number) {
   const clock = stillClock();
   const player = playerOf(`---\nprotocol: ${protocol}\n---\n`, clock, plan.entry);
   page = createPage(player);
-  page.getState().openDialog(checkDialogs.cluster);
+  page.getState().navigate(checkRoute(checkDialogs.cluster));
   const workshop = { clock, registry: { entries: [plan.entry], scenarios: [] } };
   return { plan, player, workshop, played: toPlay(plan, finding.what, replayOf(plan.entry, finding.run), t) };
 }
@@ -59,11 +59,13 @@ it.each([0, 1, 2, 3])(
 it('opens a finding with its second run and its way back in one change', () => {
   const [plan, finding] = searched('two-phase-commit', 'in-doubt-waits');
   const { workshop } = answered('two-phase-commit', 'blocked');
-  const { dialog } = page.getState().where;
+  const { route } = page.getState().where;
   const changes = [];
   page.subscribe(({ where }, before) => where !== before.where && changes.push(where));
   openFinding(page, toPlay(plan, finding.what, replayOf(plan.entry, finding.run), t), workshop, t);
-  expect(changes).toMatchObject([{ scenario: { id: 'found' }, pair: { crux: {} }, dialog: null, origin: { dialog } }]);
+  expect(changes).toMatchObject([
+    { scenario: { id: 'found' }, pair: { crux: {} }, route: { screen: 'play' }, origin: { route } },
+  ]);
 });
 
 it('plays an answer from its beginning, and pauses when it is reached', () => {

@@ -1,9 +1,11 @@
 import type { Link, StopName } from '../course/lesson';
+import type { Tool } from '../kernel/search-hints';
 import { openInquiry } from './checking';
 import { openWithPartner } from './compare/put-beside';
 import type { Workshop } from './compare/second-run';
-import type { CoursePlace, PageStore } from './contract';
-import { sectionOf } from './section';
+import type { PageStore } from './contract';
+import { playRoute, type Route } from './route';
+import { factsOf, routeAt } from './routes';
 
 /**
  * Opens a run, the key points of a question, a background page, a rule in the checker, or a lesson, from any page. If the user is in the
@@ -14,10 +16,11 @@ export function openLink(page: PageStore, { kind, id }: Link, workshop: Workshop
     case 'run': {
       const { scenarios } = workshop.registry;
       const source = scenarios.find((each) => each.id === id);
-      const dialog = sectionOf(page.getState().where);
+      const { route, back } = page.getState().where;
       if (source === undefined) return;
       openWithPartner(page, source, workshop);
-      if (dialog?.id === 'course') page.getState().go({ origin: { scenario: page.getState().where.scenario, dialog } });
+      if (factsOf(route).frame === 'course')
+        page.getState().go({ origin: { scenario: page.getState().where.scenario, route, back } });
       return;
     }
     case 'rule': {
@@ -25,27 +28,29 @@ export function openLink(page: PageStore, { kind, id }: Link, workshop: Workshop
       return openInquiry(page, { protocol, own: null, goal: null, rule });
     }
     case 'lesson':
-      return followTo(page, { view: kind, id, stop: 0 });
+      return followTo(page, { screen: kind, id, stop: 0 });
     case 'question':
     case 'background':
-      return followTo(page, { view: kind, id });
+      return followTo(page, { screen: kind, id });
   }
 }
 
-/** Opens a place of the course, with a way back to the present one. */
-export function followTo(page: PageStore, course: CoursePlace): void {
-  const { where, openDialog } = page.getState();
-  openDialog('course', { course, back: sectionOf(where)?.course });
+/** Opens a place of the course. From another such place, it offers the way back. */
+export function followTo(page: PageStore, route: Route): void {
+  const { where, navigate } = page.getState();
+  navigate(route, { back: factsOf(where.route).frame === 'course' ? where.route : null });
 }
 
-export const openCourse = (page: PageStore, course: CoursePlace): void =>
-  page.getState().openDialog('course', { course });
+/** Opens the screen of a tool, or else its dialog over the run. */
+export function openTool(page: PageStore, { id, address = '' }: Pick<Tool, 'id' | 'address'>): void {
+  const route = routeAt(address);
+  page.getState().navigate(route ?? playRoute, { dialog: route === null ? { id } : null });
+}
 
 /** Goes to a stop of the lesson or lecture with this id. The page can still scroll while a dialog covers it, or after the user has left it. */
 export function moveToStop(page: PageStore, id: string, stop: StopName): void {
-  const { where, go } = page.getState();
-  const { dialog } = where;
-  if (!dialog?.course || !('stop' in dialog.course) || dialog.course.id !== id) return;
-  if (typeof stop === 'string') go({ dialog: { ...dialog, course: { view: 'lesson', id, stop } } });
-  else go({ dialog: { ...dialog, course: { ...dialog.course, stop } } });
+  const { where, navigate } = page.getState();
+  const { route, dialog } = where;
+  if (dialog !== null || !('stop' in route) || route.id !== id) return;
+  navigate(typeof stop === 'string' ? { screen: 'lesson', id, stop } : { ...route, stop });
 }

@@ -15,7 +15,7 @@ interface Shown<P extends ProtocolTypes> {
   readonly notes?: readonly Note[];
 }
 
-/** Closes the dialog and shows only this run, at this step. A comparison ends. */
+/** Shows only this run, at this step. A comparison ends. */
 export function showAlone<P extends ProtocolTypes>(
   page: PageStore,
   { entries }: Pick<Registry, 'entries'>,
@@ -31,7 +31,7 @@ export function showAlone<P extends ProtocolTypes>(
   const { where, moveOn } = page.getState();
   moveOn((first) => {
     first.getState().show(shown, {});
-    return { origin: { scenario: first.getState().scenario, dialog: where.dialog } };
+    return { origin: { scenario: first.getState().scenario, route: where.route, back: where.back } };
   });
 }
 

@@ -38,3 +38,5 @@ export const usePair = <T,>(selector: (pair: Pair | null) => T): T => usePage(({
 export const useDialogId = (): DialogId | null => usePage(({ where }) => where.dialog?.id ?? null);
 
 export const useOpenDialog = (): Page['openDialog'] => usePage((page) => page.openDialog);
+
+export const useNavigate = (): Page['navigate'] => usePage((page) => page.navigate);

@@ -3,25 +3,28 @@ import type { Done } from '../player/history';
 import { hasEnded } from '../player/transport';
 import type { ScenarioSource } from '../runs/registry';
 import { currentTrace } from '../runs/selectors';
-import { checkDialogs, dialogFor } from './checking';
+import { checkDialogs, checkRoute, routeFor } from './checking';
 import { isAsScripted } from './compare/lock-step';
-import type { DialogId, Origin, PageState, PageStore, Whereabouts } from './contract';
+import type { Origin, PageState, PageStore, Whereabouts } from './contract';
 import { currentState, runsOf } from './current-run';
+import { playRoute, type Route } from './route';
+import { factsOf, placeOf } from './routes';
 
-export const isChecker = (id: DialogId | null | undefined): boolean => id?.startsWith(checkDialogs.cluster) === true;
+export const isChecker = (route: Route | null): boolean => route?.screen === 'check';
 
-/** The origin of the run that the page shows. Null if no dialog has opened it, or a reload has forgotten that. */
+/** The origin of the run that the page shows. Null if no screen has opened it, or a reload has forgotten that. */
 export const originOf = ({ scenario, origin }: Whereabouts): Origin | null =>
   origin?.scenario === scenario ? origin : null;
 
-/** The overview that has opened this run, or null. */
-export function openerOf(where: Whereabouts): DialogId | null {
+/** The screen that has opened this run, or null. */
+export function openerOf(where: Whereabouts): Route | null {
   const [origin, { pair }] = [originOf(where), where];
-  // A reload forgets the dialog, but not the rule.
-  if (origin === null) return pair?.crux ? checkDialogs.rule : null;
-  const id = origin.dialog?.id ?? null;
+  // A reload forgets the origin, but not the rule.
+  if (origin === null) return pair?.crux ? checkRoute(checkDialogs.rule) : null;
+  const { route } = origin;
+  if (route.screen === 'play') return null;
   // The checker and the course open two runs themselves. Any other pair is the user's own.
-  return pair === null || isChecker(id) || id === 'course' ? id : null;
+  return pair === null || isChecker(route) || factsOf(route).frame === 'course' ? route : null;
 }
 
 /** Whether a run that the checker has opened has been told to its end. */
@@ -35,21 +38,21 @@ export const hasMadePoint = (state: Player, origin: Origin | null): boolean =>
   isAsScripted(state) && state.step >= (origin?.point ?? Number.POSITIVE_INFINITY);
 
 export function returnToOpener(page: PageStore): void {
-  const { first, where, go, moveOn } = page.getState();
+  const { first, where, navigate, moveOn } = page.getState();
   const origin = { ...(originOf(where) ?? originInRule(first.getState())), wasTold: isFindingTold(page.getState()) };
-  const { dialog, about } = origin;
-  if (about === undefined) return go({ dialog, origin, pair: where.pair && { ...where.pair, side: 0 } });
+  const { route, back = null, about } = origin;
+  if (about === undefined) return navigate(route, { back, origin, pair: where.pair && { ...where.pair, side: 0 } });
   moveOn(() => {
     turnTo(first, about);
-    return { dialog, origin };
-  });
+    return { back, origin };
+  }, route);
 }
 
 /** A run from a link leads to the question what its rule is for. */
 function originInRule(state: Player): Origin {
   const { setup: own } = currentTrace(state);
   const inquiry = { protocol: own.protocol, own, goal: null, rule: own.rulesOff[0] ?? null };
-  return { scenario: state.scenario, dialog: dialogFor(inquiry) };
+  return { scenario: state.scenario, route: routeFor(inquiry) };
 }
 
 /** Undoes or redoes until the player shows this run. If its history no longer has the run, nothing changes. */
@@ -63,13 +66,13 @@ export function turnTo(player: PlayerStore, scenario: ScenarioSource): void {
 /** Brings back the run that `returnToOpener` has put aside. */
 export function restoreFinding(page: PageStore): void {
   const { where, moveOn } = page.getState();
-  const { origin, dialog, scenario } = where;
+  const { origin, route, scenario } = where;
   // Otherwise the speaker has left it backwards, at its beginning.
-  if (!origin?.wasTold || origin.dialog?.id !== dialog?.id || origin.scenario === scenario) return;
+  if (!origin?.wasTold || placeOf(origin.route) !== placeOf(route) || origin.scenario === scenario) return;
   moveOn((first) => {
     if (first.getState().redoable.some(({ run }) => run.scenario === origin.scenario)) turnTo(first, origin.scenario);
-    return { dialog };
-  });
+    return {};
+  }, route);
 }
 
 /** Adds to what the page knows about the way back. */
@@ -81,20 +84,26 @@ export function amendOrigin(page: PageStore, changes: Partial<Origin>): void {
 /** The way back from this run is “When was it decided?”, which then offers the other outcome. */
 export const decisionAsOrigin = ({ scenario }: Whereabouts): Origin => ({
   scenario,
-  dialog: { id: checkDialogs.decided },
+  route: checkRoute(checkDialogs.decided),
   isAtDecision: true,
 });
 
 export const offers = ['share', 'export'] as const;
 export type Offer = (typeof offers)[number];
 
-/** Offers the files or the link of this run, and then returns to the overview that has opened it. */
+/** Offers the files or the link of this run, and then returns to the screen that has opened it. */
 export function offerAndReturn(page: PageStore, offer: Offer): void {
   currentState(page).pause();
   page.getState().openDialog(offer);
-  const stop = page.subscribe(({ where: { dialog } }) => {
+  const stop = page.subscribe(({ where: { route, dialog } }) => {
     // The dialog of a link leads to the files.
     if (offers.every((each) => each !== dialog?.id)) stop();
-    if (dialog === null) returnToOpener(page);
+    if (dialog === null && route.screen === 'play') returnToOpener(page);
   });
+}
+
+/** Leaves a cover for the screen that has opened it. */
+export function leaveCover(page: PageStore): void {
+  const { where, navigate } = page.getState();
+  navigate(where.back ?? playRoute);
 }

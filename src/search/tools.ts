@@ -1,4 +1,4 @@
-import { checkDialogs, goalDialog } from '../findings/check-dialogs';
+import { checkAddress, checkDialogs, goalDialog } from '../findings/check-dialogs';
 import { bugName, ruleRows } from '../findings/rule-rows';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { Model } from '../kernel/model';
@@ -10,6 +10,7 @@ export const costsId = 'overview-costs';
 /** The table of what a write costs in these protocols. */
 export const costsTool = (measured: readonly ProtocolEntry[]): Tool => ({
   id: costsId,
+  address: '#table=costs',
   labelId: 'costs.show',
   aboutId: 'costs.about',
   nameIds: measured.map(({ portrait, protocol }) => `${portrait.catalogue}.name.${protocol.id}`),
@@ -43,5 +44,5 @@ export function checkerTools(models: readonly Model[], entries: readonly Protoco
     phrases: [...bugs.map(bugName), ...bugs.flatMap((bug) => ('number' in bug ? String(bug.number) : []))],
     rule: `${protocol}/${rule}`,
   }));
-  return [...own, ...goals, ...rules];
+  return [...own, ...goals, ...rules].map((tool) => ({ ...tool, address: checkAddress(tool.id) }));
 }

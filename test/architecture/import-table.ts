@@ -73,7 +73,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   views: [...belowViews.filter((row) => row !== 'scenario'), 'search', 'react', 'react-dom', 'zustand', 'd3-*'],
   // Pictures are drawn by the views and saved as files.
   pictures: [...belowViews, 'trace-formats', 'views', 'react', 'react-dom', 'gifenc'],
-  'views/study': [...belowViews, 'study', 'react', 'react-dom', 'zustand', 'valibot'],
+  'views/study': [...belowViews, 'study', 'trace-formats', 'react', 'react-dom', 'zustand', 'valibot'],
   'views/course': [...belowViews, 'study', 'react', 'react-dom', 'zustand'],
   'views/lecture': [...belowViews, 'course', 'lecture', 'study', 'sharing', 'react', 'zustand'],
   'views/class': [...belowViews, 'class', 'lecture', 'study', 'sharing', 'trace-formats', 'react', 'zustand', 'uqr'],

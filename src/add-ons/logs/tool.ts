@@ -5,6 +5,7 @@ export const realLogsDialog = 'overview-logs';
 /** What the search knows about the reader of real logs. */
 export const tool: Tool = {
   id: realLogsDialog,
+  address: '#logs',
   labelId: 'check.logs.show',
   aboutId: 'check.logs.about',
   phrases: [

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { tool } from '../../add-ons/logs/tool';
 import { entries } from '../../cli/entries';
 import { languages } from '../../i18n/languages';
 import { hasText } from '../../i18n/translator';
@@ -7,7 +6,7 @@ import { checkDialogs } from '../../page/checking';
 import { ask, library } from '../../search/shipped-fixture';
 import { loadOverviews } from '../protocol-parts';
 
-const overviews = await loadOverviews({ entries, scenarios: [] }, [{ dialog: tool }]);
+const overviews = await loadOverviews({ entries, scenarios: [] });
 const bug = 'zookeeper/open-proposals-wait';
 
 describe('the search for the checker', () => {

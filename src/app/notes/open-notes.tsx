@@ -8,7 +8,7 @@ import type { Language } from '../../player/contract';
 import { browserShelf } from '../../sharing/shelf';
 import { type Channel, channelNameOf, type NotesState } from '../../views/presenter/notes-channel';
 import { NotesPage, type OwnNotes } from '../../views/presenter/notes-page';
-import { themeSeen } from '../root-element';
+import { themeSeen } from '../theme-seen';
 import { sendKeys } from './clicker';
 
 const shelf = browserShelf(() => window.localStorage);

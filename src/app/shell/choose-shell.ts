@@ -1,6 +1,6 @@
 import { preferredLanguage } from '../../i18n/languages';
 import { memoryOver, rememberedLanguage, rememberedTheme } from '../../page/memory';
-import { themeSeen } from '../root-element';
+import { themeSeen } from '../theme-seen';
 import { isRunExpected } from '../visit/expected';
 import { isTooOld } from './is-too-old';
 import { showNotLoaded } from './not-loaded';

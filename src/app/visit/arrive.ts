@@ -1,14 +1,13 @@
 import { joinRuns } from '../../page/compare/lock-step';
 import { runOfMade } from '../../page/compare/second-run';
-import type { Dialog, PageStore } from '../../page/contract';
-import { fragmentOf, placeInFragment } from '../../page/course-address';
+import type { PageStore, Whereabouts } from '../../page/contract';
 import { currentState } from '../../page/current-run';
-import { homework, sections } from '../../page/section';
+import { playRoute } from '../../page/route';
+import { addressOf, routeAt } from '../../page/routes';
 import type { Notice } from '../../runs/notice';
 import { type Linked, readLink } from '../../sharing/link';
 import { placeWords } from '../../sharing/place';
 import type { OpenedRuns, Reopened } from '../../sharing/reopen';
-import { addOns } from '../add-ons';
 import { browserClock } from '../browser-clock';
 import { loadedRegistry } from '../registry';
 import type { Address } from './expected';
@@ -19,34 +18,22 @@ import { moveOldRuns, runs } from './runs';
 /** What the page found when it opened: a run from the address, a saved run, or nothing. */
 export type Arrival = 'link' | 'kept' | 'nothing';
 
-/** Shows what the address names, or else the saved run. If that fails, the page reports it and changes nothing. */
-export async function arrive(page: PageStore, address: Address): Promise<Arrival> {
-  const dialog = dialogAt(address.hash);
-  if (dialog === null) return arriveAtRun(page, address);
-  // “Play” leads back to it, also after a reload in a lesson.
-  if (dialog.id === 'course') await arriveByStorage(page);
-  page.getState().go({ dialog });
-  return 'link';
-}
+/**
+ * Opens the run that the address names, or else the saved run. “Play” leads to that one from the screen that an address names. If that
+ * fails, the page reports it and changes nothing.
+ */
+export const arrive = (page: PageStore, address: Address): Promise<Arrival> =>
+  routeAt(address.hash) === null ? arriveAtRun(page, address) : arriveByStorage(page);
 
-/** The same for an address that changes while the page is open. */
+/** Follows an address that changes while the page is open. */
 export async function arriveAgain(page: PageStore, address: Address): Promise<void> {
-  const [dialog, { where, go }] = [dialogAt(address.hash), page.getState()];
-  // Back and Forward have already restored the place.
-  if (where.dialog?.course && fragmentOf(where.dialog.course) === address.hash) return;
-  if (dialog === null) await arriveAtRun(page, address);
-  else go({ dialog });
-}
-
-function dialogAt(hash: string): Dialog | null {
-  const addOn = addOns.find((each) => each.hash === hash);
-  if (addOn !== undefined) return { id: addOn.dialog.id };
-  if (hash === '#study') return { id: 'study' };
-  if (hash === '#homework') return homework;
-  if (hash.startsWith('#study=')) return { id: 'study', wish: { type: 'link', link: hash } };
-  const course = placeInFragment(hash);
-  if (course !== null) return { id: 'course', course };
-  return Object.values(sections).find(({ address }) => address === hash)?.dialog ?? null;
+  const { where, navigate } = page.getState();
+  // Back and Forward have already restored the route.
+  if (addressOf(where.route) === address.hash) return;
+  const route = address.hash === '' ? playRoute : routeAt(address.hash);
+  if (route !== null) navigate(route);
+  // Another screen could hide why the run did not open.
+  else if ((await arriveAtRun(page, address)) !== 'link') navigate(playRoute);
 }
 
 async function arriveAtRun(page: PageStore, address: Address): Promise<Arrival> {
@@ -87,11 +74,7 @@ const traceKey = '#trace=';
 
 async function arriveByLink(page: PageStore, linked: Linked): Promise<Arrival> {
   const opened = await openFound(page, linked);
-  const isShown = opened !== null && shown(page, opened);
-  const { where, openDialog } = page.getState();
-  // These cover the page, so the link would seem to do nothing.
-  if (where.dialog?.id.startsWith('overview-') || where.dialog?.id === 'course') openDialog(null);
-  return isShown ? 'link' : 'nothing';
+  return opened !== null && shown(page, opened) ? 'link' : 'nothing';
 }
 
 /** Shows a run that replayed correctly. Otherwise reports the reason. */
@@ -100,21 +83,24 @@ export function shown(page: PageStore, opened: Reopened): boolean {
     told(page, opened.problem.id, opened.problem.values);
     return false;
   }
-  showOpened(page, opened);
+  showOpened(page, opened, { route: playRoute, dialog: null });
   return true;
 }
 
 /** Replaces the current run. If a second run was saved or sent with it, both appear next to each other. */
-export function showOpened(page: PageStore, { run, view, beside, crux }: OpenedRuns): void {
+export function showOpened(
+  page: PageStore,
+  { run, view, beside, crux }: OpenedRuns,
+  { route, dialog }: Pick<Whereabouts, 'route' | 'dialog'> = page.getState().where,
+): void {
   const workshop = { registry: loadedRegistry(), clock: browserClock(window) };
-  const { where, moveOn } = page.getState();
-  moveOn((first) => {
+  page.getState().moveOn((first) => {
     first.getState().show(run, view);
-    if (beside === null) return { dialog: where.dialog };
+    if (beside === null) return { dialog };
     const pair = joinRuns(page, runOfMade(beside.run, beside.view, workshop, first.getState()), workshop.clock, crux);
     if (run.playhead !== beside.run.playhead) pair.stopApart(run.playhead, beside.run.playhead);
-    return { dialog: where.dialog, pair };
-  });
+    return { dialog, pair };
+  }, route);
 }
 
 function told(page: PageStore, id: string, values: Notice['values']): 'nothing' {
@@ -122,12 +108,12 @@ function told(page: PageStore, id: string, values: Notice['values']): 'nothing' 
   return 'nothing';
 }
 
-/** Removes the run from the address. The page saves the run from now on, and a reload must not start it again. A place of the course stays. */
+/** Removes the run from the address. The page saves the run from now on, and a reload must not start it again. The address of a screen stays. */
 export function forgetLink({ history, location }: Pick<Window, 'history' | 'location'>): void {
   const query = new URLSearchParams(location.search);
   if (query.has('embed') || (location.hash === '' && !query.has('scenario'))) return;
   for (const name of placeWords) query.delete(name);
   const rest = query.toString();
-  const kept = placeInFragment(location.hash) === null ? '' : location.hash;
+  const kept = routeAt(location.hash) === null ? '' : location.hash;
   history.replaceState(history.state, '', `${location.pathname}${rest === '' ? '' : `?${rest}`}${kept}`);
 }

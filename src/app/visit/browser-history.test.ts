@@ -1,11 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { checkDialogs, openInquiry } from '../../page/checking';
+import { checkDialogs, checkRoute, openInquiry } from '../../page/checking';
 import { beginLockStep } from '../../page/compare/lock-step';
 import { endPair, lookAt, pairOf } from '../../page/compare/pair';
 import type { PageStore } from '../../page/contract';
 import { createPage } from '../../page/create-page';
+import { playRoute } from '../../page/route';
+import { addressOf, routeAt } from '../../page/routes';
 import { showAlone } from '../../page/show-alone';
-import { openerOf } from '../../page/way-back';
+import { leaveCover, openerOf } from '../../page/way-back';
 import type { PlayerStore } from '../../player/contract';
 import { playerOf, stillClock } from '../../player/player-fixture';
 import { sourceOf } from '../../player/source-fixture';
@@ -15,15 +17,18 @@ import { followHistory } from './browser-history';
 /** The history of a browser: its entries, and the one that is shown. */
 function browser() {
   const entries: unknown[] = [null];
+  const hashes = [''];
   let at = 0;
   let listen: (event: { state: unknown }) => void = () => undefined;
   const go = (by: number): void => {
     at += by;
+    location.hash = hashes[at] ?? '';
     if (at >= 0) listen({ state: entries[at] });
   };
   const location = { pathname: '/', search: '', hash: '' };
   const show = (address?: string): void => {
     if (address !== undefined) location.hash = new URL(address, 'http://localhost').hash;
+    hashes[at] = location.hash;
   };
   const history = {
     get state() {
@@ -51,6 +56,9 @@ let tab: ReturnType<typeof browser>;
 const state = () => page.getState().first.getState();
 const dialog = () => page.getState().where.dialog;
 const openDialog = (...args) => page.getState().openDialog(...args);
+const route = () => page.getState().where.route;
+const navigate = (to) => page.getState().navigate(typeof to === 'string' ? routeAt(to) : to);
+const address = () => addressOf(route());
 const newPage = () => createPage(playerOf('---\nservers: 3\n---\nrun settled\n'));
 beforeEach(() => {
   page = newPage();
@@ -69,41 +77,70 @@ describe('the Back button', () => {
 
   it('leaves an answer of the checker for its list, and Forward asks the same again', () => {
     const inquiry = { protocol: 'raft', own: null, goal: null, rule: 'vote-on-disk' };
-    openDialog(checkDialogs.rules);
+    navigate(checkRoute(checkDialogs.rules));
     openInquiry(page, inquiry);
     tab.go(-1);
-    expect(dialog()?.id).toBe(checkDialogs.rules);
+    expect(address()).toBe('#check=rules');
     tab.go(1);
-    expect(dialog()).toEqual({ id: checkDialogs.rule, inquiry });
+    expect(route()).toEqual({ screen: 'check', id: checkDialogs.rule, inquiry });
   });
 
-  it('leaves a question for the list of the study mode, and only then the study mode', () => {
-    openDialog('study');
-    openDialog('study', { isInside: true });
+  it('leaves a question for its list, and skips the screens that have only led there', () => {
+    for (const to of ['#study', '#practise=all', { screen: 'starting' }, '#round=practice']) navigate(to);
     tab.go(-1);
-    expect(dialog()).toEqual({ id: 'study', wish: { type: 'list' } });
+    expect(address()).toBe('#practise=all');
     tab.go(-1);
-    expect(dialog()).toBeNull();
+    expect(route()).toEqual(playRoute);
+  });
+
+  it('gives up a round that is still loading, so Forward does not wait for it', () => {
+    navigate({ screen: 'starting' });
+    tab.go(-1);
+    tab.go(1);
+    expect(route()).toEqual({ screen: 'resume', last: 'list' });
   });
 
   it('leaves a lesson with all its stops at once, and the address follows the place', () => {
-    openDialog('course', { course: { view: 'contents' } });
-    for (const stop of [0, 1, 2]) openDialog('course', { course: { view: 'lesson', id: 'locks', stop } });
+    navigate('#course');
+    for (const stop of [0, 1, 2]) navigate({ screen: 'lesson', id: 'locks', stop });
     expect(tab.window.location.hash).toBe('#lesson=locks&stop=3');
     tab.go(-1);
-    expect(dialog()?.course).toEqual({ view: 'contents' });
+    expect(route()).toEqual({ screen: 'contents' });
     tab.go(1);
-    expect(dialog()?.course).toEqual({ view: 'lesson', id: 'locks', stop: 2 });
-    openDialog(null);
+    expect(route()).toEqual({ screen: 'lesson', id: 'locks', stop: 2 });
+    navigate(playRoute);
     expect(tab.window.location.hash).toBe('');
   });
 
-  it('needs no more presses to leave a question after a reload', () => {
-    openDialog('study');
-    openDialog('study', { isInside: true });
+  it('needs no more presses after a reload, which keeps the question of the checker and its way back', () => {
+    const inquiry = { protocol: 'raft', own: null, goal: null, rule: null, bounds: { crashes: 2 } };
+    navigate('#course');
+    openInquiry(page, inquiry);
     page = newPage();
+    navigate(tab.window.location.hash);
     followHistory(page, tab.window);
-    expect(tab.window.history.state).toMatchObject({ at: 2, isInside: true });
+    expect([tab.window.history.state.at, route().inquiry]).toEqual([2, inquiry]);
+    leaveCover(page);
+    expect(address()).toBe('#course');
+  });
+
+  it('follows the address of an entry that an earlier version has made', () => {
+    tab.window.history.replaceState({ at: 0, dialog: 'course', course: { view: 'runs' } }, '', '#runs');
+    navigate('#teach');
+    tab.go(-1);
+    expect([address(), dialog()]).toEqual(['#runs', null]);
+  });
+
+  it('returns from a result to its search, until the user closes that', () => {
+    const search = { query: 'quorum', group: null, key: 'question who-leads' };
+    openDialog('picker');
+    openDialog('picker', { search });
+    navigate('#question=who-leads');
+    tab.go(-1);
+    expect([route(), dialog()]).toEqual([playRoute, { id: 'picker', search }]);
+    openDialog(null);
+    tab.go(-1);
+    expect(tab.hasLeft()).toBe(true);
   });
 
   it('does not return to a dialog that the user has closed', () => {
@@ -116,25 +153,25 @@ describe('the Back button', () => {
   it('returns to the overview that opened the run, and then to the run before', () => {
     const { scenario, entry, step } = state();
     openDialog('picker');
-    openDialog('overview-costs');
+    navigate('#table=costs');
     showAlone(page, { entries: [entry] }, { trace: currentTrace(state()), step }, 'one write');
     tab.go(-1);
-    expect(dialog()?.id).toBe('overview-costs');
+    expect(address()).toBe('#table=costs');
     tab.go(1);
-    expect([dialog(), state().title]).toEqual([null, 'one write']);
+    expect([route(), state().title]).toEqual([playRoute, 'one write']);
     tab.go(-2);
-    expect(dialog()).toBeNull();
+    expect([route(), dialog()]).toEqual([playRoute, null]);
     expect(state().scenario).toBe(scenario);
   });
 
   it('gives each run its own way back', () => {
     const { entry, step } = state();
-    for (const id of ['overview-costs', 'overview-commit']) {
-      openDialog(id);
+    for (const id of ['#table=costs', '#table=commit']) {
+      navigate(id);
       showAlone(page, { entries: [entry] }, { trace: currentTrace(state()), step }, id);
     }
     tab.go(-2);
-    expect([state().title, openerOf(page.getState().where)]).toEqual(['overview-costs', 'overview-costs']);
+    expect([state().title, addressOf(openerOf(page.getState().where))]).toEqual(['#table=costs', '#table=costs']);
   });
 
   it('returns to the run before, with what the user did there', () => {

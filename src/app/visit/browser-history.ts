@@ -1,46 +1,39 @@
-import type { Inquiry } from '../../findings/inquiry';
 import { joinRuns } from '../../page/compare/lock-step';
-import type { CoursePlace, Dialog, DialogId, PageStore, Whereabouts } from '../../page/contract';
-import { fragmentOf, placeInFragment } from '../../page/course-address';
-import { homework, isSection, sectionOf } from '../../page/section';
-import { isChecker, originOf, turnTo } from '../../page/way-back';
+import type { PageStore, Whereabouts } from '../../page/contract';
+import { playRoute, type Route } from '../../page/route';
+import { addressOf, factsOf, placeOf, routeAt } from '../../page/routes';
+import { turnTo } from '../../page/way-back';
 import type { Clock } from '../../player/playback';
-import type { AddOn } from '../add-ons';
 import { browserClock } from '../browser-clock';
 
-/** An entry in the history of the browser. It has the part of the whereabouts that survives a reload. */
+/** The part of the whereabouts that survives a reload. */
+type Kept = Pick<Whereabouts, 'route' | 'back' | 'dialog'>;
+
+/** An entry in the history of the browser. */
 interface Entry {
   /** Its position in the history. */
   readonly at: number;
-  readonly dialog: DialogId | null;
-  readonly isInside: boolean;
-  readonly isTeaching?: boolean;
-  readonly inquiry: Inquiry | undefined;
-  readonly course?: CoursePlace | undefined;
+  /** Without it, the address decides. A passing screen has none, and neither has an entry of an earlier version. */
+  readonly kept?: Kept;
 }
 
-/** Whether a dialog is one of the tabs of the checker. */
-type IsCheck = (id: DialogId | undefined) => boolean;
-
 /**
- * Back and Forward go through dialogs, opened runs and the places of the course. Only before the first run does Back leave the page.
- * In the course, the address is the link to the present place.
+ * Keeps the route in the address. Back and Forward go through screens, dialogs and opened runs. Only before the first of them does Back
+ * leave the page.
  */
-export function followHistory(page: PageStore, window: Window, addOns: readonly AddOn[] = []): void {
-  const { history, addEventListener } = window;
-  const isCheck: IsCheck = (id) => isChecker(id) || addOns.some(({ dialog }) => dialog.id === id);
+export function followHistory(page: PageStore, window: Window): void {
+  const { history, location, addEventListener } = window;
   const visited = new Map<number, Whereabouts>();
-  const kept = isEntry(history.state) ? history.state : null;
-  if (kept !== null) reopen(page, kept, isCheck);
-  let at = kept?.at ?? 0;
+  const reloaded = isEntry(history.state) ? history.state : null;
+  if (reloaded?.kept) reopen(page, reloaded.kept);
+  let at = reloaded?.at ?? 0;
   let isRestoring = false;
   const store = (where: Whereabouts, how: 'pushState' | 'replaceState'): void => {
     visited.set(at, where);
     try {
-      const place = sectionOf(where)?.course;
-      history[how](entryOf(where, at), '', addressOf(place, window.location));
+      history[how](entryOf(where, at), '', linkTo(where.route, location));
       // A lesson scrolls to its stop by itself.
-      history.scrollRestoration = place && 'stop' in place ? 'manual' : 'auto';
+      history.scrollRestoration = 'stop' in where.route ? 'manual' : 'auto';
     } catch {
       // Safari limits how often. Then a reload has a slightly older question.
     }
@@ -52,91 +45,64 @@ export function followHistory(page: PageStore, window: Window, addOns: readonly 
     if (isRestoring || before === undefined || where === before) return;
     // For an address that the user has entered, the browser has made the entry.
     const isEntered = !isEntry(history.state);
-    const isNew = !isEntered && isNewEntry(where, before, isCheck);
+    const isNew = !isEntered && isNewEntry(where, before);
     if (isNew || isEntered) at++;
     store(where, isNew ? 'pushState' : 'replaceState');
   });
   addEventListener('popstate', ({ state: entry }: PopStateEvent) => {
-    if (!isEntry(entry)) return;
     const { where } = page.getState();
-    const wanted = visited.get(entry.at) ?? { ...where, dialog: dialogOf(entry), covered: null };
+    // Entering the same address again makes no new entry, but can clear this one.
+    if (!isEntry(entry)) return location.hash === addressOf(where.route) ? store(where, 'replaceState') : undefined;
+    const wanted = entry.kept
+      ? (visited.get(entry.at) ?? { ...where, ...entry.kept })
+      : { ...where, route: routeAt(location.hash) ?? playRoute, back: null, dialog: null };
     const way = Math.sign(entry.at - at);
+    // A dialog that was closed left the same place twice.
+    const isTwice = isSame(wanted, where) && addressOf(wanted.route) === addressOf(where.route);
     at = entry.at;
     isRestoring = true;
-    if (!isSame(wanted, where)) restore(page, wanted, browserClock(window));
+    if (!isTwice) restore(page, wanted, browserClock(window));
     isRestoring = false;
     visited.set(at, page.getState().where);
-    // A dialog that was closed left the same place twice.
-    if (isSame(wanted, where) && way !== 0) history.go(way);
+    if (isTwice && way !== 0) history.go(way);
   });
 }
 
-/** Undefined keeps the address. */
-function addressOf(place: CoursePlace | undefined, location: Location): string | undefined {
-  if (place !== undefined) return fragmentOf(place);
-  return placeInFragment(location.hash) === null ? undefined : `${location.pathname}${location.search}`;
+/** Undefined keeps the address: the link to a run stays until the run is saved. */
+function linkTo(route: Route, { pathname, search, hash }: Location): string | undefined {
+  return route.screen === 'play' && routeAt(hash) === null ? undefined : `${pathname}${search}${addressOf(route)}`;
 }
 
-/** What replaces a dialog also takes its place in the history, unless users return to that dialog. */
-function isNewEntry(now: Whereabouts, before: Whereabouts, isCheck: IsCheck): boolean {
-  if (isSame(now, before)) return false;
-  return (
-    before.dialog === null ||
-    (now.scenario !== before.scenario && originOf(now)?.dialog === before.dialog) ||
-    (isSection(before.dialog) && !isToList(now, before)) ||
-    (isCheck(before.dialog.id) && isSection(now.dialog) && now.dialog !== before.covered) ||
-    (isCheck(now.dialog?.id) && isCheck(before.dialog.id))
-  );
+/** What follows a dialog takes its place in the history. But users return to the results of a search. */
+function isNewEntry(now: Whereabouts, before: Whereabouts): boolean {
+  if (isSame(now, before) || now.isRedirect || factsOf(before.route).isPassing) return false;
+  if (before.dialog === null) return true;
+  const isOnlyClosed = now.dialog === null && now.route === before.route && now.scenario === before.scenario;
+  return before.dialog.search !== undefined && !isOnlyClosed;
 }
 
 /** A pair is one place with its first run. */
-const isSame = (a: Whereabouts, b: Whereabouts): boolean => a.scenario === b.scenario && keyOf(a) === keyOf(b);
+const isSame = (a: Whereabouts, b: Whereabouts): boolean =>
+  a.scenario === b.scenario && placeOf(a.route) === placeOf(b.route) && a.dialog?.id === b.dialog?.id;
 
-/** A lesson is one place with all its stops, and the key points are one with all their filters. */
-function keyOf(where: Whereabouts): string {
-  const { id, course, isTeaching = false } = where.dialog ?? {};
-  const subject = course && ('id' in course ? course.id : 'lesson' in course && course.lesson);
-  return [id, isInside(where), isTeaching, course?.view, subject].join();
-}
-
-const isToList = (now: Whereabouts, before: Whereabouts): boolean =>
-  now.dialog?.id === 'study' && isInside(before) && !isInside(now) && !now.dialog.isTeaching;
-
-const isInside = ({ dialog }: Whereabouts): boolean => dialog?.isInside === true;
-
-function restore(page: PageStore, wanted: Whereabouts, clock: Clock): void {
-  const { where, go, moveOn } = page.getState();
-  const { scenario, pair, origin, covered } = wanted;
-  const isList = wanted.dialog?.id === 'study' && !isInside(wanted);
-  const list: Dialog = wanted.dialog?.isTeaching ? homework : { id: 'study', wish: { type: 'list' } };
-  const dialog = isList ? list : wanted.dialog;
-  if (scenario === where.scenario) return go({ dialog, covered });
+function restore(page: PageStore, { route, back, dialog, scenario, pair, origin }: Whereabouts, clock: Clock): void {
+  const { where, navigate, moveOn } = page.getState();
+  if (scenario === where.scenario) return navigate(route, { back, dialog });
   moveOn((first) => {
     turnTo(first, scenario);
     const isBack = pair !== null && first.getState().scenario === scenario;
-    return { dialog, covered, origin, pair: isBack ? joinRuns(page, pair.runs[1], clock, pair.crux) : null };
-  });
+    return { back, dialog, origin, pair: isBack ? joinRuns(page, pair.runs[1], clock, pair.crux) : null };
+  }, route);
 }
 
-/** After a reload, the study mode and the checker open again. */
-function reopen(page: PageStore, entry: Entry, isCheck: IsCheck): void {
-  const { where, go } = page.getState();
-  const dialog = dialogOf(entry);
-  // The address can have a wish for the study mode.
-  if (dialog?.id === 'study' || isCheck(dialog?.id))
-    go({ dialog: dialog && { ...(where.dialog?.id === dialog.id && where.dialog), ...dialog } });
+/** After a reload, the entry has more than the address, such as the bounds of the checker. */
+function reopen(page: PageStore, { route, back }: Kept): void {
+  const { where, navigate } = page.getState();
+  if (route.screen === where.route.screen && addressOf(route) === addressOf(where.route))
+    navigate(route, { back, dialog: where.dialog });
 }
 
-const entryOf = (where: Whereabouts, at: number): Entry => ({
-  at,
-  dialog: where.dialog?.id ?? null,
-  isInside: isInside(where),
-  isTeaching: where.dialog?.isTeaching === true,
-  inquiry: where.dialog?.inquiry,
-  course: where.dialog?.course,
-});
-
-const dialogOf = ({ dialog: id, isInside, isTeaching = false, inquiry, course }: Entry): Dialog | null =>
-  id && { id, isInside, isTeaching, ...(inquiry && { inquiry }), ...(course && { course }) };
+const entryOf = ({ route, back, dialog }: Whereabouts, at: number): Entry =>
+  factsOf(route).isPassing ? { at } : { at, kept: { route, back, dialog } };
 
 const isEntry = (value: unknown): value is Entry => typeof value === 'object' && value !== null && 'at' in value;

@@ -1,5 +1,6 @@
 import type { PageStore } from '../../page/contract';
 import { currentState } from '../../page/current-run';
+import { playRoute } from '../../page/route';
 import type { EarlierRuns } from '../../views/story/find/earlier-runs';
 import { shownKept } from './arrive';
 import { openFile } from './open-file';
@@ -32,7 +33,7 @@ export const earlierRuns = (page: PageStore): EarlierRuns => ({
     return { count: done.value.count, problem: done.remarks[0] ?? null, undo };
   },
   openFile: (file) => {
-    page.getState().openDialog(null);
+    page.getState().navigate(playRoute);
     void openFile(page, file);
   },
 });

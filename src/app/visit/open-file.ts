@@ -1,8 +1,10 @@
+import { openAsLogs } from '../../add-ons/logs/page/log-files';
 import { largestLecture, packLecture } from '../../lecture/lecture-link';
 import type { PageStore } from '../../page/contract';
 import { currentState } from '../../page/current-run';
-import { openAndPlay } from '../../page/open-and-play';
-import { openCourse } from '../../page/open-link';
+import { openAndPlay, replaceRun } from '../../page/open-and-play';
+import { openTool } from '../../page/open-link';
+import { factsOf } from '../../page/routes';
 import { packages } from '../../protocols/packages';
 import { madeRunOf } from '../../runs/made-run';
 import type { Notice } from '../../runs/notice';
@@ -10,22 +12,17 @@ import { scenarioLimits } from '../../scenario/limits';
 import { readBlob } from '../../text/read-blob';
 import { traceLimits } from '../../trace-formats/limits';
 import { readTrace } from '../../trace-formats/read-trace';
-import { addOns } from '../add-ons';
 import { loadProtocols } from '../registry';
 
-/** Shows the run of a trace file, or plays a scenario. If the file has a mistake, the page reports it and keeps the current run. Only an add-on takes several files. */
+/** Shows the run of a trace file, or plays a scenario. If the file has a mistake, the page reports it and keeps the current run. Only logs and the study mode take several files. */
 export async function openFile(page: PageStore, file: File, ...more: readonly File[]): Promise<boolean> {
-  const { where, go } = page.getState();
-  if (where.dialog?.id === 'study') {
-    go({ dialog: { ...where.dialog, wish: { type: 'file', file } } });
-    return true;
-  }
-  for (const { takeFiles } of addOns) if (await takeFiles(page, [file, ...more])) return true;
+  if (factsOf(page.getState().where.route).frame === 'study') return openInStudy(page, [file, ...more]);
+  if (await openAsLogs(page, [file, ...more])) return true;
   return readBlob(file, limitFor(file.name)).then(
     async (read) => {
       if (!read.ok) return refused(page, read.problem);
       if (isLecture(file.name)) {
-        openCourse(page, { view: 'lecture', id: packLecture(read.text), stop: 0 });
+        page.getState().navigate({ screen: 'lecture', id: packLecture(read.text), stop: 0 });
         return true;
       }
       return (await openInTool(page, read.text, file.name)) || openText(page, read.text, file.name);
@@ -52,12 +49,18 @@ export async function openFetched(page: PageStore, path: string): Promise<boolea
   }
 }
 
+async function openInStudy(page: PageStore, files: readonly File[]): Promise<boolean> {
+  const [{ loadStudy }, { openData }] = await Promise.all([import('../study'), import('../../views/study/files')]);
+  await openData(await loadStudy(page), files);
+  return true;
+}
+
 /** Whether a protocol knows this kind of file, such as a configuration. Then its tool shows the file. */
 async function openInTool(page: PageStore, text: string, fileName: string): Promise<boolean> {
   const opens = packages.find((each) => each.opens?.fits(fileName, text))?.opens;
   if (opens === undefined) return false;
   const [{ takeFile }] = await Promise.all([opens.load(), loadProtocols(page)]);
-  page.getState().openDialog(takeFile(text));
+  openTool(page, { id: takeFile(text) });
   return true;
 }
 
@@ -79,8 +82,7 @@ async function openText(page: PageStore, text: string, fileName: string): Promis
   const entry = entries.find(({ protocol }) => protocol.id === read.entry.protocol.id);
   if (entry === undefined) return false;
   const name = fileName.replace(/(\.trace|\.events)?\.jsonl?$/i, '');
-  if (page.getState().where.dialog?.id === 'course') page.getState().openDialog(null);
-  currentState(page).show(madeRunOf(read.trace, entry, name), {});
+  replaceRun(page, (player) => player.getState().show(madeRunOf(read.trace, entry, name), {}));
   currentState(page).tell({ kind: 'info', id: 'share.opened', values: { name, steps: read.trace.steps.length } });
   return true;
 }

@@ -3,11 +3,11 @@ import { foundId } from '../../findings/found-id';
 import { subjectOf } from '../../findings/plan';
 import { ruleRows } from '../../findings/rule-rows';
 import { useWords } from '../../i18n/use-words';
-import { checkDialogs } from '../../page/checking';
+import { checkDialogs, checkRoute } from '../../page/checking';
 import { isAsScripted } from '../../page/compare/lock-step';
 import type { OverviewId } from '../../page/contract';
 import { presenting, usePresenting } from '../../page/talk/presenting';
-import { useOpenDialog } from '../../page/use-page';
+import { useNavigate } from '../../page/use-page';
 import { usePlayerStore } from '../../player/use-player';
 import { currentTrace } from '../../runs/selectors';
 import { Cover } from '../modal/cover';
@@ -25,17 +25,17 @@ const tabs = ['cluster', 'rules', 'decided'] as const;
 const tabOf = (id: OverviewId): (typeof tabs)[number] =>
   tabs.find((tab) => checkDialogs[tab] === id) ?? (id === checkDialogs.rule ? 'rules' : 'cluster');
 
-/** All views of the checker. Each is a dialog of its own, so that the search and the Back button can open it. */
+/** All views of the checker. Each has a route of its own, so that the search and the Back button can open it. */
 export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const openDialog = useOpenDialog();
+  const navigate = useNavigate();
   const isPresenting = usePresenting(({ isOn }) => isOn);
   useKeptProtocol();
   const openExample = useExample(checker);
   const show = (next: OverviewId): void => {
     const state = player.getState();
-    openDialog(next);
+    navigate(checkRoute(next));
     // A counterexample has no single outcome, and the first run is too large. Neither is the user's work.
     const { id, parts } = state.scenario;
     const isUntouched = (id === foundId || parts.fields.entrance === '1') && isAsScripted(state);
@@ -66,11 +66,9 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
               {t(`check.tab.${tab}`)}
             </button>
           ))}
-          {checker.tabs.map((tab) => (
-            <button key={tab.id} type="button" onClick={() => openDialog(tab.id)}>
-              {t(tab.labelId)}
-            </button>
-          ))}
+          <button type="button" onClick={() => navigate({ screen: 'logs' })}>
+            {t('check.logs.tab')}
+          </button>
           <button
             type="button"
             className="checker-present"

@@ -35,7 +35,7 @@ export function useKeptProtocol(protocol: string | null = null, variant?: number
     if (protocol !== null) keepProtocol(currentState(page), protocol, variant);
     return () => {
       // The user has left the checker. The next visit is about the current run again.
-      if (!isChecker(page.getState().where.dialog?.id) && currentState(page).scenario === scenario) last = null;
+      if (!isChecker(page.getState().where.route) && currentState(page).scenario === scenario) last = null;
     };
   }, [page, protocol, variant]);
 }

@@ -7,7 +7,7 @@ import { toPlay } from '../../findings/to-play';
 import { createTranslator } from '../../i18n/translator';
 import { assert } from '../../kernel/assert';
 import { inFlight } from '../../kernel/intervene';
-import { checkDialogs } from '../../page/checking';
+import { checkDialogs, checkRoute } from '../../page/checking';
 import type { Pair } from '../../page/compare/pair';
 import { pairOf } from '../../page/compare/pair';
 import type { PageStore } from '../../page/contract';
@@ -44,7 +44,7 @@ function compare(protocol: string, rule: string, clock = stillClock()): Pair {
   assert(finding.type === 'found' && finding.run !== null, 'the rule has a counterexample');
   const player = playerOf(`---\nprotocol: ${protocol}\n---\n`, clock, plan.entry);
   page = createPage(player);
-  page.getState().openDialog(checkDialogs.rule);
+  page.getState().navigate(checkRoute(checkDialogs.rule));
   const workshop = { registry: { entries: [plan.entry], scenarios: [] }, clock };
   openFinding(page, toPlay(plan, finding.what, replayOf(plan.entry, finding.run), t), workshop, t);
   const pair = pairOf(page);
@@ -133,7 +133,7 @@ it('a clicker goes from the first sentence back to the checker', () => {
   const walk = walkOver(page, () => true);
   const dialogs = [walk.on, walk.back, walk.back].map((press) => {
     press();
-    return page.getState().where.dialog?.id ?? null;
+    return page.getState().where.route.id ?? null;
   });
   walk.end();
   expect(dialogs).toEqual([null, null, checkDialogs.rule]);

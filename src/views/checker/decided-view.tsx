@@ -17,8 +17,9 @@ import { useWords } from '../../i18n/use-words';
 import { type StepIndex, stepIndex } from '../../kernel/ids';
 import { at } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
-import { checkDialogs } from '../../page/checking';
+import { checkDialogs, checkRoute } from '../../page/checking';
 import { runsFor } from '../../page/open-finding';
+import { playRoute } from '../../page/route';
 import { usePresenting } from '../../page/talk/presenting';
 import { usePageStore } from '../../page/use-page';
 import { amendOrigin, decisionAsOrigin, type Offer, offerAndReturn, offers } from '../../page/way-back';
@@ -179,7 +180,7 @@ function otherRun(
 /** Opens a run of a protocol that has an outcome, and asks again. */
 export function useExample(checker: Checker): (protocol: string) => void {
   const t = useWords();
-  const { first, openDialog } = usePageStore().getState();
+  const { first, navigate } = usePageStore().getState();
   const play = useOpenFinding(checker);
   return (protocol) => {
     const subject = subjectOf(checker, protocol);
@@ -187,7 +188,7 @@ export function useExample(checker: Checker): (protocol: string) => void {
     if (subject === null || run === null) return;
     play({ found: { ...replayOf(subject.entry, run), goal: {} }, title: t('check.decided.usual') });
     first.getState().pause();
-    openDialog(checkDialogs.decided);
+    navigate(checkRoute(checkDialogs.decided));
   };
 }
 
@@ -227,8 +228,8 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const wasThere = isAtDecision === true && scenario === player.getState().scenario && other?.run != null;
   const isOver = wasTold && about === player.getState().scenario;
   const goThere = (): void => {
-    const { where, go } = page.getState();
-    go({ dialog: null, origin: { ...decisionAsOrigin(where), point: decision.known } });
+    const { where, navigate } = page.getState();
+    navigate(playRoute, { origin: { ...decisionAsOrigin(where), point: decision.known } });
     const { says = '', because } = rows.find(({ kind }) => kind === 'act') ?? {};
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
     stopWithNote(player, step, `${t(says)} ${t(because ?? onlySentence(decision, trace))}`.trim(), true);

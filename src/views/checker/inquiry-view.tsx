@@ -7,7 +7,7 @@ import { ruleRows } from '../../findings/rule-rows';
 import { bugsText, ruleText, variantText } from '../../findings/words';
 import { useWords } from '../../i18n/use-words';
 import type { RuleId } from '../../kernel/protocol';
-import { checkDialogs, goalDialog, openInquiry } from '../../page/checking';
+import { checkDialogs, checkRoute, goalDialog, openInquiry } from '../../page/checking';
 import type { OverviewId } from '../../page/contract';
 import { presenting } from '../../page/talk/presenting';
 import { usePage, usePageStore } from '../../page/use-page';
@@ -31,7 +31,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const t = useWords();
   const player = usePlayerStore();
   const page = usePageStore();
-  const [inquiry, setInquiry] = useInquiry(dialog, () => firstInquiry(dialog, checker, player.getState()));
+  const [inquiry, setInquiry] = useInquiry(dialog, checker, () => firstInquiry(dialog, checker, player.getState()));
   const { protocol, goal, rule, own } = inquiry;
   useKeptProtocol(protocol, inquiry.variant);
   useKeptScroll(inquiry);
@@ -46,7 +46,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
     setInquiry({ ...inquiryAbout(goal, usersCluster(player.getState()), having, id), bounds: commonBounds(inquiry) });
   const showRules = (id: string): void => {
     keepProtocol(player.getState(), id);
-    page.getState().openDialog(checkDialogs.rules);
+    page.getState().navigate(checkRoute(checkDialogs.rules));
   };
   const sought = plan?.question?.goal ?? goal;
   const isAboutRule = rule !== null && goal === null;
@@ -91,7 +91,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       {plan !== null && dialog === checkDialogs.cluster && (
         <p className="checker-reason checker-goals" data-testid="goals">
           {plan.model.goals.map(({ id }) => (
-            <Link key={id} id={askSentence(id).id} act={() => page.getState().openDialog(goalDialog(id))} />
+            <Link key={id} id={askSentence(id).id} act={() => page.getState().navigate(checkRoute(goalDialog(id)))} />
           ))}
         </p>
       )}
@@ -147,16 +147,29 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
   );
 }
 
-/** The question belongs to the open dialog, so that Back and the way back from a run return to it. */
-function useInquiry(id: OverviewId, usual: () => Inquiry): readonly [Inquiry, (inquiry: Inquiry) => void] {
+/** The question belongs to the route, so that Back and the way back from a run return to it. */
+function useInquiry(
+  id: OverviewId,
+  checker: Checker,
+  usual: () => Inquiry,
+): readonly [Inquiry, (inquiry: Inquiry) => void] {
   const page = usePageStore();
-  const asked = usePage(({ where: { dialog } }) => (dialog?.id === id ? dialog.inquiry : undefined));
+  const named = usePage(({ where: { route } }) => (route.screen === 'check' && route.id === id ? route.inquiry : null));
+  const asked = named !== null && isKnown(named, checker.registry) ? named : null;
   const [first] = useState(() => asked ?? usual());
   useEffect(() => {
-    const { where, openDialog } = page.getState();
-    if (asked === undefined && where.dialog?.id === id) openDialog(id, { inquiry: first });
+    const { where, navigate } = page.getState();
+    const { route, dialog } = where;
+    if (asked === null && route.screen === 'check' && route.id === id)
+      navigate({ ...route, inquiry: first }, { dialog });
   }, [page, id, asked, first]);
-  return [asked ?? first, (inquiry) => page.getState().openDialog(id, { inquiry })];
+  return [asked ?? first, (inquiry) => page.getState().navigate({ screen: 'check', id, inquiry })];
+}
+
+/** An address can name any protocol and any rule. */
+function isKnown({ protocol, rule }: Inquiry, { entries }: Checker['registry']): boolean {
+  const rules = entries.find((each) => each.protocol.id === protocol)?.protocol.rules ?? [];
+  return rule === null || rules.some(({ id, isSwitch }) => id === rule && isSwitch);
 }
 
 const scrolled = new WeakMap<Inquiry, number>();

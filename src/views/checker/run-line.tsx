@@ -3,7 +3,8 @@ import { canBeDecided } from '../../findings/can-be-decided';
 import { foundId } from '../../findings/found-id';
 import { glance, patience, type StartJob } from '../../findings/job';
 import { useWords } from '../../i18n/use-words';
-import { checkDialogs, openCheck } from '../../page/checking';
+import { checkDialogs, checkRoute, openCheck } from '../../page/checking';
+import { isRunInFront } from '../../page/current-run';
 import { usePage, usePageStore, usePair } from '../../page/use-page';
 import { decisionAsOrigin } from '../../page/way-back';
 import { hasEnded } from '../../player/transport';
@@ -30,7 +31,7 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const page = usePageStore();
   const { kind } = useMeasures(false);
   const isAlone = usePair((pair) => pair === null);
-  const isInFront = usePage(({ where, isWorkbench }) => where.dialog === null && !isWorkbench);
+  const isInFront = usePage(({ where, isWorkbench }) => isRunInFront(where) && !isWorkbench);
   const isShown = isInFront && isAlone && !isPresenting;
   const isFound = usePlayer(({ scenario }) => scenario.id.startsWith(foundId));
   useClicker(isFound && isInFront && !isPresenting);
@@ -63,13 +64,13 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
         <button
           type="button"
           data-testid="decided-line"
-          onClick={() => page.getState().openDialog(checkDialogs.decided)}
+          onClick={() => page.getState().navigate(checkRoute(checkDialogs.decided))}
         >
           {t('check.show.decided')} <Chevron />
         </button>
       )}
       {rule === undefined && !isPast && (
-        <button type="button" onClick={() => page.getState().openDialog(checkDialogs.cluster)}>
+        <button type="button" onClick={() => page.getState().navigate(checkRoute(checkDialogs.cluster))}>
           {t('check.show.cluster')} <Chevron />
         </button>
       )}

@@ -6,18 +6,18 @@ import { keyPattern } from '../../class/keys';
 import { ended } from '../../class/lecturer';
 import { homeIn } from '../../class/messages';
 import { useWords } from '../../i18n/use-words';
-import { openCourse } from '../../page/open-link';
 import { usePage } from '../../page/use-page';
 import { Button, Select, verbatim } from '../controls';
 import { PlaceLink } from '../course/around/links';
-import { useCourse, useHeading } from '../course/use-course';
+import { useCourse } from '../course/use-course';
+import { useHeading } from '../screen/use-heading';
 import { classShelf } from './browser-wire';
 import { giveClass, giving, presentClass } from './giving';
 import { choosePage, JoinCode, type OfSession, Trouble, useRoomPage } from './join-code';
 import { SaveCounts } from './save-counts';
 
 /** Where a lecturer begins and ends a class, and gets its counts. `secret` is that of the printed address. */
-export function ClassDesk({ secret }: { readonly secret: string | undefined }): JSX.Element {
+export function ClassDesk({ secret }: { readonly secret?: string }): JSX.Element {
   const t = useWords();
   const { main } = useCourse();
   const language = usePage((page) => page.language);
@@ -26,7 +26,7 @@ export function ClassDesk({ secret }: { readonly secret: string | undefined }): 
   useEffect(() => {
     if (secret === undefined) return void presentClass();
     giveClass(keyPattern.test(secret) ? secret : null);
-    openCourse(main, { view: 'class' });
+    main.getState().navigate({ screen: 'class' });
   }, [main, secret]);
   const stored = session === null ? readClass(classShelf) : null;
   const earlier = [...(stored === null ? [] : [countsOf(ended(stored))]), ...readEarlierCounts(classShelf)];
@@ -56,7 +56,7 @@ function Beginning(): JSX.Element {
         <Button className="primary" data-testid="class-begin" onClick={() => giveClass(null)}>
           {t('class.begin')}
         </Button>
-        <PlaceLink to={{ view: 'join', room: '' }} className="button">
+        <PlaceLink to={{ screen: 'join', room: '' }} className="button">
           {t('class.join.title')}
         </PlaceLink>
       </p>
@@ -87,7 +87,7 @@ function Running({ session }: OfSession): JSX.Element {
       </p>
       <p>{t('class.how')}</p>
       <p className="class-buttons">
-        <PlaceLink to={{ view: 'teach' }} className="button primary">
+        <PlaceLink to={{ screen: 'teach' }} className="button primary">
           {t('class.lessons')}
         </PlaceLink>
         {csv}

@@ -2,7 +2,8 @@ import { type JSX, useEffect, useMemo } from 'react';
 import { type Miss, unpackMisses } from '../../class/misses';
 import { useWords } from '../../i18n/use-words';
 import { Button } from '../controls';
-import { useCourse, useHeading } from '../course/use-course';
+import { useCourse } from '../course/use-course';
+import { useHeading } from '../screen/use-heading';
 import { practiseLater } from './attend';
 
 /** What the link at the end of a class opens. */
@@ -22,10 +23,8 @@ export function MissesPage({ code }: { readonly code: string }): JSX.Element {
 
 export function MissList({ misses }: { readonly misses: readonly Miss[] }): JSX.Element {
   const t = useWords();
-  const { main, library } = useCourse();
+  const { practise, library } = useCourse();
   const isPractised = library.questions.some(({ id }) => misses.some(({ practice }) => practice.includes(id)));
-  const practise = (): void =>
-    main.getState().openDialog('study', { wish: { type: 'round', lesson: null }, isInside: true });
   return (
     <>
       {misses.length === 0 && <p>{t('class.misses.none')}</p>}
@@ -39,7 +38,7 @@ export function MissList({ misses }: { readonly misses: readonly Miss[] }): JSX.
       {isPractised && (
         <p className="class-buttons">
           {t('class.misses.listed')}
-          <Button className="primary" data-testid="class-practise" onClick={practise}>
+          <Button className="primary" data-testid="class-practise" onClick={() => practise({ lesson: null })}>
             {t('class.misses.practise')}
           </Button>
         </p>

@@ -3,7 +3,7 @@ import type { PerformedLesson } from '../../course/perform-lesson';
 import { stopNameAt } from '../../course/stop-names';
 import { useWords } from '../../i18n/use-words';
 import { packLecture } from '../../lecture/lecture-link';
-import { fragmentOf } from '../../page/course-address';
+import { addressOf } from '../../page/routes';
 import { useCourse } from '../course/use-course';
 import { isLocal } from '../share/is-local';
 import { thisPage } from './browser-wire';
@@ -15,7 +15,7 @@ export function MomentCode({ lesson, stop }: { readonly lesson: PerformedLesson;
   const t = useWords();
   const isShipped = useCourse().lessons.some(({ id, part }) => id === lesson.id && part === lesson.part);
   const fragment = isShipped
-    ? fragmentOf({ view: 'lesson', id: lesson.id, stop: stopNameAt(lesson, stop) })
+    ? addressOf({ screen: 'lesson', id: lesson.id, stop: stopNameAt(lesson, stop) })
     : `#lecture=${packLecture(publicText({ ...lesson, stops: lesson.stops.slice(stop, stop + 1) }))}`;
   const link = thisPage() + fragment;
   return (

@@ -4,11 +4,11 @@ import { codePattern, readRoom, shownCode } from '../../class/keys';
 import { missesIn, packMisses } from '../../class/misses';
 import type { PhoneSession } from '../../class/phone-session';
 import { useWords } from '../../i18n/use-words';
-import { fragmentOf, placeInFragment } from '../../page/course-address';
-import { openCourse } from '../../page/open-link';
+import { addressOf, routeAt } from '../../page/routes';
 import { Button, verbatim } from '../controls';
-import { useCourse, useHeading } from '../course/use-course';
+import { useCourse } from '../course/use-course';
 import { reloadPage } from '../late/reload-page';
+import { useHeading } from '../screen/use-heading';
 import { CopyField } from '../share/copy-field';
 import { attend } from './attend';
 import { thisPage } from './browser-wire';
@@ -34,11 +34,11 @@ function JoinForm({ first, problem }: { readonly first: string; readonly problem
   const join = (event: SyntheticEvent): void => {
     event.preventDefault();
     // The link with a student's misses can name a laptop that has gone.
-    const linked = placeInFragment(text.trim().replace(/^[^#]*/, ''));
-    if (linked?.view === 'misses') return openCourse(main, linked);
+    const linked = routeAt(text.trim().replace(/^[^#]*/, ''));
+    if (linked?.screen === 'misses') return main.getState().navigate(linked);
     const room = readRoom(text);
     if (room === first) attend(room, course).redial();
-    else openCourse(main, { view: 'join', room: room ?? text });
+    else main.getState().navigate({ screen: 'join', room: room ?? text });
   };
   return (
     <main className="course-sheet class-desk">
@@ -71,7 +71,7 @@ function Seat({ session }: { readonly session: PhoneSession }): JSX.Element {
     return <JoinForm first={seat.room} problem={`class.join.${link}`} />;
   if (scene?.isEnded) {
     const misses = missesIn(seat);
-    const address = (scene.home ?? thisPage()) + fragmentOf({ view: 'misses', code: packMisses(misses) });
+    const address = (scene.home ?? thisPage()) + addressOf({ screen: 'misses', code: packMisses(misses) });
     return (
       <main className="course-sheet" data-testid="class-ended">
         <h1>{t('class.ended')}</h1>

@@ -1,86 +1,55 @@
-import { type JSX, Suspense, useEffect, useLayoutEffect } from 'react';
-import { useStore } from 'zustand';
-import type { CoursePlace } from '../../page/contract';
-import { fragmentOf } from '../../page/course-address';
-import { currentState } from '../../page/current-run';
-import { sectionOf } from '../../page/section';
+import { type JSX, type ReactNode, Suspense, useEffect, useLayoutEffect } from 'react';
+import type { LessonHead } from '../../course/lesson';
+import { factsOf } from '../../page/routes';
 import { presenting, usePresenting } from '../../page/talk/presenting';
-import { ClassDesk, MissesPage, PhonePage } from '../class/late-views';
+import { usePage } from '../../page/use-page';
+import { useHeading } from '../screen/use-heading';
+import { WaitingTitle } from '../screen/waiting-screen';
 import { useMeasures } from '../story/measures';
 import { StoryHead } from '../story/talk/story-head';
 import { MeasuresContext } from '../story/use-story';
-import { BackgroundPage, Systems } from './around/background-page';
-import { Contents } from './around/contents';
-import { EveryRun } from './around/every-run';
-import { OneQuestion, Revise } from './around/revise';
-import { ShippedLesson } from './around/shipped-lesson';
-import { Teach } from './around/teach';
+import { useLessonName } from '../use-lesson-name';
 import { CourseStyles } from './course-styles';
-import { type Course, CourseContext, useCourse } from './use-course';
+import { type Course, CourseContext } from './use-course';
 
-const contents: CoursePlace = { view: 'contents' };
+interface CoursePageProps {
+  readonly course: Course;
+  readonly children: ReactNode;
+}
 
-/** The course. It takes the place of the page, whose run waits. */
-export function CoursePage({ course }: { readonly course: Course }): JSX.Element {
-  const { main } = course;
+/** The frame around one place of the course. */
+export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
+  const { main, lessons } = course;
   const measures = useMeasures(false);
-  const place = useStore(main, ({ where }) => sectionOf(where)?.course ?? contents);
-  const key = fragmentOf('stop' in place ? { ...place, stop: 0 } : place);
-  useEffect(() => {
-    currentState(main).pause();
-    return () => {
-      // Not when React only tries the effect out.
-      if (main.getState().where.dialog?.id === 'course') return;
+  const route = usePage(({ where }) => where.route);
+  useEffect(
+    () => () => {
+      if (factsOf(main.getState().where.route).frame === 'course') return;
       presenting.leave();
       window.scrollTo(0, 0);
-    };
-  }, [main]);
-  const isInVain = usePresenting(({ isOn }) => isOn) && !('stop' in place);
+    },
+    [main],
+  );
+  const isInVain = usePresenting(({ isOn }) => isOn) && !('stop' in route);
   useEffect(() => (isInVain ? presenting.leave() : undefined), [isInVain]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each place begins at its top, but a lesson scrolls to its stop
-  useLayoutEffect(() => ('stop' in place && place.view !== 'edit' ? undefined : void window.scrollTo(0, 0)), [key]);
+  const scrollsToStop = route.screen === 'lesson' || route.screen === 'lecture';
+  useLayoutEffect(() => (scrollsToStop ? undefined : void window.scrollTo(0, 0)), [scrollsToStop]);
+  const lesson = route.screen === 'lesson' ? lessons.find(({ id }) => id === route.id) : undefined;
   return (
     <CourseContext value={course}>
       <CourseStyles />
       <MeasuresContext value={measures}>
         <div className="story course" data-kind={measures.kind} data-testid="course">
-          <StoryHead section={place.view === 'teach' || place.view === 'edit' ? 'teach' : 'course'} />
-          <Suspense key={place.view === 'revise' ? place.lesson : key}>
-            <Shown place={place} />
-          </Suspense>
+          <StoryHead section={factsOf(route).section} />
+          <Suspense fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Suspense>
         </div>
       </MeasuresContext>
     </CourseContext>
   );
 }
 
-function Shown({ place }: { readonly place: CoursePlace }): JSX.Element {
-  const { Lectures } = useCourse();
-  switch (place.view) {
-    case 'contents':
-      return <Contents />;
-    case 'lesson':
-      return <ShippedLesson id={place.id} stop={place.stop} />;
-    case 'edit':
-    case 'lecture':
-      return <Lectures place={place} />;
-    case 'revise':
-      return <Revise filter={place.filter} lesson={place.lesson} />;
-    case 'question':
-      return <OneQuestion id={place.id} />;
-    case 'background':
-      return <BackgroundPage id={place.id} />;
-    case 'class':
-      return <ClassDesk secret={place.secret} />;
-    case 'join':
-      return <PhonePage room={place.room} />;
-    case 'misses':
-      return <MissesPage code={place.code} />;
-    case 'systems':
-      return <Systems />;
-    case 'runs':
-      return <EveryRun />;
-    case 'teach':
-      return <Teach />;
-  }
+function WaitingLesson({ lesson }: { readonly lesson: LessonHead }): JSX.Element {
+  const title = useLessonName()(lesson);
+  useHeading(title);
+  return <WaitingTitle title={title} />;
 }

@@ -1,10 +1,18 @@
-import { type JSX, useEffect } from 'react';
+import { type ComponentType, createContext, type JSX, use, useEffect } from 'react';
+import { assert } from '../../kernel/assert';
 import { presenting, usePresenting } from '../../page/talk/presenting';
-import { wasOnAir } from '../class/giving';
-import { Talk } from '../class/talk';
 import { startInParts } from '../in-parts';
 import { LessonReader, type LessonReaderProps } from './lesson/lesson-reader';
 import { prepareStops } from './picture/stretch-player';
+
+/** What a presented lesson needs from the app. */
+export interface Talking {
+  readonly Talk: ComponentType<Pick<LessonReaderProps, 'lesson' | 'stop' | 'moveTo'>>;
+  /** Whether this tab was presenting to a class before a reload. */
+  wasOnAir(): boolean;
+}
+
+export const TalkingContext = createContext<Talking | null>(null);
 
 /** How many stops after the present one are prepared. */
 const stopsAhead = 2;
@@ -13,6 +21,7 @@ const stopsAhead = 2;
 export function LessonView(props: LessonReaderProps): JSX.Element {
   const { lesson, moveTo } = props;
   const stop = Math.max(0, Math.min(Math.trunc(props.stop), lesson.stops.length - 1));
+  const { Talk } = useTalking();
   useResumedTalk();
   useEffect(() => startInParts(prepareStops(lesson.stops.slice(stop, stop + stopsAhead + 1))), [lesson, stop]);
   return usePresenting(({ isOn }) => isOn) ? (
@@ -23,4 +32,13 @@ export function LessonView(props: LessonReaderProps): JSX.Element {
 }
 
 /** After a reload in front of a class, the talk goes on. */
-export const useResumedTalk = (): void => useEffect(() => (wasOnAir() ? presenting.begin(Date.now()) : undefined), []);
+export function useResumedTalk(): void {
+  const { wasOnAir } = useTalking();
+  useEffect(() => (wasOnAir() ? presenting.begin(Date.now()) : undefined), [wasOnAir]);
+}
+
+function useTalking(): Talking {
+  const talking = use(TalkingContext);
+  assert(talking !== null, 'the app provides the talk');
+  return talking;
+}

@@ -1,10 +1,10 @@
-import { type ComponentType, createContext, use, useEffect } from 'react';
+import { type ComponentType, createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, Link, ListedLesson } from '../../course/lesson';
 import type { PerformedLesson } from '../../course/perform-lesson';
 import type { Library } from '../../course/staging';
 import { assert } from '../../kernel/assert';
-import type { CoursePlace, PageStore } from '../../page/contract';
+import type { PageStore } from '../../page/contract';
 import { openLink } from '../../page/open-link';
 import type { Clock } from '../../player/playback';
 import type { Background } from '../../study/background';
@@ -17,6 +17,9 @@ export interface LessonOffer {
   readonly labelId: string;
   open(page: PageStore): void;
 }
+
+/** One question, or those of a lesson. Null means those that are due, of all lessons. */
+export type Practised = { readonly question: string } | { readonly lesson: string | null };
 
 /** What the course needs from the app. */
 export interface Course {
@@ -31,8 +34,10 @@ export interface Course {
   lateLesson(id: string): Promise<PerformedLesson>;
   /** Loads all lessons, and does not perform them. */
   lateTexts(): Promise<readonly Lesson[]>;
-  /** Shows what a place has of the user's own lectures. It loads on demand. */
-  readonly Lectures: ComponentType<{ readonly place: CoursePlace }>;
+  /** The list of the user's own lectures. It loads on demand. */
+  readonly Lectures: ComponentType;
+  /** Starts a round, and shows it. */
+  practise(practised: Practised): void;
   /** The page that has opened the course. The picture of each stop has another one. */
   readonly main: PageStore;
   readonly clock: Clock;
@@ -52,13 +57,4 @@ export const useProgress = (): Progress => useStore(useCourse().store, ({ progre
 export function useFollow(): (link: Link) => void {
   const { main, library, clock } = useCourse();
   return (link) => openLink(main, link, { registry: library, clock });
-}
-
-/** Names the window while the caller is on the page. */
-export function useHeading(heading: string): void {
-  const { main } = useCourse();
-  useEffect(() => {
-    main.setState({ heading });
-    return () => main.setState({ heading: null });
-  }, [main, heading]);
 }

@@ -28,11 +28,12 @@ export interface ProtocolPanel {
   readonly component: (props: PanelProps) => JSX.Element;
 }
 
-/** A dialog that a protocol adds. It compares many runs, or is a tool for the current one. */
+/** A table or a dialog that a protocol adds. It compares many runs, or is a tool for the current one. */
 export interface Overview extends Tool {
   /** The text of what it is a part of. Null puts it among the tables and tools. */
   readonly group: string | null;
   /** Its place among the first questions of the page, as for a scenario. */
   readonly entrance?: number;
-  readonly component: (props: { readonly registry: Registry }) => JSX.Element;
+  /** The checker and the real logs have none, because they are screens of their own. */
+  readonly component?: (props: { readonly registry: Registry }) => JSX.Element;
 }

@@ -8,6 +8,12 @@ import { LateBoundary } from './late-boundary';
 /** Shows the message about a part that could not load, for example as a dialog. */
 type Frame = ComponentType<{ readonly children: JSX.Element }>;
 
+export interface LatePart<Props> {
+  (props: Props & { readonly children?: ReactNode }): JSX.Element;
+  /** Begins to load it, and never rejects. */
+  prefetch(page: PageStore): Promise<unknown>;
+}
+
 /** Each list loads after the one before. */
 const fetchers: readonly ((page: PageStore) => Promise<unknown>)[][] = [[], []];
 
@@ -21,7 +27,7 @@ export function late<Props extends object>(
   load: (page: PageStore) => Promise<ComponentType<Props>>,
   frame?: Frame,
   Waiting: ComponentType | null = null,
-): (props: Props & { readonly children?: ReactNode }) => JSX.Element {
+): LatePart<Props> {
   let coming: Promise<ComponentType<Props>> | null = null;
   const fetch = (page: PageStore): Promise<ComponentType<Props>> => {
     coming ??= attempt(
@@ -42,13 +48,14 @@ export function late<Props extends object>(
     const Part = use(fetch(usePageStore()));
     return <Part {...props} />;
   }
-  return (props) => (
+  const Late = (props: Props & { readonly children?: ReactNode }): JSX.Element => (
     <LateBoundary forget={forgetFailures} frame={frame}>
       <Suspense fallback={Waiting ? <Waiting /> : props.children}>
         <Here {...props} />
       </Suspense>
     </LateBoundary>
   );
+  return Object.assign(Late, { prefetch });
 }
 
 /** Loads data for a part that is `late`. For the same key it returns the same promise, as `use` requires, until the user tries again. */

@@ -12,6 +12,7 @@ import {
   sequelTo,
   watchStop,
 } from '../../lecture/new-stops';
+import { playRoute } from '../../page/route';
 import { usePage } from '../../page/use-page';
 import { foresee } from '../../runs/foresee';
 import type { Progress } from '../course/picture/stretch-player';
@@ -41,7 +42,7 @@ export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.
         type="button"
         className="button"
         data-testid="lecture-add-run"
-        onClick={() => main.getState().openDialog(null)}
+        onClick={() => main.getState().navigate(playRoute)}
       >
         {t('lecture.add.run')}
       </button>

@@ -2,7 +2,6 @@ import { ownValue } from '../../kernel/own-value';
 import { changed, type Draft, draftOf } from '../../lecture/draft';
 import { type Lecture, type LectureStop, withStops } from '../../lecture/lecture';
 import { fileOf, reopenLecture } from '../../lecture/open-lecture';
-import { openCourse } from '../../page/open-link';
 import type { Diagnostic } from '../../scenario/problem';
 import { succeed, type Tried } from '../../study/mistake';
 import type { Desk } from './use-desk';
@@ -35,7 +34,7 @@ export function keep({ store, library, now }: Keeper, id: string, draft: Draft):
 export function beginLecture(desk: Desk, lecture: Lecture): Diagnostic | null {
   const id = desk.now().toString(36);
   const problem = keep(desk, id, draftOf(lecture));
-  if (problem === null) openCourse(desk.main, { view: 'edit', id, stop: 0 });
+  if (problem === null) desk.main.getState().navigate({ screen: 'edit', id, stop: 0 });
   return problem;
 }
 
@@ -47,6 +46,6 @@ export function addStop(desk: Desk, id: string, stop: LectureStop): Diagnostic |
   const { editing } = desk.main.getState();
   const at = Math.min(editing?.id === id ? editing.stop + 1 : Number.POSITIVE_INFINITY, lecture.stops.length);
   const problem = keep(desk, id, changed(opened.value, withStops(lecture, at, 0, [stop]), null));
-  if (problem === null) openCourse(desk.main, { view: 'edit', id, stop: at });
+  if (problem === null) desk.main.getState().navigate({ screen: 'edit', id, stop: at });
   return problem;
 }

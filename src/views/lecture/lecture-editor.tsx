@@ -14,7 +14,8 @@ import type { Diagnostic } from '../../scenario/problem';
 import { PlaceLink, Sheet } from '../course/around/links';
 import { PrintButtons } from '../course/lesson/printed-lesson';
 import { LessonView, useResumedTalk } from '../course/lesson-view';
-import { useFollow, useHeading } from '../course/use-course';
+import { useFollow } from '../course/use-course';
+import { useHeading } from '../screen/use-heading';
 import { AddStops } from './add-stops';
 import { EditedPicture } from './edited-picture';
 import { draftIn, keep } from './lecture-actions';
@@ -46,7 +47,7 @@ export function LectureEditor({ id, stop }: Place): JSX.Element {
     <Sheet title={t('lecture.unopened')}>
       {problem ? <ProblemLine problem={problem} about="file" /> : <p role="alert">{t('lecture.elsewhere')}</p>}
       <p className="course-row">
-        <PlaceLink to={{ view: 'teach' }}>{t('course.back.teach')}</PlaceLink>
+        <PlaceLink to={{ screen: 'teach' }}>{t('course.back.teach')}</PlaceLink>
         <SaveFile id={id} />
       </p>
     </Sheet>
@@ -100,7 +101,7 @@ function Opened({
         <article className="lesson-text">
           <header>
             <p>
-              <PlaceLink to={{ view: 'teach' }}>{t('course.back.teach')}</PlaceLink>
+              <PlaceLink to={{ screen: 'teach' }}>{t('course.back.teach')}</PlaceLink>
               {refusal === undefined && <span>{t('lecture.caption.saved')}</span>}
             </p>
             <TextField

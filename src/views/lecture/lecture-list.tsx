@@ -34,7 +34,7 @@ export function LectureList(): JSX.Element {
       <ul className="lecture-list" data-testid="lecture-list">
         {newestFirst({ lectures }).map(([id, { title, changedAt }]) => (
           <li key={id}>
-            <PlaceLink to={{ view: 'edit', id, stop: 0 }}>
+            <PlaceLink to={{ screen: 'edit', id, stop: 0 }}>
               {inLanguage(title, language) || t('lecture.untitled')}
             </PlaceLink>
             <small>{new Date(changedAt).toLocaleDateString(language)}</small>

@@ -5,11 +5,13 @@ import { useWords } from '../../i18n/use-words';
 import { unpackLecture } from '../../lecture/lecture-link';
 import { lectureFile, lectureOf, performSource } from '../../lecture/open-lecture';
 import { moveToStop } from '../../page/open-link';
+import type { RouteTo } from '../../page/route';
 import { usePage } from '../../page/use-page';
 import type { Diagnostic } from '../../scenario/problem';
 import { Sheet } from '../course/around/links';
 import { LessonView } from '../course/lesson-view';
-import { useFollow, useHeading } from '../course/use-course';
+import { useFollow } from '../course/use-course';
+import { useHeading } from '../screen/use-heading';
 import { beginLecture } from './lecture-actions';
 import { ProblemLine } from './problem-line';
 import { useDesk } from './use-desk';
@@ -20,7 +22,7 @@ interface Place {
 }
 
 /** A lecture from a link, or from a file that the user has dropped. */
-export function LinkedLecture({ code, stop }: Place): JSX.Element {
+export function LinkedLecture({ id: code, stop }: RouteTo<'lecture'>): JSX.Element {
   const t = useWords();
   const { library } = useDesk();
   const lesson = useMemo(() => {

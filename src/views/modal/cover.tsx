@@ -3,8 +3,8 @@ import { useWords } from '../../i18n/use-words';
 import type { OverviewId, PageStore } from '../../page/contract';
 import { currentState } from '../../page/current-run';
 import { presenting, usePresenting } from '../../page/talk/presenting';
-import { usePageStore } from '../../page/use-page';
-import { isFindingTold, restoreFinding } from '../../page/way-back';
+import { useDialogId, usePageStore } from '../../page/use-page';
+import { isFindingTold, leaveCover, restoreFinding } from '../../page/way-back';
 import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
 import { useMeasures } from '../story/measures';
@@ -25,7 +25,7 @@ interface CoverProps {
   readonly children: ReactNode;
 }
 
-/** The dialog of an overview. It covers the page. The run pauses behind it and continues if the user returns to it. */
+/** A screen that lies over the run. The run pauses behind it and continues if the user returns to it. */
 export function Cover({ id, label, title, head, choices, first, main, children }: CoverProps): JSX.Element {
   const t = useWords();
   const page = usePageStore();
@@ -33,13 +33,19 @@ export function Cover({ id, label, title, head, choices, first, main, children }
   const isPresenting = usePresenting(({ isOn }) => isOn);
   const element = useRef<HTMLDialogElement>(null);
   const [wasPlaying] = useState(() => currentState(page).isPlaying);
+  const isInFront = useDialogId() === null;
+  // Back can restore the screen together with a dialog. The one that opens last would lie on top.
+  const [isOpen, setOpen] = useState(isInFront);
+  if (isInFront && !isOpen) setOpen(true);
   useEffect(() => {
     currentState(page).pause();
+    if (!isOpen) return;
     const leave = showModal(element.current);
     element.current?.querySelector<HTMLElement>(first)?.focus();
     return leave;
-  }, [page, first]);
+  }, [page, first, isOpen]);
   useKeys('dialog', (event) => {
+    if (page.getState().where.dialog !== null) return false;
     // The key that has opened this dialog must not scroll it too.
     if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, page, main);
     if (event.key !== '/') return event.defaultPrevented;
@@ -48,7 +54,7 @@ export function Cover({ id, label, title, head, choices, first, main, children }
     return true;
   });
   const leave = (): void => {
-    page.getState().closeDialog();
+    leaveCover(page);
     if (wasPlaying) currentState(page).play();
   };
   return (

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { checkDialogs } from '../../page/checking';
+import { checkDialogs, checkRoute } from '../../page/checking';
 import { presenting, usePresenting } from '../../page/talk/presenting';
 import type { Walk } from '../../page/talk/walk';
 import { usePageStore } from '../../page/use-page';
@@ -23,8 +23,8 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   const isOver = useIsOver();
   const hasChanged = usePlayer(canUndo);
   const isPointing = usePresenting((now) => now.isPointing);
-  const { openDialog } = page.getState();
-  const overview = useWayBack() ?? { labelId: 'story.checker', go: () => openDialog(checkDialogs.cluster) };
+  const { navigate, openDialog } = page.getState();
+  const overview = useWayBack() ?? { labelId: 'story.checker', go: () => navigate(checkRoute(checkDialogs.cluster)) };
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
   const open = (show: () => void): void => {
     // Otherwise the dialog would return the focus to the bar, and the bar would stay open.

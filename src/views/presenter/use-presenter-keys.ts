@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react';
 import { isWhatIf } from '../../kernel/story';
 import { pairOf } from '../../page/compare/pair';
 import type { PageStore } from '../../page/contract';
-import { currentRun } from '../../page/current-run';
+import { currentRun, isRunInFront } from '../../page/current-run';
 import { presenting } from '../../page/talk/presenting';
 import type { Walk } from '../../page/talk/walk';
 import { usePageStore } from '../../page/use-page';
@@ -22,7 +22,7 @@ export function usePresenterKeys(walk: Walk, openNotes: () => void): void {
   useKeys('presentation', (event) => {
     const action = presenterActionOf(event, event.target instanceof Element ? event.target : null);
     // What the user types is for the dialog, even while it loads.
-    if (action === null || page.getState().where.dialog !== null) return false;
+    if (action === null || !isRunInFront(page.getState().where)) return false;
     if (event.repeat) return true;
     if (action === 'notes') openNotes();
     else perform(action, walk, page);

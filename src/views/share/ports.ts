@@ -1,5 +1,5 @@
 import type { Sentence } from '../../kernel/describe';
-import type { CoursePlace } from '../../page/contract';
+import type { Route } from '../../page/route';
 
 /** A link, or the reason why there is none. */
 export type MadeLink =
@@ -21,7 +21,7 @@ export interface EmbedWishes {
 }
 
 export interface SharePorts {
-  linkTo(place: CoursePlace): string;
+  linkTo(place: Route): string;
   /** A link to the current moment of the run. */
   link(): Promise<MadeLink>;
   /** The HTML of an iframe that shows the run of a link. */

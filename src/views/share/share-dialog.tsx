@@ -1,5 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { factsOf } from '../../page/routes';
 import { useOpenDialog, usePage } from '../../page/use-page';
 import { usePlayer } from '../../player/use-player';
 import { Modal } from '../modal/modal';
@@ -12,12 +13,12 @@ import './share-dialog.css';
 /** A link to what the dialog covers. */
 export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Element {
   const t = useWords();
-  const place = usePage(({ where }) => where.covered?.course);
-  if (place === undefined) return <ShareRun ports={ports} />;
+  const place = usePage(({ where }) => where.route);
+  if (factsOf(place).frame !== 'course') return <ShareRun ports={ports} />;
   const link = ports.linkTo(place);
   return (
     <Modal id="share" title={t('course.share.title')}>
-      <p>{t('course.share.about', { view: place.view })}</p>
+      <p>{t('course.share.about', { view: place.screen })}</p>
       <CopyField id="link" label={t('share.link')} text={link} isCopied />
       {isLocal(link) && <p role="alert">{t('course.share.local')}</p>}
     </Modal>

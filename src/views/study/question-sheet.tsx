@@ -1,7 +1,6 @@
 import { type JSX, useEffect } from 'react';
 import { byLesson } from '../../course/contents';
 import { useWords } from '../../i18n/use-words';
-import { openCourse } from '../../page/open-link';
 import { day, nextDue, type Standing, standingOf } from '../../study/progress';
 import { type Question, textsOf } from '../../study/question';
 import { questionOf } from '../../study/round';
@@ -198,7 +197,7 @@ function Row({ question, standing: { attempts, mark, dueAt }, children }: RowPro
         type="button"
         className="study-read"
         aria-label={t('study.sheet.readAbout', { title })}
-        onClick={() => openCourse(study.main, { view: 'question', id: question.id })}
+        onClick={() => study.main.getState().navigate({ screen: 'question', id: question.id })}
       >
         {t('study.sheet.read')}
       </button>

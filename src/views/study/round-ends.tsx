@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../i18n/use-words';
-import { sections } from '../../page/section';
+import { sections } from '../../page/routes';
 import { firstReview } from '../../study/progress';
 import { textsOf } from '../../study/question';
 import { questionOf, scoreOf, signOf, triesIn } from '../../study/round';
@@ -116,11 +116,7 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
           {t(assignment ? 'study.assignment.practise' : 'study.end.sheet')}
         </button>
         {!assignment && (
-          <button
-            type="button"
-            className="study-link"
-            onClick={() => study.main.getState().go({ dialog: sections.course.dialog })}
-          >
+          <button type="button" className="study-link" onClick={() => study.main.getState().navigate(sections.course)}>
             {t('study.end.course')}
           </button>
         )}

@@ -1,5 +1,6 @@
 import { type JSX, type ReactNode, useMemo } from 'react';
 import { useWords } from '../../i18n/use-words';
+import { playRoute } from '../../page/route';
 import { problemText } from '../../scenario/transcript';
 import { poseTask } from '../../study/assignment';
 import type { Exercise } from '../../study/exercise';
@@ -98,7 +99,7 @@ export function LiveView({ exercise, given, asked }: NonNullable<StudyState['liv
   const t = useWords();
   const study = useStudy();
   const { store, main } = study;
-  const leave = (): void => main.getState().openDialog(null);
+  const leave = (): void => main.getState().navigate(playRoute);
   return (
     <>
       <RoundLine exercise={exercise}>{t('study.live.title')}</RoundLine>

@@ -1,4 +1,6 @@
+import { createPage } from '../../page/create-page';
 import { memoryOver } from '../../page/memory';
+import { playerOf } from '../../player/player-fixture';
 import { browserShelf } from '../../sharing/shelf';
 import { fakeStorage } from '../../sharing/storage-fixture';
 import { deskKeeper } from '../../study/desk-keeper';
@@ -10,7 +12,7 @@ export function studyTab(
   session: Storage = fakeStorage(),
 ): { readonly store: StudyStore; hear(): void } {
   let hear = (): void => undefined;
-  const store = createStudyStore({
+  const store = createStudyStore(createPage(playerOf('---\nservers: 3\n---\n')), {
     keep: deskKeeper(browserShelf(() => local)),
     onChange: (callback) => {
       hear = callback;

@@ -1,23 +1,18 @@
 import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Sentence } from '../../kernel/describe';
+import type { PageStore } from '../../page/contract';
 import type { Memory } from '../../page/memory';
+import type { Route, RouteTo } from '../../page/route';
 import { type Desk, emptyDesk } from '../../study/desk';
 import type { DeskKeeper, Unsaved } from '../../study/desk-keeper';
 import type { Exercise } from '../../study/exercise';
 import type { LiveExercise } from '../../study/live';
 import { oldDeskKey } from '../../study/old-desk';
 import type { Given, Round } from '../../study/round';
+import { routeOfScreen, type Screen, screenOfRoute, screenSchema } from './study-route';
 
-const screenSchema = v.variant('type', [
-  v.object({ type: v.picklist(['first', 'all', 'teacher']) }),
-  v.object({ type: v.literal('round'), key: v.string() }),
-  /** Version 0.2.0 has only one class, and no key. */
-  v.object({ type: v.literal('grades'), of: v.optional(v.string()) }),
-]);
-export type Screen = v.InferOutput<typeof screenSchema>;
-
-/** Where the user is. Each tab has its own place. */
+/** Where the user was last in the study mode. It follows the route, and `resume` returns there. Each tab has its own place. */
 const placeSchema = v.object({
   /** Earlier versions also had screens for the background pages. */
   screen: v.fallback(screenSchema, { type: 'first' }),
@@ -29,7 +24,7 @@ type Place = v.InferOutput<typeof placeSchema>;
 const placeKey = 'study.place';
 
 export interface StudyState extends Desk, Place {
-  /** A question about the user's own run. It covers the screen, and is not saved. */
+  /** A question about the user's own run. It is not saved. */
   readonly live: { readonly exercise: Exercise; readonly given: Given; readonly asked: readonly LiveExercise[] } | null;
   /** Whether the user has come back to a list from a round, and not through its tab. */
   readonly hasReturned: boolean;
@@ -39,9 +34,9 @@ export interface StudyState extends Desk, Place {
   /** Whether the browser has promised not to delete its storage. Null until it has answered. */
   readonly isPersistent: boolean | null;
 }
-export type StudyStore = StoreApi<StudyState>;
+export type StudyStore = StoreApi<StudyState> & { readonly page: PageStore };
 
-export const practice = 'practice';
+export { practice } from './study-route';
 
 export interface StudyStorage {
   readonly keep: DeskKeeper;
@@ -53,7 +48,7 @@ export interface StudyStorage {
 }
 
 /** It saves each change at once, and follows the changes of other tabs. */
-export function createStudyStore({ keep, onChange, tab, browser }: StudyStorage): StudyStore {
+export function createStudyStore(page: PageStore, { keep, onChange, tab, browser }: StudyStorage): StudyStore {
   const store = createStore<StudyState>()(() => ({
     ...emptyDesk,
     ...firstPlace([tab.read(placeKey), browser.read(oldDeskKey), browser.read(placeKey)]),
@@ -84,8 +79,25 @@ export function createStudyStore({ keep, onChange, tab, browser }: StudyStorage)
   });
   onChange(save);
   save();
+  const follow = (route: Route): void => store.setState((state) => arrivalAt(route, state));
+  page.subscribe(({ where: { route } }, { where: before }) => {
+    if (route === before.route) return;
+    follow(route);
+    if (before.route.screen === 'round') store.setState({ hasReturned: true });
+  });
+  follow(page.getState().where.route);
   savePlace();
-  return store;
+  return { ...store, page };
+}
+
+function arrivalAt(route: Route, state: StudyState): Partial<StudyState> {
+  return {
+    screen: screenOfRoute(route, state) ?? state.screen,
+    list: route.screen === 'questions' ? route.list : state.list,
+    live: route.screen === 'quiz' ? state.live : null,
+    notice: null,
+    hasReturned: false,
+  };
 }
 
 function firstPlace(texts: readonly (string | null)[]): Place {
@@ -94,16 +106,20 @@ function firstPlace(texts: readonly (string | null)[]): Place {
 }
 
 export const show = (store: StudyStore, screen: Screen): void =>
-  store.setState(({ list }) => ({
-    screen,
-    live: null,
-    notice: null,
-    hasReturned: false,
-    list: screen.type === 'first' || screen.type === 'all' ? screen.type : list,
-  }));
+  store.page.getState().navigate(routeOfScreen(screen, store.getState()));
 
-export const showList = (store: StudyStore): void =>
-  store.setState(({ list }) => ({ screen: { type: list }, live: null, notice: null, hasReturned: true }));
+export function showList(store: StudyStore): void {
+  show(store, { type: store.getState().list });
+  store.setState({ hasReturned: true });
+}
+
+export function resume(store: StudyStore, last: RouteTo<'resume'>['last']): void {
+  const { screen } = store.getState();
+  const isTeachers = screen.type === 'teacher' || screen.type === 'grades';
+  const isList = screen.type === 'first' || screen.type === 'all';
+  if ((last === 'list' && !isList) || (last === 'practice' && isTeachers)) showList(store);
+  else show(store, screen);
+}
 
 export const changeRound = (store: StudyStore, key: string, round: Round): void =>
   store.setState(({ rounds }) => ({ rounds: { ...rounds, [key]: round } }));
@@ -112,8 +128,9 @@ export const changeRound = (store: StudyStore, key: string, round: Round): void 
 export const shownClass = ({ screen, classes }: Pick<StudyState, 'screen' | 'classes'>): string | undefined =>
   screen.type === 'grades' ? (screen.of ?? Object.keys(classes)[0]) : undefined;
 
-export const deleteClass = (store: StudyStore, key: string): void =>
+export function deleteClass(store: StudyStore, key: string): void {
+  store.page.getState().navigate({ screen: 'homework' }, { isRedirect: true });
   store.setState(({ classes }) => ({
     classes: Object.fromEntries(Object.entries(classes).filter(([each]) => each !== key)),
-    screen: { type: 'teacher' },
   }));
+}

@@ -24,7 +24,6 @@ import { PlayButtons } from '../../../views/story/time/time-buttons';
 import { MeasuresContext, useScene } from '../../../views/story/use-story';
 import { sealedPlayer } from '../../../views/study/study-player';
 import { systems } from '../systems';
-import { realLogsDialog } from '../tool';
 import { reading } from './reading';
 import { Evidence, Sentences } from './sentences';
 import '../../../views/course/picture/picture.css';
@@ -65,7 +64,7 @@ async function simulate(page: PageStore, { entries }: Registry, text: string): P
   page.getState().moveOn((first) => {
     playFromStart(first, scenario);
     return {
-      origin: { scenario: first.getState().scenario, dialog: { id: realLogsDialog }, backId: 'check.logs.back' },
+      origin: { scenario: first.getState().scenario, route: { screen: 'logs' } },
     };
   });
 }

@@ -1,17 +1,16 @@
 import { createStore } from 'zustand/vanilla';
 import type { PageStore } from '../../../page/contract';
-import { realLogsDialog } from '../tool';
 
-const isOpen = (page: PageStore): boolean => page.getState().where.dialog?.id === realLogsDialog;
+const isOpen = (page: PageStore): boolean => page.getState().where.route.screen === 'logs';
 
 export type Logs = readonly File[] | 'example';
 
-/** Logs wait here until their dialog has loaded, and begins to read them. */
+/** Logs wait here until their screen has loaded, and begins to read them. */
 export const waiting = createStore<{ readonly logs: Logs | null }>()(() => ({ logs: null }));
 
 export function openLogs(page: PageStore, logs: Logs): void {
   waiting.setState({ logs });
-  page.getState().openDialog(realLogsDialog);
+  page.getState().navigate({ screen: 'logs' });
 }
 
 /** A time of day with a level next to it. A scenario can quote such a line, but it begins with its front matter. */
@@ -39,7 +38,11 @@ export function attachLogPaste(document: Document, page: PageStore): void {
   document.addEventListener('paste', (event) => {
     const text = event.clipboardData?.getData('text/plain') ?? '';
     const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null;
-    if (text.trim() === '' || !(isOpen(page) || (!isInField && looksLikeLog(text)))) return;
+    if (
+      text.trim() === '' ||
+      !((isOpen(page) && page.getState().where.dialog === null) || (!isInField && looksLikeLog(text)))
+    )
+      return;
     event.preventDefault();
     openLogs(page, [new File([text], 'pasted')]);
   });

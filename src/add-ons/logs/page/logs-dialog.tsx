@@ -2,7 +2,6 @@ import { type JSX, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../i18n/use-words';
 import type { Report } from '../../../logs/report';
-import { openCourse } from '../../../page/open-link';
 import { usePageStore } from '../../../page/use-page';
 import type { Registry } from '../../../runs/registry';
 import { Cover } from '../../../views/modal/cover';
@@ -136,7 +135,7 @@ function Diagnosis({ report }: { readonly report: Report }): JSX.Element {
                 <button
                   type="button"
                   className="real-link"
-                  onClick={() => openCourse(page, { view: 'lesson', id: finding.lesson, stop: 0 })}
+                  onClick={() => page.getState().navigate({ screen: 'lesson', id: finding.lesson, stop: 0 })}
                 >
                   {t('real-logs.lesson')}
                 </button>

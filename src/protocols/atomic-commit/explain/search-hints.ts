@@ -2,6 +2,7 @@ import type { SearchHints, Tool } from '../../../kernel/search-hints';
 
 export const comparison: Tool = {
   id: 'overview-commit',
+  address: '#table=commit',
   labelId: 'atomic-commit.panel.compare.show',
   aboutId: 'atomic-commit.panel.compare.about',
   nameIds: ['atomic-commit.name.two-phase-commit', 'atomic-commit.name.three-phase-commit'],

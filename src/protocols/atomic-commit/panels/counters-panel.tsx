@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import { instant } from '../../../kernel/ids';
 import { nameIn } from '../../../kernel/world';
-import { useOpenDialog } from '../../../page/use-page';
+import { useNavigate } from '../../../page/use-page';
 import { useCalmPlayer } from '../../../player/use-player';
 import { timeText } from '../../../views/events/time-text';
 import { type Counters, countersIn, runningIn } from '../explain/counters';
@@ -17,7 +17,7 @@ import { talliesAt } from './tallies-at';
 export function CountersPanel({ trace, world, process }: CommitPanelProps): JSX.Element {
   const t = useWords();
   const step = useCalmPlayer((state) => state.step);
-  const openDialog = useOpenDialog();
+  const navigate = useNavigate();
   const tallies = talliesAt(trace, step);
   const counters = countersIn(tallies, world);
   const of = { trace, counters, tallies, chosen: process.id };
@@ -31,7 +31,7 @@ export function CountersPanel({ trace, world, process }: CommitPanelProps): JSX.
           data-testid="open-overview"
           onClick={() => {
             forgetView();
-            openDialog('overview-commit');
+            navigate({ screen: 'table', id: 'commit' });
           }}
         >
           {t('atomic-commit.panel.compare.show')}

@@ -13,7 +13,7 @@ import { ZnodesPanel } from './inspector/znodes-panel';
 import { needingClients, needingZooKeeper } from './service-run';
 import { ZooCfgDialog } from './zoo-cfg/zoo-cfg-dialog';
 
-const tool = (name: string, component: Overview['component']): Overview => ({
+const tool = (name: string, component: NonNullable<Overview['component']>): Overview => ({
   ...toolOf(name),
   group: null,
   component,

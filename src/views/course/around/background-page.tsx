@@ -26,7 +26,7 @@ export function Systems(): JSX.Element {
 
 export function BackgroundPage({ id }: { readonly id: string }): JSX.Element {
   const page = useCourse().pages.find((each) => each.id === id);
-  return page ? <Performed page={page} /> : <Contents missing={{ view: 'background', id }} />;
+  return page ? <Performed page={page} /> : <Contents missing={{ screen: 'background', id }} />;
 }
 
 /** The page performs the runs now, so that no figure is typed. */

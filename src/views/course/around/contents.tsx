@@ -5,17 +5,18 @@ import { lessonToRead, stopToRead } from '../../../course/reading-on';
 import { useWords } from '../../../i18n/use-words';
 import type { ScenarioSource } from '../../../runs/registry';
 import { readingOf, standingOf } from '../../../study/progress';
+import { useHeading } from '../../screen/use-heading';
 import { StripPicture } from '../../story/find/strip-picture';
 import { useDrawnStrips, useStrip } from '../../story/find/strips';
 import { Chevron } from '../../story/talk/chevron';
 import { useStoryMeasures } from '../../story/use-story';
 import { UnsavedBar } from '../../study/storage-notes';
-import { type Course, useCourse, useHeading, useProgress } from '../use-course';
+import { type Course, useCourse, useProgress } from '../use-course';
 import { Lead, PlaceLink, useNamed } from './links';
 
 interface ContentsProps {
   /** What a link has named, although the course does not have it. */
-  readonly missing?: { readonly view: 'lesson' | 'question' | 'background'; readonly id: string };
+  readonly missing?: { readonly screen: 'lesson' | 'question' | 'background'; readonly id: string };
 }
 
 /** The parts with their lessons, and how far the user has come. */
@@ -33,7 +34,7 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
   return (
     <main className="contents" data-testid="contents">
       <UnsavedBar store={store} />
-      {missing && <p role="alert">{t(`course.missing.${missing.view}`, { id: missing.id.slice(0, longestId) })}</p>}
+      {missing && <p role="alert">{t(`course.missing.${missing.screen}`, { id: missing.id.slice(0, longestId) })}</p>}
       <header>
         <h1>{t('course.title')}</h1>
         <p>{t('course.about', { count: lessons.length })}</p>
@@ -43,11 +44,11 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
         <PartList key={each.part} {...each} />
       ))}
       <footer className="course-row">
-        <PlaceLink to={{ view: 'revise', filter: 'all', lesson: null }} data-testid="course-revise">
+        <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: null }} data-testid="course-revise">
           <strong>{t('course.revise.all')}</strong> <Chevron />
         </PlaceLink>
         {(['runs', 'systems'] as const).map((view) => (
-          <PlaceLink key={view} to={{ view }} data-testid={`course-${view}`}>
+          <PlaceLink key={view} to={{ screen: view }} data-testid={`course-${view}`}>
             {t(`course.${view}.title`)} <Chevron />
           </PlaceLink>
         ))}
@@ -78,26 +79,29 @@ function partsOf({ lessons: all, library }: Course): readonly ShownPart[] {
 function Onward(): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, library, main } = useCourse();
+  const { lessons, library, practise } = useCourse();
   const progress = useProgress();
   const next = lessonToRead(progress, lessons);
   const now = Date.now();
   const due = library.questions.filter(({ id }) => (standingOf(progress, id).dueAt ?? Number.NaN) <= now).length;
-  const practise = (): void =>
-    main.getState().openDialog('study', { wish: { type: 'round', lesson: null }, isInside: true });
   return (
     <div className="course-row">
-      <PlaceLink to={{ view: 'revise', filter: 'frequent', lesson: null }} className="contents-revise">
+      <PlaceLink to={{ screen: 'revise', filter: 'frequent', lesson: null }} className="contents-revise">
         {t('course.revise.title')} <Chevron />
       </PlaceLink>
       {due > 0 && (
-        <button type="button" className="course-button" data-testid="course-due" onClick={practise}>
+        <button
+          type="button"
+          className="course-button"
+          data-testid="course-due"
+          onClick={() => practise({ lesson: null })}
+        >
           {t('course.due', { count: due })}
         </button>
       )}
       {next && (
         <PlaceLink
-          to={{ view: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
+          to={{ screen: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
           className="course-button is-main"
           data-testid="course-go-on"
         >
@@ -123,7 +127,7 @@ function PartList({ part, lessons, run }: ShownPart): JSX.Element {
         return (
           <PlaceLink
             key={lesson.id}
-            to={{ view: 'lesson', id: lesson.id, stop: stopToRead(progress, lesson) }}
+            to={{ screen: 'lesson', id: lesson.id, stop: stopToRead(progress, lesson) }}
             className="contents-lesson"
             data-mark={mark}
             data-testid={`lesson-${lesson.id}`}

@@ -27,7 +27,7 @@ export function EveryRun(): JSX.Element {
               {lesson === null ? (
                 t('course.others')
               ) : (
-                <PlaceLink to={{ view: 'lesson', id: lesson.id, stop: 0 }}>
+                <PlaceLink to={{ screen: 'lesson', id: lesson.id, stop: 0 }}>
                   {t('course.named', named(lesson))} <Chevron />
                 </PlaceLink>
               )}

@@ -10,26 +10,31 @@ import { PlaceLink, useNamed } from './links';
 export function LessonEnd({ lesson }: { readonly lesson: LessonHead }): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, main, offers } = useCourse();
+  const { lessons, main, offers, practise } = useCourse();
   const next = lessons[numberOf(lesson, lessons)];
   const deeper = Object.values(useLinkTexts())
     .map(({ kind, all }) => ({ kind, links: listedIn(lesson, kind, all, lessons) }))
     .filter(({ links }) => links.length > 0);
   const offered = offers.filter((offer) => offer.lesson === lesson.id);
-  const practise = (): void =>
-    main.getState().openDialog('study', { wish: { type: 'round', lesson: lesson.id }, isInside: true });
   return (
     <div className="lesson-end">
       <p className="course-row">
         <PlaceLink
-          to={next ? { view: 'lesson', id: next.id, stop: 0 } : { view: 'revise', filter: 'frequent', lesson: null }}
+          to={
+            next ? { screen: 'lesson', id: next.id, stop: 0 } : { screen: 'revise', filter: 'frequent', lesson: null }
+          }
           className="course-button is-main"
           data-testid="lesson-next"
         >
           {next ? t('course.next', named(next)) : t('course.last')}
         </PlaceLink>
         {deeper.some(({ kind }) => kind === 'question') && (
-          <button type="button" className="course-button" data-testid="lesson-practise" onClick={practise}>
+          <button
+            type="button"
+            className="course-button"
+            data-testid="lesson-practise"
+            onClick={() => practise({ lesson: lesson.id })}
+          >
             {t('course.practise')}
           </button>
         )}

@@ -2,17 +2,17 @@ import type { ComponentProps, JSX, ReactNode } from 'react';
 import { numberOf } from '../../../course/contents';
 import type { LessonHead } from '../../../course/lesson';
 import { useWords } from '../../../i18n/use-words';
-import type { CoursePlace } from '../../../page/contract';
-import { fragmentOf } from '../../../page/course-address';
-import { followTo, openCourse } from '../../../page/open-link';
-import { sectionOf } from '../../../page/section';
+import { followTo } from '../../../page/open-link';
+import type { Route } from '../../../page/route';
+import { addressOf, factsOf } from '../../../page/routes';
 import { usePage } from '../../../page/use-page';
+import { useHeading } from '../../screen/use-heading';
 import { Chevron } from '../../story/talk/chevron';
 import { useLessonName } from '../../use-lesson-name';
-import { useCourse, useHeading } from '../use-course';
+import { useCourse } from '../use-course';
 
 interface PlaceLinkProps extends ComponentProps<'a'> {
-  readonly to: CoursePlace;
+  readonly to: Route;
   /** Whether that place offers the way back to this one. */
   readonly isDetour?: boolean;
 }
@@ -23,11 +23,12 @@ export function PlaceLink({ to, isDetour = false, ...rest }: PlaceLinkProps): JS
   return (
     <a
       {...rest}
-      href={fragmentOf(to)}
+      href={addressOf(to)}
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
-        (isDetour ? followTo : openCourse)(main, to);
+        if (isDetour) followTo(main, to);
+        else main.getState().navigate(to);
       }}
     />
   );
@@ -50,10 +51,10 @@ export function useNamed(): (lesson: LessonHead) => { readonly number: number; r
 /** Null unless a link of the course has led here. */
 export function WayBack(): JSX.Element | null {
   const t = useWords();
-  const back = usePage(({ where }) => sectionOf(where)?.back);
+  const back = usePage(({ where }) => where.back);
   return back ? (
     <PlaceLink to={back} className="course-back" data-testid="course-back">
-      {t(`course.back.${back.view}`)}
+      {t(factsOf(back).backId)}
     </PlaceLink>
   ) : null;
 }
@@ -69,14 +70,14 @@ interface SheetProps {
 export function Sheet({ title, lesson, children }: SheetProps): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const back = usePage(({ where }) => sectionOf(where)?.back);
+  const back = usePage(({ where }) => where.back);
   useHeading(title);
   return (
     <main className="course-sheet">
       <p className="course-row">
-        {back ? <WayBack /> : <PlaceLink to={{ view: 'contents' }}>{t('course.back.contents')}</PlaceLink>}
-        {lesson && !(back?.view === 'lesson' && back.id === lesson.id) && (
-          <PlaceLink to={{ view: 'lesson', id: lesson.id, stop: 0 }}>
+        {back ? <WayBack /> : <PlaceLink to={{ screen: 'contents' }}>{t('course.back.contents')}</PlaceLink>}
+        {lesson && !(back?.screen === 'lesson' && back.id === lesson.id) && (
+          <PlaceLink to={{ screen: 'lesson', id: lesson.id, stop: 0 }}>
             {t('course.named', named(lesson))} <Chevron />
           </PlaceLink>
         )}

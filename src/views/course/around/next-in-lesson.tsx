@@ -5,22 +5,24 @@ import type { ListedLesson } from '../../../course/lesson';
 import { stepAfter } from '../../../course/reading-on';
 import { useWords } from '../../../i18n/use-words';
 import type { Workshop } from '../../../page/compare/second-run';
-import { openCourse, openLink } from '../../../page/open-link';
+import { openLink } from '../../../page/open-link';
 import { usePage, usePageStore } from '../../../page/use-page';
 import { usePlayerStore } from '../../../player/use-player';
 import { RowButton } from '../../story/talk/next-question';
 import { useStoryMeasures } from '../../story/use-story';
 import type { StudyStore } from '../../study/study-store';
+import type { Practised } from '../use-course';
 
 interface NextInLessonProps {
   readonly lessons: readonly ListedLesson[];
   readonly store: StudyStore;
+  practise(practised: Practised): void;
   /** Loads every protocol. See `lateData`. */
   lateWorkshop(): Promise<Workshop>;
 }
 
 /** The button at the end of a shipped run that leads on in its lesson. */
-export function NextInLesson({ lessons, store, lateWorkshop }: NextInLessonProps): JSX.Element | null {
+export function NextInLesson({ lessons, store, practise, lateWorkshop }: NextInLessonProps): JSX.Element | null {
   const t = useWords();
   const page = usePageStore();
   const { kind: screen } = useStoryMeasures();
@@ -34,9 +36,8 @@ export function NextInLesson({ lessons, store, lateWorkshop }: NextInLessonProps
   const { id } = step.lesson;
   const take = async (): Promise<void> => {
     if (step.kind === 'run') openLink(page, step, await lateWorkshop());
-    else if (step.kind === 'practise')
-      page.getState().openDialog('study', { wish: { type: 'round', lesson: id }, isInside: true });
-    else openCourse(page, { view: 'lesson', id, stop: step.stop });
+    else if (step.kind === 'practise') practise({ lesson: id });
+    else page.getState().navigate({ screen: 'lesson', id, stop: step.stop });
   };
   const text = t(`course.onward.${step.kind}`, { screen, number: numberOf(step.lesson, lessons) });
   return <RowButton text={text} name="next-in-lesson" onClick={take} />;

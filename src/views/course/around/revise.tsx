@@ -4,8 +4,7 @@ import { frequentOf, lessonOf } from '../../../course/contents';
 import { type Revised, revisedOf } from '../../../course/revised';
 import { keyPointsOf } from '../../../course/stop-text';
 import { useWords } from '../../../i18n/use-words';
-import type { ReviseFilter } from '../../../page/contract';
-import { reviseFilters } from '../../../page/course-address';
+import { type ReviseFilter, reviseFilters } from '../../../page/route';
 import { usePage } from '../../../page/use-page';
 import { poseTask } from '../../../study/assignment';
 import { isMissed } from '../../../study/progress';
@@ -34,7 +33,7 @@ export function Revise({ filter, lesson: id }: ReviseProps): JSX.Element {
   const [isPrinting, setPrinting] = useState(false);
   const done = useCallback(() => setPrinting(false), []);
   const lesson = lessons.find((each) => each.id === id);
-  if (id !== null && lesson === undefined) return <Contents missing={{ view: 'lesson', id }} />;
+  if (id !== null && lesson === undefined) return <Contents missing={{ screen: 'lesson', id }} />;
   const { questions } = library;
   const chosen = {
     frequent: frequentOf(questions, lessons),
@@ -43,10 +42,8 @@ export function Revise({ filter, lesson: id }: ReviseProps): JSX.Element {
   }[filter];
   const groups = revisedOf(use(lateTexts()), questions, { language, lesson: id, questions: chosen });
   const title = lesson ? t('course.revise.of', named(lesson)) : t('course.revise.title');
-  const choose = (wanted: ReviseFilter): void => {
-    const { where, openDialog } = main.getState();
-    openDialog('course', { ...where.dialog, course: { view: 'revise', filter: wanted, lesson: id } });
-  };
+  const choose = (wanted: ReviseFilter): void =>
+    main.getState().navigate({ screen: 'revise', filter: wanted, lesson: id });
   const list = (isLive: boolean): readonly JSX.Element[] =>
     groups.map((group) => <Group key={group.lesson?.id ?? ''} {...group} isNamed={id === null} isLive={isLive} />);
   return (
@@ -103,7 +100,7 @@ function Group(props: Revised & { readonly isNamed: boolean; readonly isLive: bo
       {isNamed && (
         <h2 className="course-lesson">
           {lesson ? (
-            <PlaceLink to={{ view: 'lesson', id: lesson.id, stop: 0 }} isDetour>
+            <PlaceLink to={{ screen: 'lesson', id: lesson.id, stop: 0 }} isDetour>
               {t('course.named', named(lesson))}
             </PlaceLink>
           ) : (
@@ -136,7 +133,7 @@ export function OneQuestion({ id }: { readonly id: string }): JSX.Element {
   const { lessons, library } = useCourse();
   const language = usePage((page) => page.language);
   const question = library.questions.find((each) => each.id === id);
-  if (question === undefined) return <Contents missing={{ view: 'question', id }} />;
+  if (question === undefined) return <Contents missing={{ screen: 'question', id }} />;
   const keyPoints = keyPointsOf(question, language);
   return (
     <Sheet title={keyPoints.title} lesson={lessonOf({ kind: 'question', id }, lessons)}>
@@ -151,12 +148,12 @@ export function OneQuestion({ id }: { readonly id: string }): JSX.Element {
 /** The run of a question, to watch or to predict. */
 function Further({ question: { id }, title }: { readonly question: Question; readonly title: string }): JSX.Element {
   const t = useWords();
-  const { main, library } = useCourse();
+  const { main, library, practise } = useCourse();
   const show = (): void => {
     const posed = poseTask(todaysTask(library.questions, id, 1), library, '');
     if (posed.ok) watch({ ...library, main }, posed.value.whole, posed.value.prompts[0].past.steps.length, title);
   };
-  const ask = (): void => main.getState().openDialog('study', { wish: { type: 'question', id }, isInside: true });
+  const ask = (): void => practise({ question: id });
   return (
     <p className="course-row">
       <Lead onClick={show}>{t('course.revise.watch')}</Lead>

@@ -5,8 +5,9 @@ import { withStopRead } from '../../../course/reading-on';
 import { stopIndex, stopNameAt } from '../../../course/stop-names';
 import { useWords } from '../../../i18n/use-words';
 import { moveToStop } from '../../../page/open-link';
+import { useHeading } from '../../screen/use-heading';
 import { LessonView } from '../lesson-view';
-import { useCourse, useFollow, useHeading } from '../use-course';
+import { useCourse, useFollow } from '../use-course';
 import { Contents } from './contents';
 import { LessonEnd } from './lesson-end';
 import { PlaceLink, useNamed, WayBack } from './links';
@@ -15,7 +16,7 @@ import { PlaceLink, useNamed, WayBack } from './links';
 export function ShippedLesson({ id, stop }: { readonly id: string; readonly stop: StopName }): JSX.Element {
   const { lessons, lateLesson } = useCourse();
   const lesson = lessons.some((each) => each.id === id) ? use(lateLesson(id)) : null;
-  return lesson?.stops.length ? <Opened {...{ lesson, stop }} /> : <Contents missing={{ view: 'lesson', id }} />;
+  return lesson?.stops.length ? <Opened {...{ lesson, stop }} /> : <Contents missing={{ screen: 'lesson', id }} />;
 }
 
 function Opened({ lesson, stop }: { readonly lesson: PerformedLesson; readonly stop: StopName }): JSX.Element {
@@ -46,7 +47,7 @@ function Opened({ lesson, stop }: { readonly lesson: PerformedLesson; readonly s
     </>
   );
   const tools = (
-    <PlaceLink to={{ view: 'revise', filter: 'all', lesson: id }} isDetour data-testid="lesson-revise">
+    <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: id }} isDetour data-testid="lesson-revise">
       {t('course.revise.title')}
     </PlaceLink>
   );

@@ -2,9 +2,9 @@ import type { JSX } from 'react';
 import { parts } from '../../../course/lesson';
 import { useWords } from '../../../i18n/use-words';
 import { followTo } from '../../../page/open-link';
-import { homework } from '../../../page/section';
 import { presenting } from '../../../page/talk/presenting';
-import { useCourse, useHeading } from '../use-course';
+import { useHeading } from '../../screen/use-heading';
+import { useCourse } from '../use-course';
 import { useNamed } from './links';
 
 /** All that a lecturer needs. Each way to teach is a `section` in `teach-ways`. */
@@ -22,7 +22,7 @@ export function Teach(): JSX.Element {
         <section className="teach-lectures">
           <h2>{t('course.teach.lectures')}</h2>
           <p>{t('course.teach.lectures.about')}</p>
-          <Lectures place={{ view: 'teach' }} />
+          <Lectures />
         </section>
         <section>
           <h2>{t('class.title')}</h2>
@@ -31,7 +31,7 @@ export function Teach(): JSX.Element {
             type="button"
             className="course-button"
             data-testid="open-class"
-            onClick={() => followTo(main, { view: 'class' })}
+            onClick={() => followTo(main, { screen: 'class' })}
           >
             {t('class.open.desk')}
           </button>
@@ -43,7 +43,7 @@ export function Teach(): JSX.Element {
             type="button"
             className="course-button"
             data-testid="open-homework"
-            onClick={() => main.getState().go({ dialog: homework })}
+            onClick={() => main.getState().navigate({ screen: 'homework' })}
           >
             {t('course.teach.homework.open')}
           </button>
@@ -64,7 +64,7 @@ function Talks(): readonly JSX.Element[] {
   const named = useNamed();
   const { lessons, main } = useCourse();
   const present = (id: string): void => {
-    followTo(main, { view: 'lesson', id, stop: 0 });
+    followTo(main, { screen: 'lesson', id, stop: 0 });
     presenting.begin(Date.now());
   };
   const shown = parts.filter((part) => lessons.some((lesson) => lesson.part === part));

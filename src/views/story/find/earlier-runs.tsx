@@ -1,7 +1,8 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Sentence } from '../../../kernel/describe';
-import { useOpenDialog, usePage } from '../../../page/use-page';
+import { playRoute } from '../../../page/route';
+import { useNavigate, usePage } from '../../../page/use-page';
 import './earlier-runs.css';
 
 /** A run that this browser saved during an earlier visit or in another tab. */
@@ -36,7 +37,7 @@ const pageLength = 30;
 /** The user's own runs: those in files, and the saved ones. */
 export function EarlierRunList({ earlier }: { readonly earlier: EarlierRuns }): JSX.Element {
   const t = useWords();
-  const openDialog = useOpenDialog();
+  const navigate = useNavigate();
   const [{ runs, problem }, setFound] = useState(earlier.list);
   const [forgotten, setForgotten] = useState<Forgotten | null>(null);
   const [filter, setFilter] = useState('');
@@ -53,7 +54,7 @@ export function EarlierRunList({ earlier }: { readonly earlier: EarlierRuns }): 
     if (window.confirm(t('find.forgetAllSure', { count: listed.length }))) forget(listed.map(({ id }) => id));
   };
   const open = (id: string): void => {
-    openDialog(null);
+    navigate(playRoute);
     void earlier.open(id);
   };
   return (

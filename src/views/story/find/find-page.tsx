@@ -1,7 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
 import type { Workshop } from '../../../page/compare/second-run';
-import { openCourse } from '../../../page/open-link';
 import { usePageStore } from '../../../page/use-page';
 import type { LoadedLibrary } from '../../../search/library';
 import { verbatim } from '../../controls';
@@ -58,7 +57,7 @@ export function FindPage(props: FindPageProps): JSX.Element {
         {group === 'own' ? <EarlierRunList earlier={earlier} /> : <Choices registry={registry} {...find} />}
       </div>
       <footer className="find-foot">
-        <button type="button" data-testid="all-runs" onClick={() => openCourse(page, { view: 'runs' })}>
+        <button type="button" data-testid="all-runs" onClick={() => page.getState().navigate({ view: 'runs' })}>
           {t('course.runs.title')} <Chevron />
         </button>
         {(['tools', 'own'] as const).map((list) => (

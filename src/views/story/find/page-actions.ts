@@ -1,5 +1,6 @@
 import type { PageStore } from '../../../page/contract';
 import { currentState } from '../../../page/current-run';
+import { playRoute } from '../../../page/route';
 import { presenting } from '../../../page/talk/presenting';
 import { type ActionName, actionNames } from '../../../search/findables';
 import { capsOf } from '../../keys-sheet/caps-of';
@@ -20,8 +21,8 @@ const caps: ReadonlyMap<string, string> = new Map(
 const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageStore) => void>> = {
   present: () => presenting.begin(Date.now()),
   notes: () => presenting.begin(Date.now(), { withNotes: true }),
-  study: (page) => page.getState().openDialog('study'),
-  quiz: (page) => page.getState().openDialog('study', { wish: { type: 'live' } }),
+  study: (page) => page.getState().navigate({ screen: 'resume', last: 'screen' }),
+  quiz: (page) => page.getState().navigate({ screen: 'quiz' }),
   share: (page) => page.getState().openDialog('share'),
   export: (page) => page.getState().openDialog('export'),
   build: (page) => page.getState().openDialog('builder'),
@@ -35,9 +36,9 @@ const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageS
   theme: turnTheme,
 };
 
-/** Closes the search first, because some actions open another dialog. */
+/** Shows the run first, unless the action has a screen of its own. */
 export function take(action: keyof typeof perform, page: PageStore): void {
-  page.getState().openDialog(null);
+  if (action !== 'study' && action !== 'quiz') page.getState().navigate(playRoute);
   perform[action](page);
 }
 

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Question } from '../../../kernel/describe';
-import type { CoursePlace } from '../../../page/contract';
-import { followTo, openLink } from '../../../page/open-link';
+import { followTo, openLink, openTool } from '../../../page/open-link';
+import { playRoute, type Route } from '../../../page/route';
 import { usePageStore } from '../../../page/use-page';
 import type { PlayerState } from '../../../player/contract';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
@@ -55,9 +55,9 @@ export function useFind(props: FindPageProps): Find {
   const { registry } = workshop;
   const player = usePlayerStore();
   const page = usePageStore();
-  const list = page.getState().where.dialog?.list;
-  const [query, setQuery] = useState(list ? '' : last.query);
-  const [opened, setOpened] = useState(list ?? last.group);
+  const { list, search = last } = page.getState().where.dialog ?? {};
+  const [query, setQuery] = useState(list ? '' : search.query);
+  const [opened, setOpened] = useState(list ?? search.group);
   const [moved, activate] = useState<number | null>(null);
   const [isRefused, setRefused] = useState(false);
   const [isEntered, setEntered] = useState(false);
@@ -95,7 +95,7 @@ export function useFind(props: FindPageProps): Find {
   const choices = [...commands, ...besideHits<Choice>(query, about, hits, isChosen)];
   const isAnswered = isFound || isCommand;
   const before =
-    query === last.query && group === last.group ? choices.findIndex((each) => keyOf(each) === last.key) : 0;
+    query === search.query && group === search.group ? choices.findIndex((each) => keyOf(each) === search.key) : 0;
   // Without an answer, Enter must not open a wrong one.
   const active = moved ?? (isAnswered ? Math.max(0, before) : -1);
   const kind = found !== null || group !== null ? 'result' : 'question';
@@ -111,19 +111,21 @@ export function useFind(props: FindPageProps): Find {
     write('');
   };
   const choose = (choice: Choice): void => {
-    const { openDialog } = page.getState();
+    const { navigate, openDialog } = page.getState();
     const { command, dismissNotice, stopAt } = player.getState();
-    if (isRun(choice) || isInCourse(choice)) last = { query, group, key: keyOf(choice) };
+    const left = { query, group, key: keyOf(choice) };
+    if (left.key !== null) openDialog('picker', { search: left });
+    if (isRun(choice) || isInCourse(choice)) last = left;
     if (isRun(choice)) return openLink(page, { kind: 'run', id: choice.id }, workshop);
     if (isInCourse(choice)) return followTo(page, placeInCourse(choice));
-    if (typeof choice === 'string') return command(choice) ? openDialog(null) : setRefused(true);
-    if ('labelId' in choice) return openDialog(choice.id);
+    if (typeof choice === 'string') return command(choice) ? navigate(playRoute) : setRefused(true);
+    if ('labelId' in choice) return openTool(page, choice);
     if ('action' in choice) {
       if (choice.action === 'build') return openDialog('builder', { cluster: { query, size: clusterSize(query) } });
       if (choice.action === 'own') return openGroup('own');
       return choice.action === 'open' ? chooseFile(earlier.openFile) : take(choice.action, page);
     }
-    openDialog(null);
+    navigate(playRoute);
     if (!('because' in choice)) return ask(player, choice);
     dismissNotice();
     stopAt(choice.at);
@@ -167,11 +169,17 @@ export const isRun = (choice: Choice): choice is ScenarioSource => typeof choice
 
 export const isInCourse = (choice: Choice): choice is Result => typeof choice === 'object' && 'isWeak' in choice;
 
-const keyOf = (choice: Choice): string | null =>
-  isRun(choice) ? `run ${choice.id}` : isInCourse(choice) ? `${choice.kind} ${choice.id}` : null;
+/** Null for a choice that acts on the current run. */
+function keyOf(choice: Choice): string | null {
+  if (isRun(choice)) return `run ${choice.id}`;
+  if (isInCourse(choice)) return `${choice.kind} ${choice.id}`;
+  return typeof choice === 'object' && 'labelId' in choice ? `tool ${choice.id}` : null;
+}
 
-const placeInCourse = ({ kind, id, stopId }: Result): CoursePlace =>
-  kind === 'lesson' ? { view: kind, id, stop: stopId ?? 0 } : { view: kind === 'background' ? kind : 'question', id };
+const placeInCourse = ({ kind, id, stopId }: Result): Route =>
+  kind === 'lesson'
+    ? { screen: kind, id, stop: stopId ?? 0 }
+    : { screen: kind === 'background' ? kind : 'question', id };
 
 /** The user's own runs have another list. */
 const none: readonly ScenarioSource[] = [];

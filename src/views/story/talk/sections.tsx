@@ -1,6 +1,6 @@
 import type { JSX, MouseEvent } from 'react';
 import { useWords } from '../../../i18n/use-words';
-import { type Section, sections } from '../../../page/section';
+import { addressOf, type Section, sections } from '../../../page/routes';
 import { usePageStore } from '../../../page/use-page';
 
 const testIds: Readonly<Record<Section, string>> = {
@@ -20,14 +20,14 @@ export function Sections({ present }: { readonly present: Section }): JSX.Elemen
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const isToList = section === 'practise' && present === 'practise';
-    page.getState().go({ dialog: isToList ? { id: 'study', wish: { type: 'list' } } : sections[section].dialog });
+    page.getState().navigate(isToList ? { screen: 'resume', last: 'list' } : sections[section]);
   };
   return (
     <nav className="story-sections" aria-label="Ensemble">
       {(Object.keys(sections) as Section[]).map((section) => (
         <a
           key={section}
-          href={sections[section].address}
+          href={addressOf(sections[section]) || './'}
           aria-current={section === present ? 'page' : undefined}
           data-testid={testIds[section]}
           onClick={(event) => open(event, section)}

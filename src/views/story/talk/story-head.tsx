@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { type LanguageTag, otherThan } from '../../../i18n/languages';
 import { useWords } from '../../../i18n/use-words';
-import { type Section, sectionOf, sections } from '../../../page/section';
+import { factsOf, type Section, sections } from '../../../page/routes';
 import { presenting } from '../../../page/talk/presenting';
 import { useOpenDialog, usePage, usePageStore } from '../../../page/use-page';
 import { usePlayer } from '../../../player/use-player';
@@ -20,7 +20,7 @@ export function StoryHead({ section = 'play' }: { readonly section?: Section }):
   const t = useWords();
   const page = usePageStore();
   const isWorkbench = usePage((state) => state.isWorkbench);
-  const isStudy = usePage(({ where }) => sectionOf(where)?.id === 'study');
+  const isStudy = usePage(({ where }) => factsOf(where.route).frame === 'study');
   const isRun = section === 'play';
   const isPhone = kind === 'phone';
   // The study mode and the Workbench of a laptop have their own places for that.
@@ -95,7 +95,7 @@ function RunTitle(): JSX.Element {
       type="button"
       className="story-title"
       data-testid="open-protocols"
-      onClick={() => page.getState().go({ dialog: sections.course.dialog })}
+      onClick={() => page.getState().navigate(sections.course)}
     >
       {t('story.protocols')} <Chevron />
     </button>

@@ -44,7 +44,7 @@ export function forgetView(): void {
 }
 
 function forgetInSearch(now: PageState, before: PageState): void {
-  if (before.where.dialog?.id === 'picker' && now.where.dialog?.id === id) forgetView();
+  if (before.where.dialog?.id === 'picker' && now.where.route !== before.where.route) forgetView();
 }
 
 /** The same fault at the same moment in two-phase and in three-phase commit. */

@@ -36,7 +36,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('run-2')).toContainText('The end.');
   await page.goBack();
   await expect(page.getByTestId('play-found')).toBeVisible();
-  await expect(page).toHaveTitle(title);
+  await expect(page).toHaveTitle('Check – Ensemble');
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByTestId('rule-prepared-before-yes').getByRole('button').click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
@@ -57,6 +57,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await page.getByRole('button', { name: 'Properties' }).click();
   await expect(page.getByTestId('bounds')).toContainText('Paxos with');
   await page.keyboard.press('Escape');
+  await expect(page).toHaveTitle(title);
   await page.keyboard.press('/');
   await page.getByTestId('find').fill('check every run');
   await page.getByTestId('find-overview-check').click();

@@ -1,0 +1,81 @@
+import { expect, type Page, test } from '@playwright/test';
+import { openPage, stage } from './ensemble-page';
+
+const slowly = expect.configure({ timeout: 30_000 });
+const marked = (page: Page) => page.locator('.story-sections [aria-current]').last();
+
+async function expectScreen(page: Page, hash: string, title: string, section: string): Promise<void> {
+  await slowly(page).toHaveURL(`/${hash}`);
+  await slowly(page).toHaveTitle(`${title} – Ensemble`);
+  await slowly(page.getByTestId('waiting')).toHaveCount(0);
+  await expect(marked(page)).toHaveText(section);
+}
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
+test('a link to a run shows that run from each kind of screen, and Back returns', async ({ page }) => {
+  for (const [hash, id] of [
+    ['#study', 'study'],
+    ['#class', 'class-desk'],
+    ['#logs', 'dialog-overview-logs'],
+  ]) {
+    await page.goto(`/${hash}`);
+    await page.getByTestId(id).waitFor();
+    await page.goto('/#scenario=main-job&step=120');
+    await slowly(page.getByTestId(id)).toHaveCount(0);
+    await expect(stage(page)).toHaveAttribute('data-step', '119');
+    await page.goBack();
+    await slowly(page.getByTestId(id)).toBeVisible();
+  }
+});
+
+test('the address follows from Course to Check, and Escape leads back', async ({ page }) => {
+  await page.goto('/#course');
+  await page.getByTestId('course').getByTestId('open-check').click();
+  await expectScreen(page, '#check', 'Check', 'Check');
+  await page.keyboard.press('Escape');
+  await expectScreen(page, '#course', 'How computers agree', 'Course');
+});
+
+test('Practise, Homework and Real logs keep their address and title through a reload and Back', async ({ page }) => {
+  const screens = [
+    ['#homework', 'Homework', 'Teach'],
+    ['#practise=all', 'Practise', 'Practise'],
+    ['#logs', 'Real logs', 'Check'],
+  ];
+  for (const screen of screens) {
+    await page.goto(`/${screen[0]}`);
+    await expectScreen(page, ...screen);
+  }
+  await page.reload();
+  for (const screen of screens.toReversed()) {
+    await expectScreen(page, ...screen);
+    await page.goBack();
+  }
+});
+
+test('the class is under Teach, and has its head and title while it loads', async ({ page }) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(/\/class-desk-/, (route) => released.then(() => route.continue()));
+  await page.goto('/#class', { waitUntil: 'commit' });
+  await slowly(marked(page)).toHaveText('Teach');
+  await expect(page.getByTestId('waiting')).toContainText('The class');
+  await expect(stage(page)).toHaveCount(0);
+  release();
+  await expectScreen(page, '#class', 'The class', 'Teach');
+});
+
+test('Back from a result of the search returns to the results, also after a reload', async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press('/');
+  await page.getByTestId('find').fill('Kafka');
+  await page.getByRole('option', { name: /Kafka/ }).first().click();
+  await page.getByTestId('course').waitFor();
+  await page.reload();
+  await page.getByTestId('course').waitFor();
+  await page.goBack();
+  await slowly(page.getByTestId('find')).toHaveValue('Kafka');
+});

@@ -1,0 +1,21 @@
+import { createTranslator } from '../i18n/translator';
+import type { PageStore } from '../page/contract';
+import { currentState, followCurrentRun } from '../page/current-run';
+import { factsOf } from '../page/routes';
+
+/** Shows the screen, or the current run, in the title of the window. */
+export function followTitle(page: PageStore, document: Document): void {
+  const apply = (): void => {
+    const { heading, where, language } = page.getState();
+    const { titleId } = factsOf(where.route);
+    const title = titleId === null ? currentState(page).title : (heading ?? createTranslator(language)(titleId));
+    document.title = `${title} – Ensemble`;
+  };
+  followCurrentRun(page, (state, before) => {
+    if (state.title !== before.title) apply();
+  });
+  page.subscribe(({ heading, where, language }, before) => {
+    if (heading !== before.heading || where.route !== before.where.route || language !== before.language) apply();
+  });
+  apply();
+}

@@ -1,0 +1,76 @@
+import type { JSX } from 'react';
+import type { PageStore } from '../page/contract';
+import type { Route, RouteTo, ScreenName } from '../page/route';
+import { factsOf, placeOf } from '../page/routes';
+import { framed, type Load } from '../views/late/framed';
+import { type LatePart, late } from '../views/late/late';
+import { WaitingScreen } from '../views/screen/waiting-screen';
+import { atDesk } from './late-parts';
+
+/** The component of each screen. It loads on demand, and gets the fields of its route. Play is in the first download. */
+const screens: { readonly [Name in Exclude<ScreenName, 'play'>]: LatePart<RouteTo<Name>> } = {
+  table: screen(async (page) => (await import('./table')).tableOver(page)),
+  contents: inCourse<object>(async () => (await import('../views/course/around/contents')).Contents),
+  runs: inCourse(async () => (await import('../views/course/around/every-run')).EveryRun),
+  systems: inCourse(async () => (await import('../views/course/around/background-page')).Systems),
+  lesson: withTalk(async () => (await import('../views/course/around/shipped-lesson')).ShippedLesson),
+  revise: inCourse(async () => (await import('../views/course/around/revise')).Revise),
+  question: inCourse(async () => (await import('../views/course/around/revise')).OneQuestion),
+  background: inCourse(async () => (await import('../views/course/around/background-page')).BackgroundPage),
+  teach: inCourse(async () => (await import('../views/course/around/teach')).Teach),
+  edit: withTalk(atDesk(async () => (await import('../views/lecture/lecture-editor')).LectureEditor)),
+  lecture: withTalk(atDesk(async () => (await import('../views/lecture/linked-lecture')).LinkedLecture)),
+  class: inClass(async () => (await import('../views/class/class-desk')).ClassDesk),
+  join: inClass(async () => (await import('../views/class/phone-page')).PhonePage),
+  misses: inClass(async () => (await import('../views/class/misses-page')).MissesPage),
+  resume: screen(async (page) => (await import('./study-entrances')).resumeOver(page)),
+  assignment: screen(async (page) => (await import('./study-entrances')).assignmentOver(page)),
+  starting: screen(async () => () => <WaitingScreen />),
+  questions: inStudy(async () => (await import('../views/study/questions-screen')).QuestionsScreen),
+  round: inStudy(async () => (await import('../views/study/round-screen')).RoundScreen),
+  quiz: inStudy(async () => (await import('../views/study/quiz-screen')).QuizScreen),
+  homework: inStudy(async () => (await import('../views/study/teacher')).Teacher),
+  grades: inStudy(async () => (await import('../views/study/grades-screen')).GradesScreen),
+  check: screen(async (page) => (await import('./checker/check')).checkOver(page)),
+  logs: screen(async (page) => (await import('./real-logs')).realLogsOver(page)),
+};
+
+const partFor = ({ screen }: Route): LatePart<Route> | null =>
+  screen === 'play' ? null : (screens[screen] as LatePart<Route>);
+
+export function Screen({ route }: { readonly route: Route }): JSX.Element | null {
+  const Part = partFor(route);
+  // Each place begins anew, but the tabs of the checker share one cover.
+  const key = factsOf(route).frame === 'cover' ? route.screen : placeOf(route);
+  return (
+    Part && (
+      <Part key={key} {...route}>
+        <WaitingScreen />
+      </Part>
+    )
+  );
+}
+
+/** Begins to load a screen before the page shows it. */
+export const prefetchScreen = (page: PageStore, route: Route): void => void partFor(route)?.prefetch(page);
+
+function screen<Props extends object>(load: Load<Props>): LatePart<Props> {
+  return late(load, WaitingScreen);
+}
+
+function inCourse<Props extends object>(load: Load<Props>): LatePart<Props> {
+  return screen(framed(load, async (page) => (await import('./course')).courseFrame(page)));
+}
+
+function inStudy<Props extends object>(load: Load<Props>): LatePart<Props> {
+  return screen(framed(load, async (page) => (await import('./study')).studyFrame(page)));
+}
+
+function inClass<Props extends object>(load: Load<Props>): LatePart<Props> {
+  return inCourse(framed(load, async () => (await import('../views/class/class-styles')).ClassStyles));
+}
+
+/** A screen that can be presented. */
+function withTalk<Props extends object>(load: Load<Props>): LatePart<Props> {
+  return inCourse(framed(load, async () => (await import('./talk-frame')).TalkFrame));
+}

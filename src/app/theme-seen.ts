@@ -1,0 +1,7 @@
+import type { Theme } from '../page/contract';
+
+/** The chosen theme, or the system's. */
+export function themeSeen(theme: Theme, prefersDark: Pick<MediaQueryList, 'matches'>): 'light' | 'dark' {
+  const system = prefersDark.matches ? 'dark' : 'light';
+  return theme === 'system' ? system : theme;
+}
