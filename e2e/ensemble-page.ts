@@ -123,3 +123,12 @@ export async function pick(page: Page, scenario: string): Promise<void> {
   await page.getByTestId(`scenario-${scenario}`).click();
   await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
 }
+
+export async function openFile(page: Page, path: string): Promise<void> {
+  // The browser shows its file dialog only after a key or a click.
+  const dialog = page.waitForEvent('filechooser');
+  await page.getByTestId('open-picker').click();
+  await page.getByTestId('find').fill('open a file');
+  await page.keyboard.press('Enter');
+  await (await dialog).setFiles(path);
+}

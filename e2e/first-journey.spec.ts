@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { epoch, leaderName, leaders, openPage, server, toEnd } from './ensemble-page';
+import { epoch, leaderName, leaders, openFile, openPage, server, toEnd } from './ensemble-page';
 
 test('the user kills the leader, sees the new one, exports the step trace and replays it @quick', async ({
   page,
@@ -23,15 +23,17 @@ test('the user kills the leader, sees the new one, exports the step trace and re
   const file = info.outputPath(download.suggestedFilename());
   await download.saveAs(file);
   const text = readFileSync(file, 'utf8');
-  const replayed = execFileSync(process.execPath, ['lib/ensemble.js', 'replay', file], { encoding: 'utf8' });
-  expect(replayed).toContain(`${JSON.parse(text).steps.length} steps`);
+  const replayed = execFileSync(process.execPath, ['lib/ensemble.js', 'replay', file], {
+    encoding: 'utf8',
+    stdio: 'pipe',
+  });
+  expect(JSON.parse(replayed)).toMatchObject({ steps: JSON.parse(text).steps.length, leader: Number(second.slice(1)) });
 
   // This page shares no storage with the first.
   const other = await browser.newPage();
   await openPage(other);
-  await other.keyboard.press('/');
-  await other.locator('input[type=file]').setInputFiles(file);
-  await expect(other.getByTestId('dialog-picker')).toHaveCount(0);
+  await openFile(other, file);
+  await expect(other.getByText(/has replayed and checked/).first()).toBeVisible();
   await toEnd(other);
   await expect(server(other, first)).toHaveAttribute('data-life', 'down');
   expect(await leaderName(other)).toBe(second);

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { branchCount, command, exported, inWorkbench, openPage, pick, stage, toEnd } from './ensemble-page';
+import { branchCount, command, exported, inWorkbench, openFile, openPage, pick, stage, toEnd } from './ensemble-page';
 
 test.use(inWorkbench);
 
@@ -162,15 +162,6 @@ test('the page still works if storage is blocked, and warns the user', async ({ 
   await expect(page.getByTestId('notice')).toContainText(/does not allow this page to save/);
   expect(errors).toEqual([]);
 });
-
-async function openFile(page: Page, path: string): Promise<void> {
-  // The browser shows its file dialog only after a key or a click.
-  const dialog = page.waitForEvent('filechooser');
-  await page.getByTestId('open-picker').click();
-  await page.getByTestId('find').fill('open a file');
-  await page.keyboard.press('Enter');
-  await (await dialog).setFiles(path);
-}
 
 async function drop(page: Page, name: string, text: string): Promise<void> {
   const dataTransfer = await page.evaluateHandle(
