@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { hosted } from '../scripts/release/hosting';
 import {
   downloadOf,
   fillStorage,
@@ -14,7 +15,8 @@ import {
   sharedLink,
   untilShown,
 } from '../scripts/release/page';
-import { releases, samplesOf } from '../scripts/release/samples';
+import { isPair, releases, samplesOf } from '../scripts/release/samples';
+import { seenOn } from '../scripts/release/screens';
 import { openHomework, openPage } from './ensemble-page';
 
 const patiently = { timeout: 60_000 };
@@ -26,6 +28,14 @@ async function expectShown(page, shows) {
   expect(await showsOfLink(await sharedLink(page))).toMatchObject(shows);
 }
 
+/** Ends at the contents of the course. */
+async function openProgress(page, file) {
+  await page.getByTestId('study-tab-all').click();
+  await page.getByTestId('study-open').setInputFiles(file);
+  await page.waitForFunction(() => localStorage.getItem('ensemble.study.lessons'));
+  await page.goto('/#course');
+}
+
 /** One sample of each kind. The kinds take turns, so that they come from different protocols. */
 function oneOfEach(samples, kindOf) {
   return [...new Set(samples.map(kindOf))].map((kind, turn) => {
@@ -34,8 +44,24 @@ function oneOfEach(samples, kindOf) {
   });
 }
 
+/** Two folders can have the same link. */
+const testedPairs = new Set();
+
 for (const release of releases()) {
-  const links = oneOfEach(samplesOf(release, 'links'), ({ name }) => name.split(', ').at(-1));
+  const pairs = samplesOf(release, 'links').filter((sample) => isPair(sample) && !testedPairs.has(sample.link));
+  for (const { link } of pairs) testedPairs.add(link);
+  for (const { name, link, shows } of pairs)
+    test(`a pair of ${release.name} opens: ${name}`, async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.goto(`/${link}`);
+      // Some links store a second run that ends before the playhead of the first.
+      const { playedOn } = await import('../scripts/release/shows');
+      const [first, second] = shows.runs;
+      await expectShown(page, { ...shows, runs: [first, { ...(await playedOn(link)), acts: second.acts }] });
+    });
+
+  const singles = samplesOf(release, 'links').filter((sample) => !isPair(sample));
+  const links = oneOfEach(singles, ({ name }) => name.split(', ').at(-1));
   for (const { name, link, shows } of links)
     test(`a link of ${release.name} opens: ${name}`, async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -94,7 +120,8 @@ for (const release of releases()) {
     test(`the course of ${release.name} opens: ${kind}, ${name}`, async ({ page }) => {
       if (stored) await fillStorage(page, stored);
       await page.goto(`/${link}`);
-      if (file) await page.getByTestId('lecture-open').setInputFiles(join(release.folder, file));
+      if (kind === 'progress file') await openProgress(page, join(release.folder, file));
+      else if (file) await page.getByTestId('lecture-open').setInputFiles(join(release.folder, file));
       for (const text of words) await expect(page.getByTestId('course')).toContainText(text, patiently);
       for (const [id, mark] of Object.entries(marks))
         await expect(page.getByTestId(`lesson-${id}`)).toHaveAttribute('data-mark', mark, patiently);
@@ -102,6 +129,17 @@ for (const release of releases()) {
         const download = await downloadOf(page, 'class-csv');
         expect(readFileSync(await download.path(), 'utf8')).toBe(csv);
       }
+    });
+
+  for (const sample of samplesOf(release, 'screens'))
+    test(`a screen of ${release.name} opens: ${sample.kind} at /${sample.link}`, async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      expect(await seenOn(page, sample)).toMatchObject(sample.seen);
+    });
+
+  for (const { args, seen } of samplesOf(release, 'hosting'))
+    test(`a call of ${release.name} hosts the page: ${args.join(' ')}`, async () => {
+      expect(await hosted(args)).toMatchObject(seen);
     });
 
   for (const [i, { address, first, talk }] of [...samplesOf(release, 'embeds').entries()])

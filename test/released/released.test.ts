@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
-import { releases, samplesOf } from '../../scripts/release/samples';
-import { known, opened, showsOf, showsOfLink } from '../../scripts/release/shows';
+import { isPair, releases, samplesOf } from '../../scripts/release/samples';
+import { known, opened, playedOn, showsOf, showsOfLink } from '../../scripts/release/shows';
 import { createPlayer } from '../../src/player/create-player';
 import { stillClock } from '../../src/player/player-fixture';
 import { readScenarioFile } from '../../src/player/scenario-file';
@@ -13,7 +13,19 @@ import { currentTrace } from '../../src/runs/selectors';
 import { readTrace } from '../../src/trace-formats/read-trace';
 
 it('finds the releases by their folders', () => {
-  expect(releases().map(({ name }) => name)).toEqual(expect.arrayContaining(['243f39a2', 'bbfd09a7', 'e41f8297']));
+  expect(releases().map(({ name }) => name)).toEqual(
+    expect.arrayContaining(['243f39a2', 'bbfd09a7', 'bbfd09a7-more', 'e41f8297']),
+  );
+});
+
+it('plays the second run of each pair of bbfd09a7 as far as the page of that release did', async () => {
+  const pairsOf = (folder) =>
+    samplesOf(
+      releases().find(({ name }) => name === folder),
+      'links',
+    ).filter(isPair);
+  const played = await Promise.all(pairsOf('bbfd09a7').map(({ link }) => playedOn(link)));
+  expect(played).toMatchObject(pairsOf('bbfd09a7-more').map(({ shows }) => shows.runs[1]));
 });
 
 describe.each(releases())('what $name has made', (release) => {
@@ -51,6 +63,10 @@ const checks = {
   shape: (output, shape, call) => expect(lacking(shape, shapeOf(jsonIn(output, call)))).toEqual([]),
   facts: (output, facts, call) => expect(jsonIn(output, call)).toMatchObject(facts),
   fields: (output, fields, call) => expect(jsonIn(output, call)).toMatchObject(fields),
+  items: (output, items, call) => {
+    for (const [list, wanted] of Object.entries(items))
+      for (const item of wanted) expect(jsonIn(output, call)[list]).toContainEqual(expect.objectContaining(item));
+  },
   course: (output, course) => expect(courseIn(output)).toEqual(course),
   scores: (output, scores) => expect(scoresIn(output)).toEqual(scores),
   words: (output, words) => expect(lacking(words, output)).toEqual([]),
