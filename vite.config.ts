@@ -47,7 +47,7 @@ export default defineConfig({
     // A browser that cannot preload modules still loads them.
     modulePreload: { polyfill: false },
     // `scripts/check-dist.mjs` checks the sizes.
-    chunkSizeWarningLimit: 600,
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     // Vite inlines files as data: addresses. The policy allows these only for pictures.
     assetsInlineLimit: 0,
     // With one style sheet, the order of the rules does not depend on what the user has opened.
