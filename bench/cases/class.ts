@@ -1,20 +1,23 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { answeredIn, movedTo, shownPoll, splitOf, type Topic } from '../../src/class/lecturer';
 import { classFor, type LecturerSession, lecturerSession } from '../../src/class/lecturer-session';
+import type { Wire } from '../../src/class/line';
 import { standingOf } from '../../src/class/phone';
 import { type PhoneSession, phoneSession } from '../../src/class/phone-session';
+import { createPageServer } from '../../src/cli/page-server';
 import { attachRelay } from '../../src/relay/relay';
 import { browserShelf, type Shelf } from '../../src/sharing/shelf';
 import { fakeStorage } from '../../src/sharing/storage-fixture';
 import { until } from '../../test/class/until';
 import { quantile } from '../statistics';
+import { loadPage } from './load-page';
 
-interface Memory {
+interface Usage {
+  readonly processorMs: number;
   readonly residentBytes: number;
   readonly heapBytes: number;
 }
@@ -27,8 +30,11 @@ export interface ClassLoad {
   /** Answers that were lost, counted twice, or counted for another option. */
   readonly miscounted: number;
   readonly joinMs: number;
-  readonly empty: Memory;
-  readonly full: Memory;
+  /** What one phone has loaded of the page. */
+  readonly pageBytes: number;
+  readonly empty: Usage;
+  readonly joined: Usage;
+  readonly full: Usage;
 }
 
 const topic: Topic = {
@@ -41,39 +47,43 @@ const topic: Topic = {
 };
 const lecture = { id: 'load', text: 'x'.repeat(30_000) };
 
-/** The relay has its own process. The lecturer and all phones run the sessions of the page, in this one. */
-export async function measureClass({
-  phones: count,
-  rounds,
-}: {
+interface ClassInput {
   readonly phones: number;
   readonly rounds: number;
-}): Promise<ClassLoad> {
-  const relay = fork(process.argv[1] ?? '', [JSON.stringify({ task: 'relay' })]);
+  /** The folder of the built page, and what a phone requests of it. */
+  readonly page: string;
+  readonly paths: readonly string[];
+}
+
+/** The server has its own process. The lecturer and all phones run the sessions of the page, in this one. */
+export async function measureClass({ phones: count, rounds, page, paths }: ClassInput): Promise<ClassLoad> {
+  const relay = fork(process.argv[1] ?? '', [JSON.stringify({ task: 'relay', input: page })]);
   const [port] = await once(relay, 'message');
-  const memory = async (): Promise<Memory> => {
-    relay.send('memory');
+  const usage = async (): Promise<Usage> => {
+    relay.send('usage');
     return (await once(relay, 'message'))[0];
   };
-  const wire = {
-    connect: () => new WebSocket(`ws://127.0.0.1:${port}/class`, { origin: `http://127.0.0.1:${port}` }),
-    retryMs: 500,
-  };
+  const wire = wireTo(port);
   const lecturer = lecturerSession(wire, newShelf(), () => classFor(null, null, Date.now()));
   await until(lecturer, (state) => state.class.room !== null);
-  const empty = await memory();
+  const empty = await usage();
   lecturer.offer(lecture);
   move(lecturer, 0);
   const start = performance.now();
-  const phones = Array.from({ length: count }, () =>
-    phoneSession(wire, newShelf(), lecturer.store.getState().class.room ?? ''),
+  let pageBytes = 0;
+  const phones = await Promise.all(
+    Array.from({ length: count }, async () => {
+      pageBytes = await loadPage(port, paths);
+      return phoneSession(wire, newShelf(), lecturer.store.getState().class.room ?? '');
+    }),
   );
   await Promise.all(phones.map((phone) => until(phone, (state) => state.lecture?.isWhole === true)));
   const joinMs = performance.now() - start;
+  const joined = await usage();
   const results = [];
   for (let stop = 1; stop <= rounds; stop++)
     results.push({ moveMs: await timeMove(lecturer, phones, stop), ...(await timeVote(lecturer, phones)) });
-  const full = await memory();
+  const full = await usage();
   for (const session of [lecturer, ...phones]) session.close();
   relay.kill();
   const miscounted = results.reduce((sum, each) => sum + each.miscounted, 0);
@@ -82,10 +92,17 @@ export async function measureClass({
     votesMs: results.map(({ voteMs }) => voteMs),
     miscounted,
     joinMs,
+    pageBytes,
+    joined,
     empty,
     full,
   };
 }
+
+const wireTo = (port: number): Wire => ({
+  connect: () => new WebSocket(`ws://127.0.0.1:${port}/class`, { origin: `http://127.0.0.1:${port}` }),
+  retryMs: 500,
+});
 
 function newShelf(): Shelf {
   const storage = fakeStorage();
@@ -121,15 +138,16 @@ async function timeVote(lecturer: LecturerSession, phones: readonly PhoneSession
   return { voteMs, miscounted: Math.max(wrong, Math.abs(answeredIn(poll) - phones.length)) };
 }
 
-/** Reports its port, and then its memory whenever the parent asks. It ends with the parent. */
-export async function serveRelay(): Promise<never> {
-  const server = createServer();
+/** Reports its port, and then its processor time and memory whenever the parent asks. It ends with the parent. */
+export async function serveRelay(page: string): Promise<never> {
+  const server = createPageServer(page);
   attachRelay(server);
   await once(server.listen({ host: '127.0.0.1', port: 0 }), 'listening');
   process.on('message', () => {
+    const { user, system } = process.cpuUsage();
     globalThis.gc?.();
     const { rss, heapUsed } = process.memoryUsage();
-    process.send?.({ residentBytes: rss, heapBytes: heapUsed });
+    process.send?.({ processorMs: (user + system) / 1000, residentBytes: rss, heapBytes: heapUsed });
   });
   process.send?.((server.address() as AddressInfo).port);
   await once(process, 'disconnect');

@@ -1,13 +1,16 @@
 import { atMost, detail, type Figure } from '../figures';
+import { phoneRequests } from '../page/phone-requests';
 import { median } from '../statistics';
 import type { Bench } from './context';
 
-/** One relay on loopback, with 100 and with 1,000 phones. All times are by the wall clock. */
+/** One relay on loopback, with 100 and with 1,000 phones. Each loads the page before it joins. */
 export async function classFigures(bench: Bench): Promise<readonly Figure[]> {
   bench.say('class');
+  const page = await bench.page();
+  const paths = await phoneRequests(page);
   const figures: Figure[] = [];
   for (const phones of [100, 1000]) {
-    const load = await bench.measure('class', { phones, rounds: bench.isQuick ? 2 : 10 });
+    const load = await bench.measure('class', { phones, page, paths, rounds: bench.isQuick ? 2 : 10 });
     const group = `class: ${phones} phones on loopback`;
     const slowest = (name: string, times: readonly number[], goal: number): Figure => ({
       group,
@@ -25,11 +28,15 @@ export async function classFigures(bench: Bench): Promise<readonly Figure[]> {
       { group, name: 'answers lost or counted twice', value: load.miscounted, unit: '', goal: atMost(0), details: [] },
       {
         group,
-        name: 'all join at once, and load a lecture of 30 kB',
+        name: 'all load the page at once, join, and load a lecture of 30 kB',
         value: load.joinMs,
         unit: 'ms',
         goal: null,
-        details: [],
+        details: [
+          detail('processor time of the server', load.joined.processorMs - load.empty.processorMs, 'ms'),
+          detail('files for each phone', paths.length, ''),
+          detail('their size', load.pageBytes / 1000, 'kB'),
+        ],
       },
       {
         group,

@@ -48,7 +48,7 @@ export async function withServer<T>(root: string, dist: string, use: (address: s
   }
 }
 
-async function startBrowser(): Promise<Browser> {
+export async function startBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   return chromium.launch({ headless: true, ...(executablePath === null ? {} : { executablePath }) });
 }
