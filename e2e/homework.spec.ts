@@ -3,6 +3,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { gradeRows } from '../scripts/release/page';
 import { linkTo } from '../src/study/assignment-link';
 import { homeworkOf } from '../src/study/homework';
+import { sheetOf, workbookOf } from '../test/study/workbook';
 import { violationsIn } from './accessibility';
 import { server, toEnd } from './ensemble-page';
 
@@ -75,4 +76,17 @@ test('homework does not say that a goal is reached until it is handed in', async
   await page.getByTestId('study-codes').fill(code);
   await page.getByTestId('study-grade-codes').click();
   await expect.poll(() => gradeRows(page)).toEqual(['Ann ✓ 1']);
+
+  // A library would unpack so large a sheet in a worker, which the security policy blocks.
+  const sheet =
+    sheetOf([
+      ['Ann', code],
+      ['Bob', code],
+    ]) + ' '.repeat(1_000_000);
+  await page
+    .getByTestId('study-open')
+    .setInputFiles({ name: 'a.xlsx', mimeType: '', buffer: Buffer.from(workbookOf([sheet])) });
+  const conflict = page.getByRole('listitem').filter({ hasText: /line 2 \(Bob\).*line 1 \(Ann\)/ });
+  await conflict.getByRole('button', { name: 'Count this one too' }).click();
+  await expect.poll(() => gradeRows(page)).toEqual(['Ann (Ann) ✓ 1 Ann', 'Ann (Bob) ✓ 1 Bob']);
 });

@@ -1,14 +1,20 @@
 import { existsSync } from 'node:fs';
 import type { LanguageTag } from '../i18n/languages';
-import { findCodes, hasCodes, largestCodeFile, type Submission } from '../study/find-codes';
+import { findCodes } from '../study/find-codes';
 import { gradesOf } from '../study/grades';
 import type { Homework } from '../study/homework';
 import { marksOf, withStudents } from '../study/homework-grades';
-import { rejectionText, sortCodes } from '../study/sort-codes';
+import { fits } from '../study/identity';
+import { joinSubmissions } from '../study/join-submissions';
+import { largestExport, readExport } from '../study/read-export';
+import { ownFit } from '../study/roster';
+import { hasCodes } from '../study/scan-codes';
+import { namesOf, remarkText, sortCodes } from '../study/sort-codes';
+import { senderOf } from '../study/submission';
 import type { Answer } from './answer';
 import { speechIn } from './ask';
 import { libraryFor, reportAnswer } from './grading';
-import { readFile } from './read-source';
+import { readBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 
 interface CodesRequest {
@@ -23,22 +29,32 @@ interface CodesRequest {
 export async function gradeCodes(homework: Homework, { name, sources, language }: CodesRequest): Promise<Answer> {
   const isCode = (source: string): boolean => hasCodes(source) && !existsSync(source);
   const speech = speechIn(language);
-  const submissions: Submission[] = [...findCodes(sources.filter(isCode).join('\n'), '')];
-  const errors: string[] = [];
+  const files = [findCodes(sources.filter(isCode).join('\n'), '')];
+  const empty: string[] = [];
   for (const file of new Set(sources.filter((source) => !isCode(source)))) {
-    const read = readFile(file, largestCodeFile);
+    const read = readBytes(file, largestExport);
     if (!read.ok) return refuse(language, read.id, read.values);
-    const found = findCodes(read.source.text, file);
-    if (found.length === 0) errors.push(speech.words({ id: 'study.code.noneInFile', values: { file } }));
-    for (const each of found) submissions.push(each);
+    const found = await readExport(read.bytes, file);
+    if (!found.ok) return refuse(language, 'study.inFile', { file, problem: speech.words(found.problem) });
+    if (found.value.length === 0) empty.push(speech.words({ id: 'study.code.noneInFile', values: { file } }));
+    files.push(found.value);
   }
-  const { accepted, rejected } = sortCodes(homework, submissions);
-  for (const each of rejected) errors.push(rejectionText(each, speech.words));
-  if (accepted.length === 0) return { status: 2, output: [], errors };
+  const { accepted, rejected, notes } = sortCodes(homework, joinSubmissions(homework, [], files).submissions);
+  const errors = [...empty, ...[...rejected, ...notes].map((each) => remarkText(each, speech.words))];
+  // A code that conflicts with another row is still a good one.
+  if (accepted.length === 0) return { status: rejected.some(({ other }) => other) ? 1 : 2, output: [], errors };
   const sitting = { tasks: homework.tasks, sheets: [] };
   const library = await libraryFor(sitting);
   const blank = gradesOf(sitting, library, [], name);
   if (!blank.ok) return refuseAt(language, blank.problem);
-  const students = accepted.map((each) => ({ ...each, marks: marksOf(homework, blank.value, each, library) }));
-  return reportAnswer(withStudents(blank.value, students), language, errors);
+  const marks = accepted.map((each) => marksOf(homework, blank.value, each, library));
+  const senders = accepted.map((each) =>
+    each.submission.who && ownFit(each) === fits.not ? senderOf(each.submission) : '',
+  );
+  const report = reportAnswer(
+    { ...withStudents(blank.value, namesOf(accepted, speech.words), marks), senders },
+    language,
+  );
+  const harmless = notes.filter(({ reason }) => reason === 'head' || reason === 'sameId');
+  return { ...report, status: errors.length > harmless.length ? 1 : report.status, errors };
 }

@@ -30,9 +30,9 @@ function setupsOfTask({ id, scenario, revision }: Task, questions: readonly Ques
   return cut.ok ? [cut.parts.fields] : [];
 }
 
-/** The status is 1 unless all answers are right and graded. */
-export function reportAnswer(grades: Grades, language: LanguageTag, errors: readonly string[] = []): Answer {
-  const isPerfect = errors.length === 0 && grades.rows.every(({ marks }) => marks.every((mark) => mark?.isRight));
+/** The status is 1 unless all answers are right. */
+export function reportAnswer(grades: Grades, language: LanguageTag): Answer {
+  const isPerfect = grades.rows.every(({ marks }) => marks.every((mark) => mark?.isRight));
   const output = reportOf(grades, speechIn(language)).map((line) => `${printableLine(line)}\n`);
-  return { status: isPerfect ? 0 : 1, output, errors };
+  return { status: isPerfect ? 0 : 1, output, errors: [] };
 }

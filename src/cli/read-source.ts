@@ -8,9 +8,9 @@ import { shippedScenarios } from './shipped';
 export const largestScenario = scenarioLimits.bytes;
 
 /** The text of a scenario, or an error message of the catalogue `cli`. */
-export type ReadSource =
-  | { readonly ok: true; readonly source: Source }
-  | { readonly ok: false; readonly id: string; readonly values: Readonly<Record<string, string | number>> };
+export type ReadSource = { readonly ok: true; readonly source: Source } | Refusal;
+type ReadBytes = { readonly ok: true; readonly bytes: Uint8Array } | Refusal;
+type Refusal = { readonly ok: false; readonly id: string; readonly values: Readonly<Record<string, string | number>> };
 
 /** Like `readSource`, but it refuses a text that cannot be a scenario. */
 export function readScenario(file: string, { allowsEmpty = false } = {}): ReadSource {
@@ -24,14 +24,14 @@ export function readScenario(file: string, { allowsEmpty = false } = {}): ReadSo
 
 /** Reads a file, standard input for `-`, or a shipped scenario by its id. */
 export function readSource(file: string): ReadSource {
-  if (file === '-') return readFrom(0, file, largestScenario);
+  if (file === '-') return readFile(file, largestScenario);
   const opened = open(file, largestScenario);
-  if (opened.ok) return opened.read;
+  if (opened.ok) return asText(opened.read, file);
   const shipped = shippedScenarios().find(({ id }) => id === file);
   if (opened.code === 'ENOENT' && shipped !== undefined) {
     const again = open(shipped.path, largestScenario);
     // Error messages show its id instead of its path.
-    if (again.ok) return again.read.ok ? { ok: true, source: { ...again.read.source, file } } : again.read;
+    if (again.ok) return asText(again.read, file);
   }
   return opened.code === 'ENOENT'
     ? refuse('fileMissing', { file })
@@ -39,7 +39,9 @@ export function readSource(file: string): ReadSource {
 }
 
 /** Reads a file, or standard input for `-`. `limit` is in bytes. */
-export function readFile(file: string, limit: number): ReadSource {
+export const readFile = (file: string, limit: number): ReadSource => asText(readBytes(file, limit), file);
+
+export function readBytes(file: string, limit: number): ReadBytes {
   if (file === '-') return readFrom(0, file, limit);
   const opened = open(file, limit);
   if (opened.ok) return opened.read;
@@ -48,13 +50,13 @@ export function readFile(file: string, limit: number): ReadSource {
     : refuse('fileUnreadable', { file, reason: opened.code });
 }
 
-const refuse = (id: string, values: Readonly<Record<string, string | number>>): ReadSource => ({
+const refuse = (id: string, values: Readonly<Record<string, string | number>>): Refusal => ({
   ok: false,
   id: `cli.${id}`,
   values,
 });
 
-type Opened = { readonly ok: true; readonly read: ReadSource } | { readonly ok: false; readonly code: string };
+type Opened = { readonly ok: true; readonly read: ReadBytes } | { readonly ok: false; readonly code: string };
 
 function open(file: string, limit: number): Opened {
   let descriptor: number;
@@ -74,7 +76,7 @@ function open(file: string, limit: number): Opened {
 const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : String(error);
 
-function readFrom(descriptor: number, file: string, limit: number): ReadSource {
+function readFrom(descriptor: number, file: string, limit: number): ReadBytes {
   const pieces: Uint8Array[] = [];
   let length = 0;
   while (length <= limit) {
@@ -86,7 +88,12 @@ function readFrom(descriptor: number, file: string, limit: number): ReadSource {
     length += count;
   }
   if (length > limit) return refuse('fileTooLarge', { file, limit });
-  const decoded = decodeText(Buffer.concat(pieces));
+  return { ok: true, bytes: Buffer.concat(pieces) };
+}
+
+function asText(read: ReadBytes, file: string): ReadSource {
+  if (!read.ok) return read;
+  const decoded = decodeText(read.bytes);
   if (decoded.ok) return { ok: true, source: { file, text: decoded.text } };
   return refuse(decoded.reason === 'binary' ? 'fileNotText' : 'fileEncoding', { file, line: decoded.line });
 }

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { answersSchema, assignmentSchema } from './assignment';
-import { submissionSchema } from './find-codes';
 import { studentKey } from './homework';
 import { noProgress, type Progress } from './progress';
 import type { Round } from './round';
+import { submissionSchema } from './submission';
 import { seenSchema } from './task';
 
 /** All work in the study mode. The tabs of a browser share it. */

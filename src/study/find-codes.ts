@@ -1,99 +1,135 @@
-import * as v from 'valibot';
-import { type TableRow, tableRows } from '../text/table-rows';
-import { halfWidth } from '../text/typed-signs';
-import { withoutMarkup } from '../text/without-markup';
-import { codeMarker, readCode } from './homework-code';
+import { readTable, type Table, type TableRow } from '../text/table-rows';
+import { kindOfTitle } from './column-titles';
+import { hasCodes, marker, plainText, type ScannedCode, scanCodes } from './scan-codes';
+import { cellsOfLine, type Head, headAmong, identifierFor } from './student-columns';
+import { handedInBy, type Submission } from './submission';
 
-/** What a student has sent, and where the teacher finds it. */
-export const submissionSchema = v.object({
-  /** Empty for a pasted text. */
-  file: v.string(),
-  line: v.number(),
-  /** The capitals and digits of the code, which can be damaged. Empty if the row has none. */
-  code: v.string(),
-  /** The start of the other text in its row, such as the name in the course system. */
-  beside: v.string(),
-});
-export type Submission = v.InferOutput<typeof submissionSchema>;
-
-/** In bytes. The export of a course system has many other columns. */
-export const largestCodeFile = 10_000_000;
 /** In characters. */
 const longestBeside = 80;
-const longestCode = 20_000;
+const longestCell = 300;
+/** How much of a table decides what its columns are. */
+const inspected = { columns: 300, rowsAbove: 30, samples: 200 };
 
-const marker = new RegExp(`${[...codeMarker].join('[\\s>*_-]{0,8}')}[\\s>*_-]{0,8}[\\dIL]`, 'i');
 /** Three groups of a code, or as many characters without hyphens. */
 const partOfCode = /(?:[a-z\d]{6}-){2}[a-z\d]{6}|[a-z\d]{24}/i;
-
-const plainText = (text: string): string => halfWidth(withoutMarkup(halfWidth(text), marker));
-
-export const hasCodes = (text: string): boolean => marker.test(plainText(text));
+/** Moodle and Canvas put these rows among the students. */
+const summary = /^(?:overall average|group average|points possible|总平均分?)$/i;
 
 /** The codes in any text, in their order. A row of a table that lacks its code is in the list too, so that no student goes unnoticed. */
-export function findCodes(raw: string, file: string): readonly Submission[] {
-  const text = raw.replace(/\r\n?/g, '\n');
-  const codes = codesIn(plainText(text));
-  const rows = tableRows(text);
-  const rowAt = new Map(rows.flatMap((row) => linesOf(row).map((line) => [line, row])));
-  const found = codes.map(({ line, code }) => ({ file, line, code, beside: besideIn(rowAt.get(line)) }));
-  const coded = new Set(codes.flatMap(({ line }) => rowAt.get(line) ?? []));
-  const continued = new Set(codes.flatMap(linesOf));
-  const isStudent = studentRows(rows, coded);
-  const lacking = rows.flatMap((row) => {
-    if (coded.has(row) || (continued.has(row.line) && !isStudent(row))) return [];
-    const part = row.cells.map((cell) => partOfCode.exec(plainText(cell))?.[0] ?? '').find((each) => /\d/.test(each));
-    const code = part?.replaceAll('-', '').toUpperCase() ?? '';
-    return code !== '' || isStudent(row) ? { file, line: row.line, code, beside: besideIn(row) } : [];
+export function findCodes(text: string, file: string): readonly Submission[] {
+  const found = submissionsIn(readTable(text), file);
+  return found.some(({ code }) => code !== '') ? found : [];
+}
+
+/** The same for a table. It also lists the students of a table without any code. */
+export function submissionsIn(table: Table, file: string): readonly Submission[] {
+  const head = headOf(table);
+  const titleRow = table.rows[head?.index ?? -1];
+  const titles = textsOf(titleRow);
+  // Joined files repeat their titles.
+  const titleText = titleRow?.cells.join();
+  const below = table.rows.slice((head?.index ?? -1) + 1).filter(({ cells }) => cells.join() !== titleText);
+  const rows = withoutInstructions(below, titles);
+  const codes = scanCodes({ ...table, rows });
+  const { describe, isStudent, partIn } = layoutOf(rows, codes, titles);
+  const coded = new Map([...new Set(codes.map(({ row }) => row))].map((row) => [row, describe(rows[row])]));
+  const found = codes.map(({ line, code, row }) => ({ file, line, code, beside: '', ...coded.get(row) }));
+  const continued = new Set(codes.flatMap(({ row, lastRow }) => rows.slice(row + 1, lastRow + 1)));
+  const lacking = rows.flatMap((row, i) => {
+    if (coded.has(i) || (continued.has(row) && !(row.cells.length > 1 && isStudent(row)))) return [];
+    const code = partIn(row);
+    return code !== '' || isStudent(row) ? { file, line: row.line, code, ...describe(row) } : [];
   });
-  return [...found, ...lacking].toSorted((a, b) => a.line - b.line);
+  const doubtful = head?.isSure === false ? table.rows.slice(0, head.index + 1) : [];
+  const heads = doubtful.map((row) => {
+    const code = partIn(row);
+    return { file, line: row.line, code, beside: besideIn(row), mayBeHead: code === '' };
+  });
+  return [...heads, ...found, ...lacking].toSorted((a, b) => a.line - b.line);
 }
 
-type Lines = Pick<TableRow, 'line' | 'lastLine'>;
-
-const linesOf = ({ line, lastLine }: Lines): readonly number[] =>
-  Array.from({ length: lastLine - line + 1 }, (_, i) => line + i);
-
-const breaksIn = (text: string): number => text.split('\n').length - 1;
-const symbolsIn = (text: string): string => text.replace(/[^a-z\d]/gi, '').toUpperCase();
-
-function codesIn(text: string): readonly (Lines & { readonly code: string })[] {
-  const starts = Array.from(text.matchAll(new RegExp(marker, 'gi')), ({ index }) => index);
-  const codes = [];
-  let [line, counted, end] = [1, 0, 0];
-  for (const [i, at] of starts.entries()) {
-    // By chance, a code can contain the marker.
-    if (at < end) continue;
-    line += breaksIn(text.slice(counted, at));
-    counted = at;
-    const upTo = (next: number): string => text.slice(at, Math.min(starts[next] ?? text.length, at + longestCode));
-    const whole = [upTo(i + 1), upTo(i + 2)].find((each) => readCode(symbolsIn(each)).ok);
-    // A damaged code must not take the missing characters from the next cell.
-    const written = whole ?? upTo(i + 1).split(/[,;\t]/)[0] ?? '';
-    const code = symbolsIn(written).slice(0, readCode(symbolsIn(written)).length);
-    const length = ([...written.matchAll(/[a-z\d]/gi)][code.length - 1]?.index ?? 0) + 1;
-    end = at + length;
-    codes.push({ line, lastLine: line + breaksIn(written.slice(0, length)), code });
-  }
-  return codes;
+/** A title can quote the start of a code, but never begins with one. */
+function headOf(table: Table): Head | null {
+  const rows = table.rows.slice(0, inspected.rowsAbove);
+  const isCode = (cell: string): boolean => /^\W*ENSHW\d-?\w{2}|ENSHW\d-\w{6}-\w*\d/i.test(plainText(cell));
+  const good = scanCodes({ ...table, rows }).find(handedInBy)?.row;
+  const isTitled = (row: TableRow): boolean => textsOf(row).filter(kindOfTitle).length > 1;
+  const end = rows.findIndex((row, i) => i === good || (row.cells.some(isCode) && !isTitled(row)));
+  const first = rows[end] ?? table.rows.slice(rows.length).find(({ cells }) => cells.some(isCode));
+  if (first?.cells.length === 1) return null;
+  return headAmong((end === -1 ? rows : rows.slice(0, end)).map(textsOf), textsOf(first));
 }
 
-const filledIn = ({ cells }: TableRow): number => cells.filter((cell) => cell.trim() !== '').length;
-
-/** If the codes are in a table with several columns, every row below its head is a student. */
-function studentRows(rows: readonly TableRow[], coded: ReadonlySet<TableRow>): (row: TableRow) => boolean {
-  const [first] = coded;
-  if (first === undefined || first.cells.length < 2) return () => false;
-  const head = rows.find((row) => filledIn(row) >= filledIn(first) || row === first) ?? first;
-  return (row) => (head === first || row.line > head.line) && row.cells.length > 1 && filledIn(row) > 0;
+/** Moodle and Blackboard repeat the teacher's question in each row. A code in it is an example. */
+function withoutInstructions(rows: readonly TableRow[], titles: readonly string[]): readonly TableRow[] {
+  const marked = columnsWithCodes(rows);
+  const instructions = marked.filter((i) => {
+    const [first = '', ...others] = rows.map(({ cells }) => cells[i] ?? '').filter((cell) => marker.test(cell));
+    const isAsked = kindOfTitle(titles[i] ?? '') === 'question' || 2 * others.length >= rows.length;
+    return isAsked && others.every((cell) => cell === first);
+  });
+  if (instructions.length === 0 || instructions.length === marked.length) return rows;
+  const withoutCode = (cell: string): string => textOf(cell) + cell.replace(/[^\n]/g, '');
+  return rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell, i) => (instructions.includes(i) ? withoutCode(cell) : cell)),
+  }));
 }
+
+function columnsWithCodes(rows: readonly TableRow[]): readonly number[] {
+  const columnsIn = ({ cells }: TableRow): number[] =>
+    cells.slice(0, inspected.columns).flatMap((cell, i) => (hasCodes(cell) ? i : []));
+  return [...new Set(rows.slice(0, inspected.samples).flatMap(columnsIn))];
+}
+
+interface Layout {
+  describe(row: TableRow | undefined): Pick<Submission, 'beside' | 'who'>;
+  /** Whether the row should have a code. The other lines of a letter should not. */
+  isStudent(row: TableRow): boolean;
+  /** A code without its start, or nothing. */
+  partIn(row: TableRow): string;
+}
+
+function layoutOf(rows: readonly TableRow[], codes: readonly ScannedCode[], titles: readonly string[]): Layout {
+  const sampled = codes.slice(0, inspected.samples);
+  const coded = [...new Set(sampled.flatMap(({ row }) => rows[row] ?? []))];
+  const hasColumns =
+    titles.length > 1 || 2 * coded.filter(({ cells }) => cells.length > 1).length >= Math.max(1, coded.length);
+  const cellsOf = (row?: TableRow): readonly string[] => (hasColumns ? textsOf(row) : cellsOfLine(besideIn(row)));
+  const samples = sampled.flatMap((each) => {
+    const typed = handedInBy(each)?.student;
+    return typed === undefined ? [] : { typed, cells: cellsOf(rows[each.row]) };
+  });
+  const identify = identifierFor(titles, samples);
+  const isList = titles.length > 1 || 2 * codes.length >= rows.length;
+  const codeColumns = columnsWithCodes(coded);
+  return {
+    describe(row) {
+      const who = identify(cellsOf(row));
+      return { beside: besideIn(row), ...(who && { who }) };
+    },
+    isStudent: (row) =>
+      !summary.test(row.cells[0]?.trim() ?? '') &&
+      ((hasColumns && row.cells.length > 1) || (isList && (hasColumns || identify(cellsOf(row)) !== undefined))),
+    partIn({ cells }) {
+      const answers = hasColumns && codeColumns.length > 0 ? codeColumns.map((i) => cells[i] ?? '') : cells;
+      const part = answers.map((cell) => partOfCode.exec(plainText(cell))?.[0] ?? '').find((each) => /\d/.test(each));
+      return part?.replaceAll('-', '').toUpperCase() ?? '';
+    },
+  };
+}
+
+/** What a cell says before its code. */
+function textOf(cell: string): string {
+  const before = (plainText(cell).split(marker, 1)[0] ?? '').replace(/\s+/g, ' ').slice(0, longestCell);
+  return /[\p{L}\d]/u.test(before) ? before.replace(/^[ "'>]+|[ "'“‘<(:,;]+$/g, '') : '';
+}
+
+const textsOf = (row: TableRow | undefined): readonly string[] =>
+  (row?.cells ?? []).slice(0, inspected.columns).map(textOf);
 
 const besideIn = (row: TableRow | undefined): string =>
-  (row?.cells ?? [])
-    .slice(0, longestBeside)
-    .map((cell) =>
-      (plainText(cell).split(marker)[0] ?? '').replace(/\s+/g, ' ').replace(/^[ "'>]+|[ "'“‘<(:,;]+$/g, ''),
-    )
-    .filter((cell) => /[\p{L}\d]/u.test(cell))
+  textsOf(row)
+    .filter((text) => text !== '')
     .join(', ')
     .slice(0, longestBeside);

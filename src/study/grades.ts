@@ -31,6 +31,8 @@ export type Mark = Marked | null;
 export interface Grades {
   readonly students: readonly string[];
   readonly rows: readonly Row[];
+  /** For each student, who has sent the code according to the course system. Empty if the name says that. */
+  readonly senders?: readonly string[];
 }
 
 interface Row {
@@ -112,7 +114,7 @@ export function markOf(exercise: Exercise, answers: readonly string[], count: St
 }
 
 /** A line for each task, and then one for each student. For a class, each mistake follows its task. */
-export const reportOf = ({ students, rows }: Grades, speech: Speech): readonly string[] => [
+export const reportOf = ({ students, rows, senders }: Grades, speech: Speech): readonly string[] => [
   ...rows.flatMap((row, i) => [
     `${i + 1}. ${speech.words(lineOf(row, speech))}`,
     ...(students.length > 1 ? mistakesIn : otherEditionsIn)(row, students, speech).map(
@@ -120,7 +122,8 @@ export const reportOf = ({ students, rows }: Grades, speech: Speech): readonly s
     ),
   ]),
   ...students.map((name, i) => {
-    return speech.words(line('total', { name, right: scoreOf(rows, i), all: rows.length }));
+    const total = speech.words(line('total', { name, right: scoreOf(rows, i), all: rows.length }));
+    return senders?.[i] ? `${total} (${senders[i]})` : total;
   }),
 ];
 

@@ -29,12 +29,13 @@ const withoutRuns = ({ kind, prompts }: Exercise) => ({
 
 export const withStudents = (
   { rows }: Grades,
-  students: readonly { readonly student: string; readonly marks: readonly Mark[] }[],
+  students: readonly string[],
+  marks: readonly (readonly Mark[])[],
 ): Grades => ({
-  students: students.map(({ student }) => student),
+  students,
   rows: rows.map(({ exercise }, i) => ({
     exercise,
-    marks: students.map(({ marks }) => marks[i] ?? null),
+    marks: marks.map((own) => own[i] ?? null),
     isHomework: true,
   })),
 });

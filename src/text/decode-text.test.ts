@@ -44,6 +44,7 @@ describe('the bytes of a file', () => {
     ['fit both GBK and Windows-1252', 'a\nELEI<c7c3>O'],
     ['are Big5', 'a\n<a454a578a6f8aa41beb9>'],
     ['are Shift JIS', 'a\n<82b182f182c982bf82cd>'],
+    ['are EUC-KR', 'a\n<b8aeb4f5b0a1c1d7c0b8b8e9b3b2c0babcadb9f6b5e9c0ccbbf5b7cebfeebcb1b0c5b8a6bdc3c0dbc7d5b4cfb4d9>'],
     ['are Windows-1251', 'a\n<cff0e8e2e5f2> <ece8f0> '],
     ['are UTF-8 with a damaged character', '<e4b889e58fb0e69c8d>\n<e58a> '],
   ])('are refused with their line if they %s', (_, bytes) =>

@@ -26,7 +26,8 @@ const found = (text: string): Decoded => ({
   text: text.slice(text.startsWith('\ufeff') ? 1 : 0, text.endsWith('\u001a') ? -1 : undefined),
 });
 
-function strictly(encoding: string, bytes: Uint8Array): string | null {
+/** Null if the bytes do not fit the encoding. */
+export function strictly(encoding: string, bytes: Uint8Array): string | null {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
@@ -62,15 +63,18 @@ function asChinese(bytes: Uint8Array): string | null {
   const text = strictly('gb18030', bytes);
   // Big5 turns into kana and private characters.
   if (text === null || /[\u3041-\u30fa\ue000-\uf8ff]/.test(text)) return null;
-  let [all, common] = [0, 0];
+  let [all, common, highest] = [0, 0, 0];
   for (let at = 0; at < bytes.length; at++) {
     const lead = bytes[at] ?? 0;
     if (lead <= 0x80) continue;
     const trail = bytes[++at] ?? 0;
     const isPunctuationOrPinyin = (lead >= 0xa1 && lead <= 0xa3) || lead === 0xa8;
     all++;
+    highest = Math.max(highest, lead);
     if (trail >= 0xa1 && (isPunctuationOrPinyin || (lead >= 0xb0 && lead <= 0xd7))) common++;
   }
+  // Korean syllables in EUC-KR look like common characters, but end at C8. So many Chinese ones would not.
+  if (highest <= 0xc8 && new Set(text.match(/\p{sc=Han}/gu)).size >= 20) return null;
   return common > 0 && common * 3 >= all ? text : null;
 }
 

@@ -5,35 +5,76 @@ export interface TableRow {
   readonly cells: readonly string[];
 }
 
-/**
- * The rows of CSV with commas, semicolons or tabs, whose lines end with `\n`. Any text is a table, perhaps with one column: a quote
- * that does not enclose a cell is only a character.
- */
-export function tableRows(text: string): readonly TableRow[] {
-  const tables = ['\t', ';', ','].map((delimiter) => rowsWith(text, delimiter));
-  const scores = tables.map(rowsOfOneWidth);
-  return tables[scores.indexOf(Math.max(...scores))] ?? [];
+/** The rows that are not empty. Their cells, joined by `delimiter`, give the text without its quotes. */
+export interface Table {
+  readonly rows: readonly TableRow[];
+  readonly delimiter: string;
 }
 
-function rowsOfOneWidth(rows: readonly TableRow[]): number {
+const delimiters = ['\t', ';', ','];
+
+/**
+ * Reads CSV with commas, semicolons or tabs. Any text is a table, perhaps with one column: a quote that does not enclose a cell is only
+ * a character. Empty rows take no memory.
+ */
+export function readTable(text: string): Table {
+  const scores = delimiters.map((delimiter) => scoreOf(rowsWith(text, delimiter)));
+  const delimiter = delimiters[scores.indexOf(Math.max(...scores))] ?? ',';
+  return { rows: [...rowsWith(text, delimiter)], delimiter };
+}
+
+const isFilled = (cell: string): boolean => /\S/.test(cell);
+
+/** The most rows of one width. A wrong delimiter leaves quotes in the cells. */
+function scoreOf(rows: Iterable<TableRow>): number {
   const counts = new Map<number, number>();
-  for (const { cells } of rows) if (cells.length > 1) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
+  for (const { cells } of rows) {
+    const weight = cells.some((cell) => /^"|[,;\t]"/.test(cell)) ? 0.9 : 1;
+    if (cells.length > 1) counts.set(cells.length, (counts.get(cells.length) ?? 0) + weight);
+  }
   return Math.max(0, ...counts.values());
 }
 
-function rowsWith(text: string, delimiter: string): readonly TableRow[] {
-  const cell = new RegExp(`(?:"([^"]*(?:""[^"]*)*)"|([^${delimiter}\\n]*))(${delimiter}|\\n|$)`, 'gy');
-  const rows: TableRow[] = [];
-  let cells: string[] = [];
-  let [line, lastLine] = [1, 1];
-  for (const [, quoted, plain = '', end] of text.matchAll(cell)) {
-    cells.push(quoted?.replaceAll('""', '"') ?? plain);
-    lastLine += (quoted ?? '').split('\n').length - 1;
-    if (end === delimiter) continue;
-    rows.push({ line, lastLine, cells });
-    if (end === '') break;
-    cells = [];
-    line = ++lastLine;
+function* rowsWith(text: string, delimiter: string): Generator<TableRow> {
+  const emptyRows = /[ \t,;\r\n]*[\r\n]/y;
+  const cellEnd = new RegExp(`[${delimiter}\\r\\n]|$`, 'g');
+  const endFrom = (from: number): number => {
+    cellEnd.lastIndex = from;
+    return cellEnd.exec(text)?.index ?? text.length;
+  };
+  for (let at = 0, line = 1; at < text.length; ) {
+    emptyRows.lastIndex = at;
+    const skipped = emptyRows.exec(text)?.[0] ?? '';
+    line += breaksIn(skipped);
+    at += skipped.length;
+    const first = line;
+    const cells: string[] = [];
+    do {
+      const closed = text[at] === '"' ? afterClosingQuote(text, at) : null;
+      const isQuoted = closed !== null && endFrom(closed) === closed;
+      const end = isQuoted ? closed : endFrom(at);
+      const cell = isQuoted ? unquoted(text.slice(at, end)) : text.slice(at, end);
+      if (isQuoted) line += breaksIn(cell);
+      cells.push(cell);
+      at = end + (text.startsWith('\r\n', end) ? 2 : 1);
+    } while (text[at - 1] === delimiter);
+    if (cells.some(isFilled)) yield { line: first, lastLine: line, cells };
+    line++;
   }
-  return rows;
+}
+
+const unquoted = (cell: string): string => cell.slice(1, -1).replaceAll('""', '"').replace(/\r\n?/g, '\n');
+
+function afterClosingQuote(text: string, opening: number): number | null {
+  let at = text.indexOf('"', opening + 1);
+  while (at !== -1 && text[at + 1] === '"') at = text.indexOf('"', at + 2);
+  return at === -1 ? null : at + 1;
+}
+
+/** The number of line ends, of any system. */
+export function breaksIn(text: string): number {
+  let count = 0;
+  for (let at = 0; at < text.length; at++)
+    if (text[at] === '\n' || (text[at] === '\r' && text[at + 1] !== '\n')) count++;
+  return count;
 }

@@ -50,6 +50,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   checker: ['kernel'],
   findings: [...belowPlayer, 'checker'],
   study: ['kernel', 'scenario', 'story', 'runs', 'sharing', 'trace-formats', 'valibot', 'ts-fsrs'],
+  'study/read-workbook': ['kernel', 'fflate', 'read-excel-file'],
   course: ['kernel', 'scenario', 'story', 'runs', 'study', 'i18n'],
   // The build reads the shipped lessons, so the page needs no parser for them.
   'course/read-lesson': ['kernel', 'scenario', 'study', 'mdast'],

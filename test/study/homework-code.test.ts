@@ -111,7 +111,7 @@ describe('the codes of a class', () => {
     ];
     expect(sorted(lines.join('\n'))).toEqual({
       accepted: ['1 Ann Lee ()', '10 Fay (Fay)'],
-      rejected: ['3 cut', '4 copy', '5 second', '6 foreign', '7 typo', '8 noStart', '9 newer'],
+      rejected: ['3 cut', '4 repeat', '5 second', '6 foreign', '7 typo', '8 noStart', '9 newer'],
     });
   });
 
@@ -128,7 +128,7 @@ describe('the codes of a class', () => {
     ];
     expect(sorted(rows.map((cells) => cells.join(delimiter)).join('\r\n'))).toEqual({
       accepted: ['4 Ann (Lee, Ann, 1)', '9 李雷 (5)'],
-      rejected: ['3 copy', '6 none', '8 cut'],
+      rejected: ['3 otherName', '6 none', '8 cut'],
     });
   });
 

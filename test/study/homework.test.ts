@@ -21,6 +21,7 @@ import { studyTab } from '../../src/views/study/study-fixture';
 import { changeRound } from '../../src/views/study/study-store';
 import { answerTo } from '../command-line';
 import { afterEdit, library, must } from './fixture';
+import { sheetOf, workbookOf } from './workbook';
 
 const ofEachKind = ['who-leads', 'kinds-of-znodes', 'two-phases-in-order', 'be-the-voter', 'stop-all-writes'];
 const homework = homeworkOf({ title: 'Week 3', tasks: ofEachKind.map((id) => todaysTask(library.questions, id, 1)) });
@@ -161,6 +162,13 @@ describe('ensemble grade', () => {
     const { status, output, errors } = await answerTo(['grade', path, file(`${name}.csv`, bytes)]);
     expect([status, errors]).toEqual([1, [expect.stringContaining('.csv, line 3 (2)')]]);
     expect(output).toMatch(/^Ann: 5 of 5\n李雷: 4 of 5$/m);
+  });
+
+  it('gives two namesakes in a workbook a grade each', async () => {
+    const sheet = sheetOf(['7701', '7702'].map((id) => ['Ann', id, ann]));
+    const { status, output, errors } = await answerTo(['grade', path, file('a.xlsx', workbookOf([sheet]))]);
+    expect([status, errors]).toEqual([0, []]);
+    expect(output).toContain('Ann (7701): 5 of 5\nAnn (7702): 5 of 5');
   });
 
   it('refuses a file without a code, and homework of a later version', async () => {

@@ -1,13 +1,14 @@
 import type { Sentence } from '../../kernel/describe';
 import { type Answers, type Assignment, answersSchema, limitExceededBy, mostTasks } from '../../study/assignment';
 import { assignmentKey, type Graded } from '../../study/desk';
-import { hasCodes } from '../../study/find-codes';
 import { type Grades, gradesOf, type Sitting, tasksIn } from '../../study/grades';
 import { type Handout, handoutSchema, type Titled } from '../../study/homework';
 import { studyLimits } from '../../study/limits';
 import { joined, type Progress, progressSchema, type Reading, readingOf } from '../../study/progress';
+import { readExport } from '../../study/read-export';
 import { readData } from '../../study/read-json';
 import type { Round } from '../../study/round';
+import { hasCodes } from '../../study/scan-codes';
 import { isKnown, type Library, nameIn, seenIn, type Task } from '../../study/task';
 import { readBlob } from '../../text/read-blob';
 import { saveFile } from '../export/save-file';
@@ -38,14 +39,23 @@ const schemas = { progress: progressSchema, assignment: handoutSchema, answers: 
 /** A file says what it is. If it does not, the message names what the user wanted to open. */
 async function readFile(file: File, wanted: keyof typeof schemas) {
   const read = await readBlob(file, largestFile);
-  if (!read.ok) return read;
+  if (!read.ok) {
+    if (file.size > largestFile || /\.json$/i.test(file.name)) return read;
+    const codes = await readCodes(file);
+    return wanted === 'answers' || (codes.ok && codes.value.rows.length > 0) ? codes : read;
+  }
   const { text } = read;
   const kind = (['progress', 'assignment', 'answers'] as const).find((each) =>
     new RegExp(`ensemble-${each === 'assignment' ? '(?:assignment|homework)' : each}["”'’]`).test(text),
   );
   if (kind === undefined && (hasCodes(text) || (wanted === 'answers' && /\.[ct]sv$/i.test(file.name))))
-    return { ok: true, value: { format: 'codes', file: file.name, text } } as const;
+    return readCodes(file);
   return readData<Progress | Handout | Answers>(text, schemas[kind ?? wanted], kind ?? wanted);
+}
+
+async function readCodes(file: File) {
+  const read = await readExport(new Uint8Array(await file.arrayBuffer()), file.name);
+  return read.ok ? ({ ok: true, value: { format: 'codes', file: file.name, rows: read.value } } as const) : read;
 }
 
 /**
@@ -65,7 +75,12 @@ export async function openData(study: Study, files: readonly File[], drafted: Ti
   const codes = values.filter((each) => each.format === 'codes');
   if (sheets.length === 0 && (codes.length > 0 || (homework && isGrading))) {
     openCodes(store, codes, { given: homework ?? null, drafted });
-    for (const { file, read } of opened) if (!read.ok) return refuse(study, read.problem, file);
+    const unread = opened.filter(
+      ({ read }) => !read.ok || (read.value.format === 'codes' && read.value.rows.length === 0),
+    );
+    if (unread.length > 1)
+      return refuse(study, { id: 'study.code.unread', values: { files: unread.map(({ file }) => file) } });
+    for (const { file, read } of unread) if (!read.ok) return refuse(study, read.problem, file);
     return;
   }
   if (sheets.length > 0) {

@@ -4,15 +4,15 @@ import type { Graded } from '../../study/desk';
 import type { Grades, Mark } from '../../study/grades';
 import type { Titled } from '../../study/homework';
 import { marksOf, withStudents } from '../../study/homework-grades';
-import { type Accepted, type Rejected, rejectionText, sortCodes } from '../../study/sort-codes';
+import { type Accepted, namesOf, sortCodes } from '../../study/sort-codes';
+import { besideOf } from '../../study/submission';
 import type { Library } from '../../study/task';
 import { Report } from './class-report';
+import { CodeRemarks } from './code-remarks';
 import { gradesIn } from './files';
 import { useLibraryFor } from './library-for';
-import { changeCodes } from './open-codes';
 import { OpenFiles } from './open-files';
 import { PasteCodes } from './paste-codes';
-import { useStudy } from './use-study';
 
 /** The grades from the codes of a class, and the codes that do not count. Each `name` needs an element of its own. */
 export function HomeworkReport({ name, graded }: { readonly name: string; readonly graded: Graded }): JSX.Element {
@@ -20,7 +20,7 @@ export function HomeworkReport({ name, graded }: { readonly name: string; readon
   const [homework] = useState<Titled>(graded);
   const library = useLibraryFor(homework.tasks);
   const codes = graded.homework?.codes;
-  const { accepted, rejected } = useMemo(() => sortCodes(homework, codes ?? []), [homework, codes]);
+  const { accepted, rejected, notes } = useMemo(() => sortCodes(homework, codes ?? []), [homework, codes]);
   const blank = useMemo(() => gradesIn({ tasks: homework.tasks, sheets: [] }, library), [homework, library]);
   const students = useMarks({ homework, blank, library }, accepted);
   const isBusy = blank !== null && students.length < accepted.length;
@@ -28,8 +28,15 @@ export function HomeworkReport({ name, graded }: { readonly name: string; readon
     <Report
       name={name}
       title={graded.title || t('study.homework.untitled')}
-      grades={blank && withStudents(blank, students)}
-      besides={students.map(({ submission }) => submission.beside)}
+      grades={
+        blank &&
+        withStudents(
+          blank,
+          namesOf(students, t),
+          students.map(({ marks }) => marks),
+        )
+      }
+      besides={students.map(({ submission }) => besideOf(submission))}
       isBusy={isBusy}
     >
       <PasteCodes drafted={null}>
@@ -38,7 +45,9 @@ export function HomeworkReport({ name, graded }: { readonly name: string; readon
       <p role="status" data-testid="study-graded">
         {t('study.code.graded', { isBusy, done: students.length, all: accepted.length, rejected: rejected.length })}
       </p>
-      {rejected.length > 0 && <Rejections homework={homework} rejected={rejected} />}
+      <CodeRemarks homework={homework} remarks={rejected} kind="rejected" />
+      {notes.length > 0 && <p>{t('study.code.notes')}</p>}
+      <CodeRemarks homework={homework} remarks={notes} kind="noted" />
     </Report>
   );
 }
@@ -65,32 +74,4 @@ function useMarks({ homework, blank, library }: Grading, accepted: readonly Acce
     const marks = known.get(each.submission.code);
     return marks ? { ...each, marks } : [];
   });
-}
-
-function Rejections({ homework, rejected }: { readonly homework: Titled; readonly rejected: readonly Rejected[] }) {
-  const t = useWords();
-  const { store } = useStudy();
-  const change = ({ submission }: Rejected, isCounted: boolean): void =>
-    changeCodes(store, homework, (codes) => [
-      ...(isCounted ? [submission] : []),
-      ...codes.filter((each) => each !== submission),
-    ]);
-  const lines = rejected.map((each, position) => ({ each, position }));
-  return (
-    <ul className="study-rejected" data-testid="study-rejected">
-      {lines.map(({ each, position }) => (
-        <li key={position}>
-          <span>{rejectionText(each, t)}</span>
-          {each.reason === 'second' && (
-            <button type="button" className="study-link" onClick={() => change(each, true)}>
-              {t('study.code.count')}
-            </button>
-          )}
-          <button type="button" className="study-link" onClick={() => change(each, false)}>
-            {t('study.code.remove')}
-          </button>
-        </li>
-      ))}
-    </ul>
-  );
 }

@@ -1,16 +1,18 @@
 import type { Sentence } from '../../kernel/describe';
 import { assignmentInLink, linkKey } from '../../study/assignment-link';
 import { homeworkKey } from '../../study/desk';
-import { findCodes, type Submission } from '../../study/find-codes';
+import { findCodes } from '../../study/find-codes';
 import { homeworkId, type Titled } from '../../study/homework';
 import { readCode } from '../../study/homework-code';
+import { joinSubmissions } from '../../study/join-submissions';
+import type { Submission } from '../../study/submission';
 import { homeworkIn } from './homework-actions';
 import { type StudyStore, show, shownClass } from './study-store';
 
-/** A text with codes. `file` is empty if the teacher has pasted it. */
-export interface CodeText {
+/** The rows of one file. `file` is empty if the teacher has pasted them. */
+export interface CodeFile {
   readonly file: string;
-  readonly text: string;
+  readonly rows: readonly Submission[];
 }
 
 /** Changes the codes of a homework. The page remembers the homework from then on, even without any. */
@@ -34,8 +36,8 @@ export async function openPasted(store: StudyStore, drafted: Titled | null): Pro
   const read = link === '' ? null : await assignmentInLink(/#study=[\w-]*/.exec(link)?.[0] ?? '');
   if (read?.ok === false) return refuse(store, read.problem);
   if (read?.value.format === 'ensemble-assignment') return refuse(store, { id: 'study.code.noHomework', values: {} });
-  const texts = [{ file: '', text: pasted.replace(link, '') }];
-  if (openCodes(store, texts, { given: read?.value ?? null, drafted }))
+  const files = [{ file: '', rows: findCodes(pasted.replace(link, ''), '') }];
+  if (openCodes(store, files, { given: read?.value ?? null, drafted }))
     store.setState(({ draft }) => ({ draft: { ...draft, pasted: '' } }));
 }
 
@@ -47,34 +49,29 @@ interface Candidates {
 }
 
 /** Adds codes to their class, and shows it. False if that is not possible. */
-export function openCodes(store: StudyStore, texts: readonly CodeText[], { given, drafted }: Candidates): boolean {
-  const found = texts.flatMap(({ text, file }) => findCodes(text, file));
+export function openCodes(store: StudyStore, files: readonly CodeFile[], { given, drafted }: Candidates): boolean {
+  const found = files.flatMap(({ rows }) => rows);
   const homework = given ?? homeworkFor(store, found, drafted);
-  const empty = texts.find(({ file }) => !found.some((each) => each.file === file));
-  const noCode = { id: `study.code.${empty?.file ? 'noneInFile' : 'noneInText'}`, values: { file: empty?.file ?? '' } };
+  const empty = files.flatMap(({ file, rows }) => (rows.length === 0 ? file : [])).join(', ');
+  const noCode = { id: `study.code.${empty ? 'noneInFile' : 'noneInText'}`, values: { file: empty } };
   if (homework === undefined || (given === null && found.length === 0)) {
     const id = found.some(({ code }) => readCode(code).ok) ? 'study.code.unknown' : 'study.code.allDamaged';
-    refuse(store, found[0] ? { id, values: { line: found[0].line } } : noCode);
+    const first = found.find(({ code }) => code !== '');
+    refuse(store, first ? { id, values: { line: first.line } } : noCode);
     return false;
   }
   const key = homeworkKey(homework);
-  const added = newAmong(found, store.getState().classes[key]?.homework?.codes ?? []);
-  changeCodes(store, homework, (codes) => [...codes, ...added]);
+  const stored = store.getState().classes[key]?.homework?.codes ?? [];
+  const { submissions, repeated: count } = joinSubmissions(
+    homework,
+    stored,
+    files.map(({ rows }) => rows),
+  );
+  changeCodes(store, homework, () => [...submissions]);
   show(store, { type: 'grades', of: key });
-  const count = found.length - added.length;
-  if (empty?.file) refuse(store, noCode);
+  if (empty) refuse(store, noCode);
   else if (count > 0) store.setState({ notice: { id: 'study.code.known', values: { count }, isError: false } });
   return true;
-}
-
-/** A later export of the course system repeats the rows of the earlier one, perhaps in other lines. */
-function newAmong(found: readonly Submission[], stored: readonly Submission[]): readonly Submission[] {
-  const unmatched = stored.map(({ code, beside }) => `${code} ${beside}`);
-  return found.filter(({ code, beside }) => {
-    const match = unmatched.indexOf(`${code} ${beside}`);
-    if (match !== -1) unmatched.splice(match, 1);
-    return match === -1;
-  });
 }
 
 const refuse = (store: StudyStore, problem: Sentence): void =>

@@ -1,0 +1,38 @@
+/**
+ * The titles that course systems and teachers give their columns, in lower case and with a space between words. The first pattern
+ * that fits decides. `id` alone is the student in Canvas, but the response in Microsoft Forms.
+ */
+const titles = [
+  ['question', /^(?:question(?: text)?|right answer|frage|pregunta|试题|题目|题干|问题|正确答案|标准答案)$/],
+  ['started', /^(?:start time|completion time|开始时间|完成时间)$/],
+  ['other', /\b(?:teacher|tutor|instructor|grader|partner|section|group|team|course|quiz)\b|教师|老师|批阅|助教/],
+  ['number', /\b(?:student ?(?:id|number|no)|id ?number|sis (?:user )?id|sisid|roll (?:no|number)|matri[ck]\w*)\b/],
+  ['number', /学号|學號|工号|学籍|考号|학번|^(?:sid|org ?defined ?id|id nummer)$/],
+  ['email', /\be ?mail|邮箱|电子邮件|電子郵件|^(?:correo|adresse de courriel|メールアドレス|이메일)/],
+  ['login', /^(?:user ?(?:name|id)|(?:sis )?login(?: id)?|net ?id|anmeldename|identifier|用户名|用户 ?id|[账帐]号)$/],
+  ['id', /^id$/],
+  ['part', /^(?:your )?(?:(?:first|last|given|family) ?names?|surname|vorname|nachname|prénom|nom(?: de famille)?)$/],
+  ['part', /^(?:nombre|apellidos?|姓|名|姓氏|名字|фамилия|имя|jméno|příjmení|imię|nazwisko)$/],
+  [
+    'name',
+    /^name$|\b(?:your|full|student) ?name\b|^student$|姓名|的名字|^(?:学生|提交者|提交人|氏名|名前|이름|성명|фио)$/,
+  ],
+  ['other', /\b(?:codes?|responses?|answers?|antwort|submissions?|time|timestamp|date|grade|score|attempt|class|ip)\b/],
+  [
+    'other',
+    /作业|作業|答案|作答|回答|序号|编号|时间|时长|日期|班级|成绩|得分|来源|^(?:no|nr|state|status|online text)$/,
+  ],
+] as const;
+
+export type ColumnKind = (typeof titles)[number][0];
+
+/** In characters. Anything longer is a question or an answer. */
+const longestTitle = 60;
+
+/** Null for an unknown title. The number of a question and a hint in brackets do not matter. */
+export function kindOfTitle(title: string): ColumnKind | null {
+  const start = title.slice(0, 4 * longestTitle).toLowerCase();
+  const words = (start.replace(/^q\d+|^第\d+题|\(.*?\)|\[.*?\]/g, '').match(/\p{L}+/gu) ?? []).join(' ');
+  if (words.length > longestTitle) return null;
+  return titles.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
+}

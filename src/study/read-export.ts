@@ -1,0 +1,39 @@
+import { decodeExport } from './decode-export';
+import { findCodes, submissionsIn } from './find-codes';
+import type { ReadData } from './read-json';
+import { createRoster, entryOf, isSameStudent } from './roster';
+import type { Submission } from './submission';
+
+/** In bytes. The export of a course system has many other columns. */
+export const largestExport = 10_000_000;
+
+const zip = [0x50, 0x4b, 3, 4];
+/** An .xls file, or an .xlsx file with a password. */
+const compound = [0xd0, 0xcf, 0x11, 0xe0];
+
+const refuse = (id: string): ReadData<never> => ({ ok: false, problem: { id, values: {} } });
+
+/** The rows of a text, a CSV file or a workbook. A file without any code has none. Its name does not decide what it is. */
+export async function readExport(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {
+  const beginsWith = (start: readonly number[]): boolean => start.every((byte, i) => bytes[i] === byte);
+  if (beginsWith(compound)) return refuse('study.code.oldWorkbook');
+  if (beginsWith(zip)) return readSheets(bytes, file);
+  const text = decodeExport(bytes);
+  return text === null ? refuse('study.code.noTable') : { ok: true, value: findCodes(text, file) };
+}
+
+async function readSheets(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {
+  const reader = await import('./read-workbook').catch(() => null);
+  const read = (await reader?.readWorkbook(bytes)) ?? refuse('study.noArchive');
+  if (!read.ok) return read;
+  const filled = read.value.filter(({ rows }) => rows.length > 0);
+  const sheets = filled.map((sheet) => submissionsIn(sheet, filled.length > 1 ? `${file} [${sheet.name}]` : file));
+  const hasCode = (rows: readonly Submission[]): boolean => rows.some(({ code }) => code !== '');
+  const coded = sheets.filter(hasCode).flat();
+  // Another sheet can list the whole class, or those who have sent nothing.
+  const roster = createRoster(coded.map(entryOf));
+  const isMissing = (row: Submission): boolean =>
+    row.who !== undefined && !roster.near(entryOf(row)).some((other) => isSameStudent(entryOf(row), other));
+  const missing = sheets.flatMap((rows) => (hasCode(rows) ? [] : rows.filter(isMissing)));
+  return { ok: true, value: coded.length > 0 ? [...coded, ...missing] : [] };
+}

@@ -1,0 +1,36 @@
+import * as v from 'valibot';
+import { codeMarker, type HandedIn, readCode } from './homework-code';
+import { identitySchema, partsOf } from './identity';
+
+/** What a student has sent, and where the teacher finds it. */
+export const submissionSchema = v.object({
+  /** Empty for a pasted text. */
+  file: v.string(),
+  line: v.number(),
+  /** The capitals and digits of the code, which can be damaged. Empty if the row has none. */
+  code: v.string(),
+  /** The start of the other text in its row. */
+  beside: v.string(),
+  /** Missing if the row names no student, or if an older version has stored it. */
+  who: v.optional(identitySchema),
+  /** The row has either unknown titles of columns, or a student without a code. */
+  mayBeHead: v.optional(v.boolean()),
+  /** The teacher has decided that it counts, whatever the other rows say. */
+  isChosen: v.optional(v.boolean()),
+});
+export type Submission = v.InferOutput<typeof submissionSchema>;
+
+/** Null if the code is missing or damaged. */
+export function handedInBy({ code }: Pick<Submission, 'code'>): HandedIn | null {
+  const read = code.startsWith(codeMarker) ? readCode(code) : null;
+  return read?.ok ? read.value : null;
+}
+
+/** The student of the row, or else its other text. */
+export const senderOf = ({ who, beside }: Submission): string => partsOf(who).join(', ') || beside;
+
+/** The other text of the row, or its student if the row is too wide for that. */
+export function besideOf(submission: Submission): string {
+  const words = partsOf(submission.who).flatMap((part) => part.split(' '));
+  return words.every((word) => submission.beside.includes(word)) ? submission.beside : senderOf(submission);
+}
