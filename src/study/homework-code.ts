@@ -1,4 +1,4 @@
-// The code that a student hands in. `docs/guide/teaching.md` describes the format.
+// The code that a student hands in. `docs/reference/homework.md` describes the format.
 import { deflate, inflate } from '../sharing/deflate';
 import { alphabet } from '../text/base-32';
 import { crc32 } from '../trace-formats/crc32';

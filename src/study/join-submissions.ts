@@ -54,8 +54,9 @@ function successorsOf(
     overlap.set(submission.file, (overlap.get(submission.file) ?? 0) + (length > 0 ? 1 : -1));
   const isSure = ({ submission: old }: Entry, { submission: next }: Entry): boolean =>
     compareIdentities(old.who, next.who) === 'same' ||
-    old.file === '' ||
-    (old.beside === '' ? [old.file, ''].includes(next.file) : (overlap.get(old.file) ?? 0) > 0);
+    (old.who === undefined && (old.file === '' || [old.file, ''].includes(next.file))) ||
+    // Two files with one row each can come from two students.
+    (overlap.get(old.file) ?? 0) > (next.who ? 0 : 1);
   const successors = new Map<Entry, Entry>();
   const taken = new Set<Entry>();
   for (const follows of [hasSameCode, (old: Entry) => !isGood(old)])

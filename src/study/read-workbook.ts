@@ -27,7 +27,8 @@ export async function readWorkbook(bytes: Uint8Array): Promise<ReadData<readonly
     // A long student ID must keep its digits.
     const parseNumber = (text: string): string => (/^\d+$/.test(text) ? text : String(Number(text)));
     const read = await readXlsxFile(bounded.value.slice().buffer, { parseNumber });
-    const sheets = read.map(({ sheet, data }) => ({
+    // A sheet with a chart has no data.
+    const sheets = read.map(({ sheet, data = [] }) => ({
       name: sheet,
       delimiter: '\t',
       rows: data.flatMap((row, i) =>
@@ -72,7 +73,7 @@ function repacked(bytes: Uint8Array): ReadData<Uint8Array> {
   return largest * sheets > limits.cells ? tooLarge('cells') : { ok: true, value: zipSync(parts, { level: 0 }) };
 }
 
-/** Drops empty cells, and gives each other one its address, which the library needs. `cells` is the rectangle that it will fill. */
+/** Drops empty rows and cells, and gives each other cell its address, which the library needs. `cells` is the rectangle that it will fill. */
 function measured(part: string): { readonly xml: string; readonly cells: number } {
   let [row, column, height, width] = [0, 0, 0, leastWidth];
   const xml = part.replace(
@@ -82,15 +83,13 @@ function measured(part: string): { readonly xml: string; readonly cells: number 
       row = digits ? Number(digits) : row + Number(tag === 'row');
       column = tag === 'row' ? 0 : letters ? columnNumber(letters) : column + 1;
       if (rest.endsWith('/')) return '';
-      if (tag === 'row') {
-        height++;
-        return `<${prefix}row>`;
-      }
+      if (tag === 'row') return `<${prefix}row>`;
       [height, width] = [Math.max(height, row), Math.max(width, column)];
       return `<${prefix}c r="${columnLetters(column)}${row}"${rest.match(/\s[st]=(?:"\w*"|'\w*')/g)?.join('') ?? ''}>`;
     },
   );
-  return { xml, cells: height * width };
+  const filled = xml.replace(/<(?:\w+:)?row>\s*<\/(?:\w+:)?row>/g, '');
+  return { xml: filled, cells: Math.max(height, filled.match(/<[^<>/]*row>/g)?.length ?? 0) * width };
 }
 
 const columnNumber = (letters: string): number =>

@@ -36,7 +36,8 @@ function scoreOf(rows: Iterable<TableRow>): number {
 }
 
 function* rowsWith(text: string, delimiter: string): Generator<TableRow> {
-  const emptyRows = /[ \t,;\r\n]*[\r\n]/y;
+  // Without a bound, the stack of the pattern would overflow.
+  const emptyRows = /(?:[\s,;]|""(?!")){0,20000}(?:\n|\r(?!\n))/y;
   const cellEnd = new RegExp(`[${delimiter}\\r\\n]|$`, 'g');
   const endFrom = (from: number): number => {
     cellEnd.lastIndex = from;
@@ -47,6 +48,7 @@ function* rowsWith(text: string, delimiter: string): Generator<TableRow> {
     const skipped = emptyRows.exec(text)?.[0] ?? '';
     line += breaksIn(skipped);
     at += skipped.length;
+    if (skipped !== '') continue;
     const first = line;
     const cells: string[] = [];
     do {

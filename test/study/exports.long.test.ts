@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { findCodes } from '../../src/study/find-codes';
 import { homeworkId } from '../../src/study/homework';
@@ -144,19 +145,22 @@ describe('a workbook', () => {
 
   it('has its students on any sheet, with the numbers of their rows', async () => {
     const row = '<row r="7"><c r="A7"><v>2.0260001E7</v></c><c r="B7" t="s"><v>0</v></c><c r="XFD7" s="1"/></row>';
-    const sheets = [sheet('学号,班级|20260001,1|20260002,1'), `${sheet('学号,作业码')}${row}<row r="1048576"/>`];
+    const sheets = [
+      sheet('学号,班级|20260001,1|20260002,1'),
+      `${sheet('学号,作业码')}${row}<row r="1048576"><c s="1"/></row>`,
+    ];
     const { value } = await readExport(workbookOf(sheets, withCodes('[Ann]')), 'a');
     expect([outcomeOf(value), ...value.map(senderOf)]).toEqual(['a [S1]7; a [S0]3 none', '20260001', '20260002']);
   });
 
-  function claimingGigabytes() {
-    const bytes = Buffer.from(workbookOf(['']));
-    bytes.writeUInt32LE(2e9, bytes.indexOf('PK\x01\x02') + 24);
+  function claiming60MB() {
+    const bytes = Buffer.from(zipSync({ 'xl/a.xml': new Uint8Array(1) }, { level: 0 }));
+    bytes.writeUInt32LE(6e7, bytes.indexOf('PK\x01\x02') + 24);
     return bytes;
   }
 
   it.each([
-    ['largeWorkbook', { what: 'bytes' }, claimingGigabytes()],
+    ['largeWorkbook', { what: 'bytes' }, claiming60MB()],
     ['largeWorkbook', { what: 'cells' }, workbookOf(['<row><c r="XFD1048576"><v>1</v></c></row>'])],
     [
       'largeWorkbook',
@@ -176,10 +180,11 @@ describe('the reader of tables', () => {
   const noise = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 6 });
   const code = withCodes('[Ann]');
 
-  it('keeps nothing of a million empty rows', () =>
-    expect(readTable(`${',\r\n'.repeat(1_048_575)}a,b`).rows).toEqual([
+  it.each([',\r\n', '"",""\n'])('keeps nothing of a million rows %j', (empty) =>
+    expect(readTable(`${empty.repeat(1_048_575)}a,b`).rows).toEqual([
       { line: 1_048_576, lastLine: 1_048_576, cells: ['a', 'b'] },
-    ]));
+    ]),
+  );
 
   it('accounts for every student, in CSV and in a workbook alike', async () => {
     const answer = fc.constantFrom('[Ann]', '[Ann*]', '[Bob]', '[7701]', '', '-', 'ENSHW1-G2V7').map(withCodes);
