@@ -102,7 +102,7 @@ const isUsual = (samples: readonly Sample[], holds: (sample: Sample) => boolean)
 
 /** A line such as "Ann Lee 2026001" as a name and an ID. */
 export function cellsOfLine(text: string): Cells {
-  const words = text.split(/ |(?<=\p{sc=Han})(?=\d)|(?<=\d)(?=\p{sc=Han})/u);
+  const words = text.replace(/\p{sc=Han}+/gu, ' $& ').split(' ');
   const id = words.find((word) => isData(word) && !date.test(word)) ?? '';
   return [words.filter((word) => word !== id && /\p{L}/u.test(word)).join(' '), id];
 }
