@@ -44,3 +44,10 @@ it('ends with status 2 at a mistake, and names its line', async () => {
   expect(errors).toContain('own.md:9');
   expect((await call('no-such-lesson')).status).toBe(2);
 });
+
+it('prints the key points right after their question, and calls two runs with the same rules a comparison', async () => {
+  const { text } = await call('network-splits');
+  expect(text).toMatch(/all its servers are up\?\n\n1\. Yes.*So what does/s);
+  expect(text).toContain('Compare: Dead, or only cut off?');
+  expect((await call('figure-8')).text).toContain('Break it: A leader counts');
+});

@@ -3,6 +3,7 @@ import { ownValue } from '../kernel/own-value';
 import type { Texts } from '../scenario/command';
 import { type Block, type LessonHead, plainText } from './lesson';
 import type { PerformedLesson, PerformedStop } from './perform-lesson';
+import type { Stretch } from './staging';
 import { type KeyPoints, keyPointsOf, type StopText } from './stop-text';
 
 export const inLanguage = (texts: Texts, language: string): string => ownValue(texts, language) ?? texts.en ?? '';
@@ -17,6 +18,13 @@ export function textOf(stop: PerformedStop, language: string): StopText & { read
   return { ...text, headline: text.headline || (keyPoints?.title ?? ''), keyPoints };
 }
 
+/** A headline with the kind of its stop. Two runs with the same rules off are only a comparison. */
+export function headingOf(stop: PerformedStop, headline: string, t: Translate): string {
+  const rulesOf = ({ trace }: Stretch): string => trace.setup.rulesOff.toSorted().join();
+  const isComparison = stop.kind === 'break' && rulesOf(stop.stretch) === rulesOf(stop.second);
+  return t(`course.kind.${isComparison ? 'compare' : stop.kind}`, { headline });
+}
+
 export const letterOf = (choice: number): string => String.fromCodePoint(65 + choice);
 
 /** Empty if the stop has no answer. */
@@ -29,11 +37,11 @@ export function paragraphsOf(stop: PerformedStop, language: string, t: Translate
 
   return [
     headline,
+    ...(keyPoints === null ? [] : pointsText(keyPoints, t)),
     ...blocks.map(blockText),
     choices.map((choice, i) => `- (${letterOf(i)}) ${plainText(choice)}`).join('\n'),
     answerOf(stop, t),
     ...afterwards.map(blockText),
-    ...(keyPoints === null ? [] : pointsText(keyPoints, t)),
   ].filter((text) => text !== '');
 }
 
@@ -50,7 +58,7 @@ const pointsText = ({ points, followUp, notes }: KeyPoints, t: Translate): reado
 export function lessonMarkdown(lesson: PerformedLesson, language: string, t: Translate): string {
   const stops = lesson.stops.flatMap((stop, i) => {
     const [headline = '', ...others] = paragraphsOf(stop, language, t).map(escaped);
-    return [`## ${i + 1}. ${t(`course.kind.${stop.kind}`, { headline })}`, ...others];
+    return [`## ${i + 1}. ${headingOf(stop, headline, t)}`, ...others];
   });
   return `${[`# ${escaped(titleOf(lesson, language))}`, ...stops].join('\n\n')}\n`;
 }

@@ -42,7 +42,7 @@ type Sequel =
   | { readonly kind: 'break'; readonly second: Stretch }
   | { readonly kind: 'remember'; readonly question: Question | null };
 
-const emptyStage: Stage = { cursor: null, picture: 'disks', values: {}, marks: new Map() };
+const emptyStage: Stage = { cursor: null, picture: 'disks', values: {}, marks: new Map(), replays: new Map() };
 
 /** Makes the runs of a lesson. It fails at the first moment, value or expectation that is not there. */
 export function performLesson({ stops, ...head }: Lesson, library: Library): Tried<PerformedLesson> {
@@ -83,10 +83,18 @@ function performStop(
   if (!sequel.ok) return sequel;
   const texts = textsOf(stop, staged.value);
   if (!texts.ok) return texts;
+  const replays = replaysAfter(stop, staged.value);
   // The lesson goes on in the first run of the two.
-  const stage = { cursor: stop.kind === 'break' ? (turn?.cursor ?? cursor) : cursor, picture, values, marks };
+  const stage = { cursor: stop.kind === 'break' ? (turn?.cursor ?? cursor) : cursor, picture, values, marks, replays };
   const stretch = turn?.stretch ?? last;
   return succeed({ stop: { ...sequel.value, id: stop.id, texts: texts.value, picture, stretch }, stage });
+}
+
+function replaysAfter({ id, kind }: Stop, { replays, cursor, from, turn, picture }: Staging): Stage['replays'] {
+  if (id === null) return replays;
+  const last = { cursor, from, picture };
+  if (kind !== 'break' || turn === null) return new Map(replays).set(id, last);
+  return new Map(replays).set(id, { cursor: turn.cursor, from: turn.stretch.from, picture }).set(`${id} beside`, last);
 }
 
 function sequelOf(

@@ -36,7 +36,11 @@ export interface Stage {
   readonly values: Values;
   /** The moments that have a name. */
   readonly marks: ReadonlyMap<string, Cursor>;
+  /** What the stops with an id have shown, by the words after `replay`. */
+  readonly replays: ReadonlyMap<string, Replay>;
 }
+
+export type Replay = Pick<Staging, 'cursor' | 'from' | 'picture'>;
 
 /** What the directions of one stop have done so far. */
 export interface Staging extends Stage {
@@ -115,6 +119,10 @@ function direct(staging: Staging, word: string, rest: Direction, means: Means): 
     case 'back': {
       const mark = staging.marks.get(text.replace(/^to\s+/, ''));
       return begunWith(staging, mark ? succeed(mark) : fail(place, text, 'course.expected.mark'));
+    }
+    case 'replay': {
+      const replay = staging.replays.get(text.replace(/\s+/g, ' '));
+      return replay ? succeed({ ...staging, ...replay }) : fail(place, text, 'course.expected.replay');
     }
     case 'answer':
       return /^[1-9]\d?$/.test(text)

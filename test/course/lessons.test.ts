@@ -25,6 +25,9 @@ const ids = {
 const limits = { en: { headline: 64, text: 70, choice: 60 }, 'zh-CN': { headline: 28, text: 150, choice: 28 } };
 const lengthOf = (text, language) => (language === 'en' ? text.split(/\s+/).length : text.length);
 
+/** The summaries that ask where the real protocol fails. */
+const aboutFailures = ['three-phases-partitioned', 'common-limits'];
+
 it('the lessons have different ids and places, and each has a part', () => {
   expect(new Set(ids.lesson).size).toBe(lessons.length);
   expect(new Set(lessons.map(({ place }) => place)).size).toBe(lessons.length);
@@ -98,6 +101,15 @@ describe.each(lessons)('the lesson $id', (lesson) => {
     const own = stops().filter(({ kind, question }) => kind === 'remember' && question === null);
     for (const language of Object.keys(limits))
       expect(ownPointsOf(lesson, language)).toEqual(own.map(({ texts }) => texts[language]));
+  });
+
+  it('chooses a picture for each summary, with all rules on', () => {
+    const inherits = ({ directions }) => !directions.some(({ text }) => /^(replay|open|back) /.test(text));
+    expect(idsOf(lesson.stops.filter((stop) => stop.kind === 'remember' && inherits(stop)))).toEqual([]);
+    const summaries = stops().filter(({ kind }) => kind === 'remember');
+    expect(idsOf(summaries.filter(({ stretch }) => stretch.trace.setup.rulesOff.length > 0))).toEqual([]);
+    const failures = idsOf(summaries.filter(({ stretch }) => stretch.trace.violations.length > 0));
+    expect(failures.filter((id) => !aboutFailures.includes(id))).toEqual([]);
   });
 
   it('links only to what exists', () => {

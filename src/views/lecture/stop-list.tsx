@@ -1,5 +1,5 @@
 import { type JSX, useEffect, useRef } from 'react';
-import { textOf } from '../../course/lesson-text';
+import { headingOf, textOf } from '../../course/lesson-text';
 import { useWords } from '../../i18n/use-words';
 import { withStopMoved, withStops } from '../../lecture/lecture';
 import { usePage } from '../../page/use-page';
@@ -22,7 +22,7 @@ export function StopList(): JSX.Element {
         <li key={i} aria-current={i === at ? 'step' : undefined}>
           <button type="button" data-testid="lecture-stop" aria-expanded={i === at} onClick={() => select(i)}>
             <small>{i + 1}</small>
-            <span>{t(`course.kind.${stop.kind}`, { headline: textOf(stop, language).headline || '…' })}</span>
+            <span>{headingOf(stop, textOf(stop, language).headline || '…', t)}</span>
           </button>
           {i === at && <Moves />}
           {i === at && <StopForm stop={stop} />}

@@ -1,6 +1,6 @@
 import { type JSX, useCallback, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { answerOf, letterOf, textOf, titleOf } from '../../../course/lesson-text';
+import { answerOf, headingOf, letterOf, textOf, titleOf } from '../../../course/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../course/perform-lesson';
 import type { Picture, Stretch } from '../../../course/staging';
 import { useWords } from '../../../i18n/use-words';
@@ -75,7 +75,7 @@ function PrintedStop({ stop, number, hasAnswers }: PrintedStopProps): JSX.Elemen
   );
   return (
     <section>
-      <h2>{`${number}. ${t(`course.kind.${kind}`, { headline })}`}</h2>
+      <h2>{`${number}. ${headingOf(stop, headline, t)}`}</h2>
       {keyPoints && <KeyPointList keyPoints={keyPoints} />}
       <Prose blocks={blocks} />
       {kind === 'break' && choice(0)}

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { textOf } from '../../../course/lesson-text';
+import { headingOf, textOf } from '../../../course/lesson-text';
 import type { PerformedStop } from '../../../course/perform-lesson';
 import { useWords } from '../../../i18n/use-words';
 import { usePage } from '../../../page/use-page';
@@ -29,7 +29,7 @@ const useText = (stop: PerformedStop): ReturnType<typeof textOf> =>
 export function StopSection({ stop, choice, choose }: StopSectionProps): JSX.Element {
   const t = useWords();
   const { headline, blocks, choices, afterwards, keyPoints } = useText(stop);
-  const heading = <h2>{t(`course.kind.${stop.kind}`, { headline })}</h2>;
+  const heading = <h2>{headingOf(stop, headline, t)}</h2>;
   switch (stop.kind) {
     case 'watch':
       return blocks.length === 0 ? heading : <Prose blocks={blocks} />;
