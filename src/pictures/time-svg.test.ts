@@ -14,7 +14,14 @@ const player = playerOf(
 player.getState().toEnd();
 const state = player.getState();
 const trace = currentTrace(state);
-const whole = { run: toldRun(state), trace, from: instant(0), to: endOf(trace), title: 'A run & its <lanes>' };
+const whole = {
+  run: toldRun(state),
+  entry: state.entry,
+  trace,
+  from: instant(0),
+  to: endOf(trace),
+  title: 'A run & its <lanes>',
+};
 
 const drawn = (theme: 'light' | 'dark', language: 'en' | 'zh-CN' = 'en', part = whole): string =>
   timeFile(part, { theme, t: createTranslator(language) }, easel);

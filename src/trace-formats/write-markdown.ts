@@ -4,6 +4,7 @@ import { actorOf } from '../kernel/run';
 import type { Trace } from '../kernel/trace';
 import { slice } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
+import { rulesOffText } from '../story/rules-off';
 import type { Describer } from './entry';
 import { clipped, isIn, type StepRange, wholeRun } from './step-range';
 import { actText } from './step-text';
@@ -28,6 +29,8 @@ export function* writeMarkdown<P extends ProtocolTypes>(
       ? words('export.report.none')
       : words('export.report.range', { from: from + 1, to: to + 1, steps: trace.steps.length });
   yield `# ${escaped(title)}\n\n${escaped(about)}\n`;
+  const rulesOff = rulesOffText({ portrait: describer.portrait, setup: trace.setup }, words);
+  if (rulesOff !== '') yield `\n${escaped(rulesOff)}\n`;
   yield `${heading('setup')}${fenced(JSON.stringify(describer.dialect.writeSetup(trace.setup), null, 2))}`;
   yield `${heading('acts')}${listed(teller, acts(teller))}`;
   yield `${heading('milestones')}${listed(teller, milestones(teller))}`;

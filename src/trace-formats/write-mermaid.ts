@@ -1,8 +1,9 @@
 import type { ProcessId } from '../kernel/ids';
-import type { ProtocolTypes } from '../kernel/protocol';
+import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, milestoneOf } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
 import { slice } from '../kernel/vector';
+import { rulesOffText } from '../story/rules-off';
 import type { Describer } from './entry';
 import { clipped, type StepRange, wholeRun } from './step-range';
 import { actText, messageText } from './step-text';
@@ -15,7 +16,7 @@ export const mostCharacters = 48_000;
 const longestLabel = 60;
 
 /** Returns the text with an id, such as `zookeeper.milestone.committed.name`. */
-export type Words = (id: string) => string;
+export type Words = (id: string, values?: Facts) => string;
 
 /** Writes a Mermaid sequence diagram. Lost messages have a cross, and acts and milestones are notes. */
 export function writeMermaid<P extends ProtocolTypes>(
@@ -24,7 +25,8 @@ export function writeMermaid<P extends ProtocolTypes>(
   { range = wholeRun, words }: { readonly range?: StepRange | undefined; readonly words: Words },
 ): string {
   const { from, to } = clipped(trace, range);
-  const heads = participants(trace);
+  const rulesOff = rulesOffText({ portrait: describer.portrait, setup: trace.setup }, words);
+  const heads = [...(rulesOff === '' ? [] : [`title ${escaped(rulesOff)}`]), ...participants(trace)];
   const lines: string[] = [];
   let [drawn, all, room] = [0, 0, mostCharacters - lengthOf(heads)];
   for (const step of slice(trace.steps, from, to + 1)) {

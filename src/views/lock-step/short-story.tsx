@@ -8,6 +8,7 @@ import { currentTrace } from '../../runs/selectors';
 import { isNote } from '../../story/notes';
 import { TimeOrLogs } from '../story/logs/time-or-logs';
 import type { Measures } from '../story/measures';
+import { RulesOffLine, usePlayedRules } from '../story/stage/rules-off';
 import { StoryStage } from '../story/stage/story-stage';
 import { ProtocolName } from '../story/talk/protocol-name';
 import type { SharedTime } from '../story/time/story-time';
@@ -29,6 +30,7 @@ export function ShortStory({ page, height, time, hasCards = false, children }: S
   const t = useWords();
   const scene = useScene();
   const count = usePlayer((state) => currentTrace(state).setup.processes.length);
+  const rules = usePlayedRules();
   const claim = scene?.claim;
   const summary = usePlayer((state) => headingIn(state.scenario, state.language).summary);
   const isAboutRule = usePair((pair) => pair !== null && momentsIn(pair).length > 0);
@@ -44,6 +46,7 @@ export function ShortStory({ page, height, time, hasCards = false, children }: S
           </p>
         )}
         {children}
+        {!hasCards && <RulesOffLine {...rules} />}
         <h1 className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="claim">
           {claim === undefined ? null : t(claim.says.id, claim.says.values)}
         </h1>

@@ -8,6 +8,7 @@ import { worldAtPlayhead } from '../../runs/selectors';
 import type { Exercise, WrongRun } from '../../study/exercise';
 import { compactMeasures, type Measures } from '../story/measures';
 import { describeCard } from '../story/stage/describe-card';
+import { RulesOffBanner, useBanner } from '../story/stage/rules-off';
 import { sceneries } from '../story/stage/scenery';
 import { sizes as allSizes } from '../story/stage/sizes';
 import { StillCards } from '../story/stage/still-cards';
@@ -64,6 +65,8 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => entry.story.place(process, world));
   const { row } = useRow(world, places, noLanes, measures, scenery);
+  const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, measures);
+  const top = row.top - 12 - banner.height;
   const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
   return (
     <section>
@@ -75,10 +78,11 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
       </header>
       <svg
         className="story-stage"
-        viewBox={`0 ${row.top - 12} ${measures.width} ${(row.end ?? row.bottom) - row.top + 14}`}
+        viewBox={`0 ${top} ${measures.width} ${(row.end ?? row.bottom) - top + 2}`}
         role="img"
-        aria-label={label}
+        aria-label={`${banner.text} ${label}`.trim()}
       >
+        <RulesOffBanner banner={banner} top={top} />
         <StillCards {...{ world, row, places, sizes, measures, trace, scenery }} now={world.now} lanes={noLanes} />
       </svg>
       <strong>{result}</strong>

@@ -10,6 +10,7 @@ import { madeRunOf } from '../../../runs/made-run';
 import { hasLogs } from '../../story/logs/has-logs';
 import { Logs } from '../../story/logs/log-table';
 import { PrintedStage } from '../../story/stage/printed-stage';
+import { RulesOffLine } from '../../story/stage/rules-off';
 import { usePrint } from '../../use-print';
 import { shownTrace } from '../picture/stretch-player';
 import { KeyPointList } from './key-points';
@@ -104,7 +105,10 @@ function StillPicture({ stretch, picture, isSealed }: StillPictureProps): JSX.El
     [trace, entry, language],
   );
   return picture === 'logs' && hasLogs(entry) ? (
-    <Logs story={entry.story} world={past.head.world} />
+    <>
+      <RulesOffLine portrait={entry.portrait} setup={past.setup} />
+      <Logs story={entry.story} world={past.head.world} />
+    </>
   ) : (
     <PrintedStage {...{ run, entry, trace }} now={to} title="" />
   );

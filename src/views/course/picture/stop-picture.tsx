@@ -10,6 +10,7 @@ import { hasLogs } from '../../story/logs/has-logs';
 import { LogsPicture } from '../../story/logs/log-table';
 import type { Kind } from '../../story/measures';
 import { PartitionDialog } from '../../story/menu/partition-dialog';
+import { RulesOffLine } from '../../story/stage/rules-off';
 import { sceneryOf } from '../../story/stage/scenery';
 import { StoryStage } from '../../story/stage/story-stage';
 import { shownTally } from '../../story/talk/places-of';
@@ -61,7 +62,9 @@ export function StopPicture({ stop, isTurned, kind, pointed = null, reset }: Sto
         data-testid="stop-picture"
       >
         <StopHeadline stop={stop} isTurned={isTurned} />
-        {!(picture === 'logs' && isCrowded) && (
+        {picture === 'logs' && isCrowded ? (
+          <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />
+        ) : (
           <div className="stop-stage">
             <div>
               <StoryStage />

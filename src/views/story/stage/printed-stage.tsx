@@ -23,6 +23,7 @@ import { heldIn } from './held';
 import { Mark } from './mark';
 import { Messages, markOf } from './messages';
 import { placesIn } from './places-in';
+import { RulesOffBanner, useBannerInSky } from './rules-off';
 import { sceneries } from './scenery';
 import { sizes as allSizes } from './sizes';
 import { StillCards } from './still-cards';
@@ -53,7 +54,7 @@ const claimTop = 50;
 export function PrintedStage({
   run,
   trace,
-  entry: { story },
+  entry: { story, portrait },
   now,
   title,
   hasClaim = false,
@@ -67,8 +68,9 @@ export function PrintedStage({
   const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
   const heights = places.map((place) => stepOf(place, sizes));
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
-  const wayOf = waysOver(row, measures, heights);
-  const sky = { world, run, row, story, wayOf, textOf, measures, size: sizes.message };
+  const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
+  const wayOf = waysOver(row, below, heights);
+  const sky = { world, run, row, story, wayOf, textOf, measures: below, size: sizes.message };
   const { named: all, crowd, losses } = flightsIn(sky, now);
   // On paper, a message that sinks behind its card would stay half hidden.
   const named = all.filter((flight) => hasClaim || now <= flight.at);
@@ -80,7 +82,7 @@ export function PrintedStage({
   const { width, margin } = measures;
   // An empty sky would only cost paper. But pictures side by side must have the same height.
   const isLow = measures === projector && named.length === 0 && !hasCutLink(world);
-  const top = isLow ? row.top - 2 * sizes.step : measures.sky.top - 6;
+  const top = isLow ? row.top - 2 * sizes.step - banner.height : skyTop;
   return (
     <svg
       className="story-stage"
@@ -93,6 +95,7 @@ export function PrintedStage({
       <title>{title}</title>
       {hasClaim && <Claimed scene={at(run.telling.scenes, sceneAt(run, step))} height={row.bottom + foot} />}
       {hasClaim && <Counted tally={shownTally(story.tallies(world)).tally} world={world} top={row.bottom + 10} />}
+      <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Crowd flights={faint} now={now} {...(row.form === 'column' ? sizes.shape : sizes.faint)} />
       <Messages flights={named} {...{ row, heights, now }} size={sizes.message} />
       <Cuts {...{ held, losses, sky }} />

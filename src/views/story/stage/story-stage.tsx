@@ -9,6 +9,7 @@ import { useStoryMeasures, useToldRun } from '../use-story';
 import { stepOf } from './card-props';
 import { Cards } from './cards';
 import { placesIn } from './places-in';
+import { RulesOffLayer, useBannerInSky, usePlayedRules } from './rules-off';
 import { sceneryOf } from './scenery';
 import { sizes as allSizes } from './sizes';
 import { Sky } from './sky';
@@ -36,6 +37,7 @@ export function StoryStage(): JSX.Element {
   const places = placesIn(world, story, measures);
   const scenery = usePlayer(sceneryOf);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
+  const rulesOff = useBannerInSky(usePlayedRules(), measures, row.top);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
@@ -46,7 +48,8 @@ export function StoryStage(): JSX.Element {
   const [box, process] = [row.boxes[position], world.processes[position]];
   return (
     <>
-      <Sky {...{ world, run, row, seats, steps, sizes, measures }} />
+      <RulesOffLayer {...rulesOff} />
+      <Sky {...{ world, run, row, seats, steps, sizes }} measures={rulesOff.below} />
       <Cards {...{ world, run, row, places, sizes, measures, hasActed }} chosen={box ?? null} />
       {isLive && hasGaps && <Hands {...{ row, measures }} />}
       {box !== undefined && process !== undefined && (

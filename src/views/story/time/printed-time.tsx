@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../i18n/use-words';
+import type { ProtocolEntry } from '../../../kernel/entry';
 import { type Instant, instant } from '../../../kernel/ids';
 import { at, slice } from '../../../kernel/vector';
 import type { ToldRun } from '../../../player/told-run';
@@ -8,6 +9,7 @@ import { endOf } from '../../../runs/timeline';
 import { instantAt, secondAt } from '../../../story/reading';
 import type { Flight, Telling } from '../../../story/telling';
 import { measure } from '../measures';
+import { RulesOffBanner, useBanner } from '../stage/rules-off';
 import { clearFlights } from './arrows';
 import { LaneWords } from './lane-words';
 import { MarkSign } from './mark-sign';
@@ -22,6 +24,7 @@ import type { TimeScale } from './time-scale';
 export interface PrintedTimeProps {
   readonly run: Pick<ToldRun, 'telling' | 'reading'>;
   readonly trace: AnyTrace;
+  readonly entry: ProtocolEntry;
   readonly from: Instant;
   readonly to: Instant;
   readonly title: string;
@@ -37,7 +40,7 @@ const secondsInRow = 36;
 const mostRows = 8;
 
 /** The time line on a page of paper: in rows, like music. */
-export function PrintedTime({ title, ...part }: PrintedTimeProps): JSX.Element {
+export function PrintedTime({ title, entry, ...part }: PrintedTimeProps): JSX.Element {
   const { run, trace, from, to } = part;
   const [first, last] = [secondAt(run.reading, from), secondAt(run.reading, to)];
   const count = Math.min(mostRows, Math.max(1, Math.ceil((last - first) / secondsInRow)));
@@ -47,7 +50,9 @@ export function PrintedTime({ title, ...part }: PrintedTimeProps): JSX.Element {
   const { pitch } = layoutAt(0);
   const height = time.head + names.length * pitch;
   const clear = clearOf(run.telling, endOf(trace));
-  const whole = titleHeight + count * height + margin / 2;
+  const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, measures);
+  const head = titleHeight + banner.height;
+  const whole = head + count * height + margin / 2;
   return (
     <svg className="story-time" viewBox={`0 0 ${width} ${whole}`}>
       <title>{title}</title>
@@ -56,7 +61,8 @@ export function PrintedTime({ title, ...part }: PrintedTimeProps): JSX.Element {
       <text className="time-name" x={margin} y={titleHeight - margin / 2} fontSize={titleSize}>
         {title}
       </text>
-      {Array.from({ length: count }, (_, row) => titleHeight + row * height).map((top, row) => (
+      <RulesOffBanner banner={banner} top={titleHeight} />
+      {Array.from({ length: count }, (_, row) => head + row * height).map((top, row) => (
         <Row key={top} {...part} layout={layoutAt(top)} seconds={[secondOf(row), secondOf(row + 1)]} clear={clear} />
       ))}
     </svg>
@@ -72,7 +78,7 @@ function clearOf({ scenes, flights }: Telling, end: Instant): readonly Flight[] 
   });
 }
 
-interface RowProps extends Omit<PrintedTimeProps, 'title'> {
+interface RowProps extends Omit<PrintedTimeProps, 'title' | 'entry'> {
   readonly layout: ReturnType<typeof timeLayout>;
   readonly seconds: readonly [number, number];
   readonly clear: readonly Flight[];

@@ -7,6 +7,7 @@ import { usePlayerStore } from '../../../../player/use-player';
 import { currentTrace } from '../../../../runs/selectors';
 import { timeText } from '../../../../views/events/time-text';
 import { Modal } from '../../../../views/modal/modal';
+import { RulesOffLine, usePlayedRules } from '../../../../views/story/stage/rules-off';
 import { verdictOn } from '../../explain/history/consistency';
 import { operationsIn } from '../../explain/history/operations';
 import type { Service } from '../../model/state';
@@ -20,9 +21,11 @@ import './consistency.css';
 export function ConsistencyDialog(): JSX.Element {
   const say = usePanelWords();
   const player = usePlayerStore();
+  const rules = usePlayedRules();
   const [trace] = useState(() => serviceTrace(currentTrace(player.getState())));
   return (
     <Modal id="consistency" title={say('consistency')}>
+      <RulesOffLine {...rules} />
       {trace === null ? null : <Verdict trace={trace} />}
     </Modal>
   );
