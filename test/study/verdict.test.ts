@@ -9,7 +9,7 @@ it('the verdict on a wrong order corrects its first mistake, and shows the order
     ['lock vote tell decide unlock'],
     speechIn('en'),
   );
-  expect(claim).toBe('No. Step 3: C logs its decision.');
+  expect(claim).toBe('Wrong. Step 3: C logs its decision.');
   expect(remark).toMatch(/\(3\)\sC logs.*Your order: 1–2–4–3–5/);
 });
 
@@ -31,5 +31,5 @@ it('a verdict does not make the right option look like the wrong one', () => {
   const exercise = exerciseOf('child-of-a-secret/1');
   const [{ options, answer }] = exercise.prompts;
   const mine = options.find(({ name }) => name !== answer)?.name ?? null;
-  expect(verdictOf(exercise, [mine], speechIn('en')).claim).toMatch(/^No\. The answer: /);
+  expect(verdictOf(exercise, [mine], speechIn('en')).claim).toMatch(/^Wrong\. The answer: /);
 });
