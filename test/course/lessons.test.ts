@@ -26,7 +26,7 @@ const limits = { en: { headline: 64, text: 70, choice: 60 }, 'zh-CN': { headline
 const lengthOf = (text, language) => (language === 'en' ? text.split(/\s+/).length : text.length);
 
 /** The summaries that ask where the real protocol fails. */
-const aboutFailures = ['three-phases-partitioned', 'common-limits'];
+const aboutFailures = ['three-phases-partitioned', 'all-rules-on', 'common-limits'];
 
 it('the lessons have different ids and places, and each has a part', () => {
   expect(new Set(ids.lesson).size).toBe(lessons.length);
