@@ -76,10 +76,10 @@ const leastSky = 56;
 export function useBannerInSky(run: RulesOfRun, measures: Measures, ground: number): BannerInSky {
   const banner = useBanner(run, measures);
   return useMemo(() => {
-    const { sky, kind } = measures;
-    const top = Math.max(0, sky.top - (kind === 'laptop' ? 0 : 6));
+    const { sky } = measures;
+    const { top } = sky;
     const lowered = Math.min(top + banner.height, ground - leastSky);
-    return { banner, top, below: lowered > sky.top ? { ...measures, sky: { ...sky, top: lowered } } : measures };
+    return { banner, top, below: lowered > top ? { ...measures, sky: { ...sky, top: lowered } } : measures };
   }, [banner, measures, ground]);
 }
 
