@@ -30,6 +30,17 @@ it.each(Object.keys(numbered))('a number means the stop of %s that had this posi
   expect(stopIndex(lesson, ids.length)).toBeNull();
 });
 
+it('the links and the progress that bbfd09a7 has made lead to the same stops', () => {
+  const samples = JSON.parse(readFileSync(new URL('../released/bbfd09a7/course.json', import.meta.url), 'utf8'));
+  const links = samples.filter(({ kind }) => kind === 'lesson link').map(({ contents }) => contents);
+  const lessonOf = (id) => lessons.find((each) => each.id === id);
+  expect(links).toHaveLength(Object.keys(numbered).length);
+  for (const { id, stop } of links)
+    expect(lessonOf(id).stopNames[stopIndex(lessonOf(id), stop)]).toContain(numbered[id].split(' ').at(-1));
+  const progress = { ...noProgress, lessons: samples.find(({ kind }) => kind === 'lesson progress').contents };
+  expect(stopToRead(progress, lessonOf('network-splits'))).toBe('dead-or-cut-off');
+});
+
 const read = (...lines) =>
   readLesson({
     file: 'own.md',
