@@ -7,7 +7,7 @@ import { toArray } from '../../../kernel/vector';
 import { handoutInput } from '../../../pictures/picture-fixture';
 import { playerOf, stillClock } from '../../../player/player-fixture';
 import { endOf } from '../../../runs/timeline';
-import { measure } from '../../../views/story/measures';
+import { type Measures, measure } from '../../../views/story/measures';
 import { verbsFor } from '../../../views/story/menu/acts';
 import { PrintedStage } from '../../../views/story/stage/printed-stage';
 import { sceneries } from '../../../views/story/stage/scenery';
@@ -27,10 +27,12 @@ const runOf = (znodes: string, commands: string, end = 'run settled') =>
   );
 
 /** The words in the picture at the end of a run. */
-function wordsOf(...run: Parameters<typeof runOf>): string {
-  const part = runOf(...run);
+const wordsOf = (...run: Parameters<typeof runOf>): string => wordsIn(runOf(...run));
+const laptop = measure({ width: 1440, height: 900 }, false);
+
+function wordsIn(part: ReturnType<typeof runOf>, measures?: Measures): string {
   sceneries.set(part.entry.story, scenery);
-  const markup = renderToStaticMarkup(<PrintedStage {...part} now={endOf(part.trace)} />);
+  const markup = renderToStaticMarkup(<PrintedStage {...part} measures={measures} now={endOf(part.trace)} />);
   return markup.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
 }
 
@@ -138,8 +140,25 @@ it.each([
   expect(wordsOf('{/lock: ""}', commands, end)).not.toContain('ls /lock');
 });
 
-it('a znode in the second column names its parent in the first', () => {
-  expect(wordsOf('{/a: {children: 2}, /b: ""}', '')).toContain(' /a n-0 /a/n-1 /b ');
+it.each([
+  ['{/a: {children: 3}, /b: ""}', ' /a n-0 n-1 n-2 /b '],
+  ['{/a: {children: 1}, /b: {children: 2}}', ' /a n-0 /b n-0 n-1 '],
+])('children stand in the column of their parent: %s', (znodes, words) => {
+  expect(wordsIn(runOf(znodes, ''), laptop)).toContain(words);
+});
+
+it('children without room in that column name their parent, and it points to them', () => {
+  expect(wordsOf('{/a: {children: 2}, /b: ""}', '')).toContain(' /a children → n-0 /a/n-1 /b ');
+});
+
+it('a znode whose children have no room does not look childless', () => {
+  expect(wordsOf('{/a: {children: 1}, /b: {children: 3}}', '')).toContain(' /b has children and 3 more ');
+});
+
+it('a narrow column has the short form of a phrase, and not half of it', () => {
+  expect(wordsIn(runOf('{/app: {children: 1}, /lock: ""}', line), laptop)).toContain(
+    '/lock n-0 of A holder B n-1 of B',
+  );
 });
 
 it('the time line says that reads fail too when no server serves', () => {

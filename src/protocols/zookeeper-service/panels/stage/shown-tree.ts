@@ -29,6 +29,10 @@ export interface ShownNode {
   readonly behind: Sentence | null;
   /** Why it is gone. */
   readonly cause: Sentence | null;
+  /** Whether it has children, and none of them has room. */
+  readonly hidesChildren: boolean;
+  /** Whether the next column has znodes that are below it. */
+  readonly continues?: boolean;
 }
 
 export interface ShownTree {
@@ -90,6 +94,8 @@ export function shownTree(world: World<Service>, teller: ServerContext, room: nu
         node !== null &&
         world.processes.some((process) => holdsThrough(lastKnown(process), path, node) && !hasLost(world, process)),
       watchers: [...new Set(servers.flatMap((server) => watchersOf(world, server, path)))].toSorted(),
+      hidesChildren:
+        node !== null && firstOf(below(path, node), 1).length > 0 && !paths.some((each) => isBelow(each, path)),
       behind: node && behindIn(world, servers, path, node),
       cause: deletion === undefined ? null : causeOf(world, deletion),
     };
@@ -110,10 +116,23 @@ function placeAmong(paths: readonly string[], path: string, root: string): Pick<
   return { depth: parents.length, name: path === root ? path : path.slice(parent === '/' ? 0 : parent.length + 1) };
 }
 
-/** No line leads from one column to the next, so a znode in the second names its parents in the first. */
-export function inColumns(nodes: readonly ShownNode[], inFirst: number, root: string): readonly ShownNode[] {
-  const second = nodes.slice(inFirst).map(({ path }) => path);
-  return nodes.map((each, i) => (i < inFirst ? each : { ...each, ...placeAmong(second, each.path, root) }));
+/**
+ * One column of at most `lines` znodes, or two. The break parts as few znodes as possible from their parents. No line leads from one
+ * column to the next, so such a znode names its parents, and they point to it.
+ */
+export function inColumns({ root, nodes, hidden }: ShownTree, lines: number): readonly (readonly ShownNode[])[] {
+  const count = nodes.length + (hidden > 0 ? 1 : 0);
+  if (count <= lines) return [nodes];
+  const parted = (at: number): number =>
+    nodes.slice(at).filter(({ path }) => nodes.slice(0, at).some((above) => isBelow(path, above.path))).length;
+  const [at = lines] = Array.from({ length: 2 * lines - count + 1 }, (_, i) => lines - i).toSorted(
+    (a, b) => parted(a) - parted(b) || Math.abs(2 * a - count) - Math.abs(2 * b - count),
+  );
+  const second = nodes.slice(at).map(({ path }) => path);
+  return [
+    nodes.slice(0, at).map((each) => ({ ...each, continues: second.some((path) => isBelow(path, each.path)) })),
+    nodes.slice(at).map((each) => ({ ...each, ...placeAmong(second, each.path, root.path) })),
+  ];
 }
 
 /** Every server lags for a moment after a write. Only a longer lag is news, in milliseconds. */

@@ -1,5 +1,4 @@
 import type { JSX } from 'react';
-import type { Translate } from '../../../../i18n/translator';
 import { useWords } from '../../../../i18n/use-words';
 import type { Era } from '../../../../kernel/story';
 import { slice } from '../../../../kernel/vector';
@@ -10,14 +9,14 @@ import type { Sizes } from '../../../../views/story/stage/sizes';
 import { textWidth } from '../../../../views/story/text-width';
 import type { ServerContext } from '../../../zookeeper/model/state';
 import { epochOf, shortZxid, type Zxid } from '../../../zookeeper/model/zxid';
-import { clipped, tellerIn, withoutZeros } from '../../explain/overview';
+import { tellerIn, withoutZeros } from '../../explain/overview';
 import { say } from '../../explain/story/say';
 import type { Service } from '../../model/state';
-import { permsText } from '../../model/tree/acl';
 import { cutTo, Fitted } from './fitted';
 import type { Area, ServiceRow } from './layout';
 import { inColumns, type ShownNode, shownTree, txnInShort } from './shown-tree';
 import { TreeButton } from './tools';
+import { noteOn, noteWithin } from './znode-note';
 
 interface TreeBoxProps {
   readonly world: World<Service>;
@@ -56,14 +55,16 @@ export function TreeBox({ world, row, sizes, titleEnd, isLive }: TreeBoxProps): 
     );
   const area = end - y - head - (isPhone ? 4 : 8);
   const lines = Math.floor(area / (sizes.words * 1.45));
-  const { root, nodes, hidden } = shownTree(world, teller, width >= twoColumns ? 2 * lines : lines);
+  const tree = shownTree(world, teller, width >= twoColumns ? 2 * lines : lines);
+  const { root, nodes, hidden } = tree;
   const count = nodes.length + (hidden > 0 ? 1 : 0);
-  const columns = count > lines ? 2 : 1;
-  const inColumn = Math.max(1, Math.ceil(count / columns));
+  const columns = inColumns(tree, lines);
+  const inLast = columns.at(-1)?.length ?? 0;
+  const inColumn = Math.max(1, columns[0]?.length ?? 0, inLast + (hidden > 0 ? 1 : 0));
   const pitch = Math.min(area / inColumn, sizes.words * 2.6);
-  const room = (x + width - left) / columns;
-  const placeOf = (i: number): Area => ({
-    ...{ x: left + Math.floor(i / inColumn) * room, y: y + head + ((i % inColumn) + 0.5) * pitch },
+  const room = (x + width - left) / columns.length;
+  const placeOf = (column: number, line: number): Area => ({
+    ...{ x: left + column * room, y: y + head + (line + 0.5) * pitch },
     ...{ width: room - sizes.pad, height: pitch },
   });
   const [name, forName] = [withoutZeros(root.name), (titleEnd - left) * 0.78];
@@ -71,7 +72,7 @@ export function TreeBox({ world, row, sizes, titleEnd, isLive }: TreeBoxProps): 
   const size = Math.max(sizes.kept * 0.9, Math.min(largest, (largest * forName) / textWidth(name, largest, true)));
   const title = cutTo(name, forName + 1, size, true);
   const after = left + textWidth(title, size, true) + 14;
-  const last = placeOf(nodes.length);
+  const last = placeOf(columns.length - 1, inLast);
   const rest = t(count === 0 ? say('stage.empty') : say('stage.more', { count: hidden }));
   const tall = Math.min(pitch - 2, sizes.kept * 1.7);
   const button = { x: last.x, y: last.y - tall / 2, width: textWidth(rest, sizes.kept) + 16, height: tall };
@@ -83,14 +84,16 @@ export function TreeBox({ world, row, sizes, titleEnd, isLive }: TreeBoxProps): 
         {title}
       </text>
       <Notes shown={root} x={after} y={middle} room={titleEnd - after} size={sizes.kept} />
-      {inColumns(nodes, inColumn, root.path).map((shown, i, all) => (
-        <Znode
-          key={shown.path}
-          {...{ shown, sizes, isLive }}
-          place={placeOf(i)}
-          isFirst={i % inColumn === 0 || (all[i - 1]?.depth ?? 0) < shown.depth}
-        />
-      ))}
+      {columns.flatMap((all, column) =>
+        all.map((shown, line) => (
+          <Znode
+            key={shown.path}
+            {...{ shown, sizes, isLive }}
+            place={placeOf(column, line)}
+            rise={riseOf(shown, all.slice(0, line))}
+          />
+        )),
+      )}
       {(hidden > 0 || count === 0) && (
         <Fitted className="service-note" x={last.x + 8} y={last.y} room={last.width} size={sizes.kept}>
           {rest}
@@ -101,16 +104,21 @@ export function TreeBox({ world, row, sizes, titleEnd, isLive }: TreeBoxProps): 
   );
 }
 
+/** How many lines up a twig begins: at the sibling before it, or else below its parent. */
+function riseOf({ depth }: ShownNode, above: readonly ShownNode[]): number {
+  const line = above.findLastIndex((each) => each.depth <= depth);
+  return above[line]?.depth === depth ? above.length - line : 0.55;
+}
+
 interface ZnodeProps {
   readonly shown: ShownNode;
   readonly place: Area;
   readonly sizes: Sizes;
-  /** Whether no line of a sibling ends directly above it. */
-  readonly isFirst: boolean;
+  readonly rise: number;
   readonly isLive: boolean;
 }
 
-function Znode({ shown, place, sizes, isFirst, isLive }: ZnodeProps): JSX.Element {
+function Znode({ shown, place, sizes, rise, isLive }: ZnodeProps): JSX.Element {
   const { node, cause, depth, name, path } = shown;
   const height = Math.min(place.height - 4, sizes.words * 1.75);
   const stem = place.x + 8 + Math.min(depth, 4) * sizes.words;
@@ -122,10 +130,7 @@ function Znode({ shown, place, sizes, isFirst, isLive }: ZnodeProps): JSX.Elemen
   const after = from + width + sizes.words * 0.6;
   return (
     <g data-znode={path}>
-      <path
-        className="service-twig"
-        d={`M${stem} ${place.y - place.height * (isFirst ? 0.55 : 1)}V${place.y}H${from - 5}`}
-      />
+      <path className="service-twig" d={`M${stem} ${place.y - place.height * rise}V${place.y}H${from - 5}`} />
       <At x={from + width / 2} y={place.y}>
         <Mark {...token} era={node === null ? 'none' : eraOf(node.mzxid)} final={node !== null} height={height} />
       </At>
@@ -147,7 +152,6 @@ interface NotesProps {
 function Notes({ shown, x, y, room, size }: NotesProps): JSX.Element {
   const t = useWords();
   const { owner, watchers } = shown;
-  const note = noteOn(shown, t);
   const widthOf = (text: string): number => (text === '' ? 0 : textWidth(text, size, true) + size * 0.6);
   const names = watchers.length > 4 ? `×${watchers.length}` : watchers.join(' ');
   const long = t(say('stage.watches', { names, count: watchers.length }));
@@ -159,10 +163,8 @@ function Notes({ shown, x, y, room, size }: NotesProps): JSX.Element {
   const isTight = names !== '' && widthOf(ofOwner) + eyeWidth + textWidth(names, size) > room;
   const whose = isTight ? (owner ?? '') : ofOwner;
   const free = room - widthOf(whose) - eyeWidth;
-  const watching = names === '' ? '' : widthOf(note) + widthOf(long) <= free ? long : names;
-  const cut = cutTo(note, free - widthOf(watching) - 4, size);
-  // The first letters of a word say nothing.
-  const fitted = cut !== note && /^[a-z]{0,5}…$/.test(cut) ? '' : cut;
+  const watching = names === '' ? '' : widthOf(noteOn(shown, t)) + widthOf(long) <= free ? long : names;
+  const fitted = noteWithin(shown, t, { room: free - widthOf(watching) - 4, size });
   const sign = x + widthOf(whose) + widthOf(fitted);
   const line = { y: y + size * 0.35, fontSize: size };
   return (
@@ -179,23 +181,6 @@ function Notes({ shown, x, y, room, size }: NotesProps): JSX.Element {
       </text>
     </>
   );
-}
-
-function noteOn({ node, cause, owner, behind, isHeld }: ShownNode, t: Translate): string {
-  if (node === null) return t(cause ?? say('stage.absent'));
-  const { data, cleanup, acl } = node;
-  // The recipes write the name of their client into its znode.
-  const value = data && data !== owner ? [`= ${clipped(data, 40)}`] : [];
-  const kind = cleanup === null ? [] : [cleanup === 'container' ? 'container' : 'ttl'];
-  const rights = acl.map(({ scheme, id, perms }) => `${scheme}:${id.replace(/:.*/, '')}:${permsText(perms)}`).join(',');
-  const guard = rights === 'world:anyone:cdrwa' ? [] : [rights];
-  const notes = [
-    ...value,
-    ...[...kind, ...(isHeld ? ['held'] : [])].map((key) => t(say(`stage.${key}`))),
-    ...guard,
-    ...(behind ? [t(behind)] : []),
-  ];
-  return notes.join(' · ');
 }
 
 interface LogProps extends Pick<TreeBoxProps, 'world' | 'sizes'> {
