@@ -20,8 +20,11 @@ export interface Portrait<P extends ProtocolTypes> {
   variant(setup: Setup<P>): VariantName | null;
   /** The setting that a rule restricts, in a few words. A comparison shows it if its runs differ in it. */
   setting?(config: P['config']): Sentence;
-  /** Explains a step. The first sentence is the headline. The cause of the step comes first if it is an act, and otherwise last. */
-  narrate(trace: Trace<P>, step: Step<P>): readonly Sentence[];
+  /**
+   * Explains a step. By default, the first sentence is the headline: the cause of the step comes first if it is an act, and otherwise
+   * last. With `cause-first`, everything comes in the order in which it has happened.
+   */
+  narrate(trace: Trace<P>, step: Step<P>, order?: 'cause-first'): readonly Sentence[];
   /** The facts of a decision with the names of processes instead of their ids. */
   readable(facts: Facts, trace: Trace<P>): Facts;
   /** The state chart of a process, generated from its state machine. */

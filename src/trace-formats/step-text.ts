@@ -1,6 +1,7 @@
 import { unreachable } from '../kernel/assert';
+import type { Sentence } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
-import type { ProcessEvent, ProtocolTypes } from '../kernel/protocol';
+import type { Facts, ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import { milestoneOf } from '../kernel/run';
 import type { Occurrence, Step, Trace } from '../kernel/trace';
 import { nameIn } from '../kernel/world';
@@ -49,6 +50,17 @@ function eventText<P extends ProtocolTypes>(trace: Trace<P>, event: ProcessEvent
       return `timer ${event.timer}`;
   }
 }
+
+/** A milestone with its facts. Its bare name next to a process can mislead: every server reaches the end of an election. */
+export const milestoneSentence = <P extends ProtocolTypes>(
+  trace: Trace<P>,
+  process: ProcessId | null,
+  { milestone, facts }: { readonly milestone: string; readonly facts: Facts },
+  { portrait }: Describer<P>,
+): Sentence => ({
+  id: `${portrait.catalogue}.milestone.${milestone}`,
+  values: { name: process === null ? '' : nameIn(trace, process), ...portrait.readable(facts, trace) },
+});
 
 /** Type and label of a message. */
 export function messageText<P extends ProtocolTypes>(

@@ -7,7 +7,7 @@ import { nameIn } from '../kernel/world';
 import { rulesOffText } from '../story/rules-off';
 import type { Describer } from './entry';
 import { clipped, isIn, type StepRange, wholeRun } from './step-range';
-import { actText } from './step-text';
+import { actText, milestoneSentence } from './step-text';
 
 export interface ReportOptions {
   readonly title: string;
@@ -37,7 +37,7 @@ export function* writeMarkdown<P extends ProtocolTypes>(
   yield `${heading('steps')}${row(['step', 'time', 'who', 'what'].map((id) => words(`export.report.${id}`)))}${row(['---:', '---:', '---', '---'], String)}`;
   for (const step of slice(trace.steps, from, to + 1)) {
     const actor = actorOf(step);
-    const said = describer.portrait.narrate(trace, step).map((sentence) => say(words, sentence));
+    const said = describer.portrait.narrate(trace, step, 'cause-first').map((sentence) => say(words, sentence));
     yield row([String(step.index + 1), time(step.at), actor === null ? '' : nameIn(trace, actor), said.join(' ')]);
   }
   yield `${heading('invariants')}${listed(teller, invariants(teller))}`;
@@ -65,12 +65,12 @@ const acts = <P extends ProtocolTypes>({ trace, describer, words, range }: Telle
 const milestones = <P extends ProtocolTypes>({ trace, describer, words, range }: Teller<P>): readonly string[] =>
   Array.from(slice(trace.milestones))
     .filter(({ step }) => isIn(range, step))
-    .map(({ at, step, process, milestone }) =>
+    .map(({ at, step, process, ...reached }) =>
       words('export.report.milestone', {
         time: time(at),
         step: step + 1,
         who: nameIn(trace, process),
-        milestone: words(`${describer.portrait.catalogue}.milestone.${milestone}.name`),
+        milestone: say(words, milestoneSentence(trace, process, reached, describer)),
       }),
     );
 

@@ -6,7 +6,7 @@ import { slice } from '../kernel/vector';
 import { rulesOffText } from '../story/rules-off';
 import type { Describer } from './entry';
 import { clipped, type StepRange, wholeRun } from './step-range';
-import { actText, messageText } from './step-text';
+import { actText, messageText, milestoneSentence } from './step-text';
 
 /** A longer diagram is unreadable. */
 export const mostMessages = 400;
@@ -15,7 +15,7 @@ export const mostCharacters = 48_000;
 /** Longer labels are cut off. A request can contain a megabyte. */
 const longestLabel = 60;
 
-/** Returns the text with an id, such as `zookeeper.milestone.committed.name`. */
+/** Returns the text with an id, such as `zookeeper.milestone.committed`. */
 export type Words = (id: string, values?: Facts) => string;
 
 /** Writes a Mermaid sequence diagram. Lost messages have a cross, and acts and milestones are notes. */
@@ -89,10 +89,8 @@ function notes<P extends ProtocolTypes>(
       : [];
   const reached = step.effects
     .flatMap((effect) => milestoneOf(effect) ?? [])
-    .map(
-      ({ milestone }) =>
-        `Note over ${over(trace, actor)}: ${label(words(`${describer.portrait.catalogue}.milestone.${milestone}.name`))}`,
-    );
+    .map((each) => milestoneSentence(trace, actor, each, describer))
+    .map(({ id, values }) => `Note over ${over(trace, actor)}: ${label(words(id, values))}`);
   return [...act, ...reached];
 }
 

@@ -127,7 +127,9 @@ describe('a Mermaid diagram', () => {
   });
 
   it('shows milestones in the language of the user', () => {
-    expect(write('mermaid', runOf('alone'), undefined, createTranslator('zh-CN'))).toMatch(/Note over p1: 选出 Leader/);
+    expect(write('mermaid', runOf('alone'), undefined, createTranslator('zh-CN'))).toMatch(
+      /Note over p1: S1 确认 S1 当选/,
+    );
   });
 });
 
@@ -140,6 +142,14 @@ describe('a report', () => {
       for (const row of rows) expect(row.match(/(?<!\\)\|/g)).toHaveLength(5);
       expect(text).not.toMatch(/export\.report|\{\w+\}|(?:zookeeper|happened|act|milestones|invariant)\.\w+/);
     }
+  });
+
+  it('names the winner at the end of each election, and tells a cause before its effect', () => {
+    const text = write('markdown', performanceOf('---\nservers: 3\n---\nrun settled').trace);
+    for (const name of ['S1', 'S2', 'S3'])
+      expect(text).toContain(`at ${name}: ${name} has counted enough votes for S3.`);
+    expect(text).toContain('| NOTIFICATION from S3 arrives. S2 now votes for S3');
+    expect(text).not.toMatch(/\. \w+ from S\d arrives\./);
   });
 
   it('shows text from the user unchanged', () => {

@@ -29,7 +29,7 @@ export interface Manner<P extends ProtocolTypes> {
 export function narratorOf<P extends ProtocolTypes>(manner: Manner<P>): Pick<Portrait<P>, 'narrate' | 'readable'> {
   const readable = (facts: Facts, trace: Trace<P>): Facts =>
     Object.fromEntries(Object.entries(facts).map(([key, value]) => [key, readableFact(key, value, trace, manner)]));
-  return { readable, narrate: (trace, step) => told(trace, step, manner, readable) };
+  return { readable, narrate: (trace, step, order) => told(trace, step, manner, readable, order === 'cause-first') };
 }
 
 function readableFact<P extends ProtocolTypes>(
@@ -46,12 +46,13 @@ function readableFact<P extends ProtocolTypes>(
   return written?.(key, value) ?? (isId && typeof value === 'number' ? nameIn(trace, value) : value);
 }
 
-/** The sentences for a step: the most important first, except that an act comes before its effects. */
+/** The sentences for a step, in their order or the most important first, except that an act comes before its effects. */
 function told<P extends ProtocolTypes>(
   trace: Trace<P>,
   step: Step<P>,
   manner: Manner<P>,
   readable: Portrait<P>['readable'],
+  isInOrder: boolean,
 ): readonly Sentence[] {
   const { catalogue, weight } = manner;
   const actor = actorOf(step);
@@ -62,13 +63,11 @@ function told<P extends ProtocolTypes>(
     return reached === null ? [] : [{ type: 'milestone', name: reached.milestone, facts: reached.facts }];
   });
   const first = opening(trace, step, name, manner);
-  const decisions = deeds
-    .toSorted((a, b) => weight(b) - weight(a))
-    .map((deed) => ({
-      id: `${catalogue}.${deed.type === 'rule' ? 'because' : 'milestone'}.${deed.name}`,
-      values: { name, ...readable(deed.facts, trace) },
-    }));
-  return step.occurrence.type === 'act' ? [first, ...decisions] : [...decisions, first];
+  const decisions = (isInOrder ? deeds : deeds.toSorted((a, b) => weight(b) - weight(a))).map((deed) => ({
+    id: `${catalogue}.${deed.type === 'rule' ? 'because' : 'milestone'}.${deed.name}`,
+    values: { name, ...readable(deed.facts, trace) },
+  }));
+  return isInOrder || step.occurrence.type === 'act' ? [first, ...decisions] : [...decisions, first];
 }
 
 /** The event that caused the step. */
