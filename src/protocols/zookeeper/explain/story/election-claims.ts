@@ -14,7 +14,7 @@ import { shortZxid } from '../../model/zxid';
 import { contextOf, deadLeaderOf, isLeaving, leaderKnownTo, logOf, placeOf, type Server, voteOf } from '../ensemble';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import type { Claim } from './kinds';
-import { whyMajority } from './majority';
+import { whyMajority, withoutObservers } from './majority';
 import { beats, countsLog, isFirst, type Lead, majoritySide, type Overview, overviewOf } from './overview';
 import { claimOf, say } from './say';
 import { syncClaim } from './sync-claims';
@@ -200,7 +200,7 @@ export function openingClaim(world: World<ZooKeeper>): Claim {
       .map(({ disk: { stable } }) => `${stable.currentEpoch} ${lastZxidOf(stable)}`),
   );
   const kind = isBrandNew(world) ? 'new' : ends.size === 1 ? 'equal' : 'differ';
-  const values = { of: voters.length };
+  const values = { of: voters.length, ...withoutObservers(world.setup.config) };
   return claimOf(`start.${kind}`, null, values, {
     because: kind === 'equal' && weightOf(world.setup.config, last) === 0 ? never(world, last) : say(openings[kind]),
     chapter: say('chapter.whoLeads'),

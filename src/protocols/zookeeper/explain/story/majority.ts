@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../../kernel/describe';
+import type { Facts } from '../../../../kernel/protocol';
 import { isRunning, processOf, type World } from '../../../../kernel/world';
 import { quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
@@ -8,8 +9,11 @@ import { say } from './say';
 /** Why so many servers must agree. With groups and weights, a count of servers says nothing. */
 export const whyMajority = (config: ZooKeeperConfig): Sentence =>
   config.groups === null
-    ? say('because.majority', { of: config.voters.length, need: quorumSize(config) })
+    ? say('because.majority', { of: config.voters.length, need: quorumSize(config), ...withoutObservers(config) })
     : say('because.groups');
+
+/** The value for a sentence whose count leaves out the observers. */
+export const withoutObservers = ({ observers }: ZooKeeperConfig): Facts => ({ hasNonVoters: observers.length > 0 });
 
 /** How many servers may be down or cut off, and how many are. Empty if none may, if too many are, or if it depends on which ones. */
 export function whatMayFail(world: World<ZooKeeper>): readonly Sentence[] {
@@ -20,6 +24,6 @@ export function whatMayFail(world: World<ZooKeeper>): readonly Sentence[] {
     (id) => !isRunning(processOf(world, id)) || (leader !== null && id !== leader.id && isCut(world, id, leader.id)),
   ).length;
   return groups === null && spare > 0 && away <= spare
-    ? [say('term.majority', { of: voters.length, spare, away })]
+    ? [say('term.majority', { of: voters.length, spare, away, ...withoutObservers(world.setup.config) })]
     : [];
 }

@@ -13,7 +13,7 @@ import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemb
 import { whyNotLasting } from './basis';
 import { votersUp } from './election-claims';
 import type { Claim } from './kinds';
-import { whatMayFail, whyMajority } from './majority';
+import { whatMayFail, whyMajority, withoutObservers } from './majority';
 import { findWrite, followersOf, hasWrite, isCut, isFirst, isOpen, overviewOf, reachesQuorum } from './overview';
 import { claimOf, say } from './say';
 import { sendersTo } from './tallies';
@@ -47,7 +47,11 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
     return {
       ...told,
       ...(isLast && { kind: 'lastAcks', says: say('claim.lastAcks', { name }) }),
-      because: say(isLast ? 'because.lastAcks' : 'because.cutOff', { have: within.length, of: config.voters.length }),
+      because: say(isLast ? 'because.lastAcks' : 'because.cutOff', {
+        have: within.length,
+        of: config.voters.length,
+        ...withoutObservers(config),
+      }),
     };
   const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };
   return { ...told, because: say('because.stuck', values), next: whyOpen(leader.id, stuck) };
@@ -85,7 +89,13 @@ export function strandedClaim(world: World<ZooKeeper>, beforeEvent?: () => World
   // A server joins a leader only if that leader itself says so (FastLeaderElection.checkLeader).
   const hearsOfIt = (id: ProcessId): boolean => reachesQuorum(world, id, followersOf(world, leader.id));
   const kind = stranded.every((id) => isOpen(world, id, leader.id) || hearsOfIt(id)) ? 'unheard' : 'cut';
-  const values = { kind, count, name: nameIn(world, first), leader: nameIn(world, leader.id) };
+  const values = {
+    kind,
+    count,
+    name: nameIn(world, first),
+    leader: nameIn(world, leader.id),
+    ...withoutObservers(config),
+  };
   return claimOf('stranded', count === 1 ? first : null, values, { about: about(...stranded), next: remedy(world) });
 }
 
@@ -107,6 +117,7 @@ export function bannedClaim(world: World<ZooKeeper>): Claim | null {
     leader: nameIn(world, leader.id),
     promised: promisedBy(first),
     epoch,
+    ...withoutObservers(world.setup.config),
   };
   return claimOf('banned', banned.length === 1 ? first : null, values, {
     about: about(...banned, leader.id),
@@ -195,7 +206,8 @@ function safetyClaim(world: World<ZooKeeper>, zxid: Zxid): Claim {
   const isSafe = isQuorum(config, have);
   const risk = isSafe ? (whyNotLasting(rulesOff) ?? newerEpochWithout(world, zxid)) : null;
   if (risk !== null) return claimOf('onlyCommitted', null, values, { because: risk, about: about(...config.voters) });
-  return claimOf(isSafe ? 'committed' : 'unsafe', null, isSafe ? values : { ...values, have: have.length }, {
+  const counted = { ...values, have: have.length, ...withoutObservers(config) };
+  return claimOf(isSafe ? 'committed' : 'unsafe', null, isSafe ? values : counted, {
     because: isSafe ? whyCommitted(world, zxid) : (ruleOff(rulesOff) ?? say('because.unsafe')),
     ...(!isSafe && { zxid }),
     about: about(...config.voters),
@@ -246,6 +258,7 @@ function whyCommitted(world: World<ZooKeeper>, zxid: Zxid): Sentence {
   const { leader } = overviewOf(world);
   const slow = world.processes.find(
     (server) =>
+      config.voters.includes(server.id) &&
       server.disk.slowness > 1 &&
       leaderKnownTo(server) === leader?.id &&
       (last(server.disk.stable.history)?.zxid ?? 0) < zxid,
