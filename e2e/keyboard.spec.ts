@@ -23,6 +23,7 @@ test('the user can run and crash servers with the keyboard alone @quick', async 
   await expect(page.locator('[data-verb=crash]')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(server(page, first)).toHaveAttribute('data-life', 'down');
+  await expect(server(page, first)).toBeFocused();
 
   await command(page, 'run settled');
   const commandInput = page.getByTestId('command-input');

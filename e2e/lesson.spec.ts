@@ -16,6 +16,9 @@ test('the run follows the text of a lesson, waits at a prediction, and can be br
   await server(page, 'S2').click();
   await page.locator('[data-verb="crash"]').click();
   await expect(server(page, 'S2')).toHaveAttribute('data-life', 'down');
+  // The verbs would stop the run if they returned after the offer to undo.
+  await page.locator('.verbs-undo').evaluateAll((offers) => offers[0]?.getAnimations()[0]?.finish());
+  await expect(page.getByTestId('verbs')).toHaveCount(0);
   await page.getByTestId('stop-reset').click();
   await expect(headline(page)).toHaveText(/^\(c\)/, { timeout: 60_000 });
   await expect(server(page, 'S2')).toHaveAttribute('data-life', 'up');

@@ -73,6 +73,9 @@ test('the menu of a process works with the keyboard, and the space bar only play
   await expect(act(page, 'cutTo').first()).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(undo(page)).toContainText('cut S2 S1');
+  await expect(page.locator('[data-process="S2"]')).toBeFocused();
+  await page.keyboard.press(' ');
+  await expect(more).toHaveCount(0);
 });
 
 test('in the Workbench, the menu of a process takes a factor', async ({ page }) => {

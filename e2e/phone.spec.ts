@@ -86,6 +86,8 @@ test('after an act, the verbs and the offer to undo it cover no messages', async
     server(page, 'S1').boundingBox(),
   ]);
   expect(offer?.y).toBeGreaterThan((card?.y ?? 0) + (card?.height ?? 999));
+  const back = await page.getByTestId('previousScene').boundingBox();
+  expect(back?.x).toBeGreaterThan((offer?.x ?? 0) + (offer?.width ?? 999));
   await page.locator('.verbs-undo').evaluate((offer) => offer.getAnimations()[0]?.finish());
   await expect(page.getByTestId('verbs')).toBeHidden();
 });

@@ -159,3 +159,14 @@ test('only a task that does not name the edition of today loads the archive of q
   await expect(headline(page)).toHaveText('Right. S2 leads.');
   expect(loaded).toHaveLength(1);
 });
+
+test('on a phone, the sender of a message does not cover the sign of a cut', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const tasks = [{ id: 'write-on-wrong-side/217303' }];
+  await page.goto(await linkTo({ format: 'ensemble-assignment', title: 'Cut', tasks }, '/'));
+  await page.getByTestId('study-student').fill('Ann');
+  await page.getByTestId('study-begin').click();
+  const sender = await page.locator('.study-arrival').boundingBox();
+  const sign = await page.locator('.sky-held text').boundingBox();
+  expect(sender?.y).toBeGreaterThanOrEqual((sign?.y ?? 0) + (sign?.height ?? 999));
+});

@@ -82,6 +82,8 @@ export interface Claim<Kind extends string = string> {
   readonly tone: 'plain' | 'broken';
   /** The processes and messages that the claim is about. */
   readonly about: readonly Subject[];
+  /** The entries that it speaks of, at most one of each log. By default, that is the `index` of its sentence in every log. */
+  readonly entries?: readonly NamedEntry[] | undefined;
   readonly next: Question | WhatIf | null;
   /** Why one vote beats another, row by row. */
   readonly contest: Contest | null;
@@ -93,6 +95,10 @@ export interface Claim<Kind extends string = string> {
   readonly goal?: string;
   /** Only a run that was observed in real logs has this. */
   readonly proof?: Proof;
+}
+
+export interface NamedEntry extends Pick<Cell, 'slot' | 'era'> {
+  readonly process: ProcessId;
 }
 
 export interface Proof {

@@ -50,5 +50,6 @@ function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim, step:
   const plain = (text: string) => ({ id: 'story.plain', values: { text, ...(entry && { noted: entry, term }) } });
   const [because, chapter] = [rest, title.exec(whole)?.[1]].map((part) => part && plain(part));
   const own = { kind: noteKind, says: plain(first), because: because || null, chapter: chapter || claim.chapter };
-  return { step, at, isTitled: chapter !== undefined, claim: { ...claim, ...pointer, ...own, contest: null } };
+  const entries = since === step ? claim.entries : undefined;
+  return { step, at, isTitled: chapter !== undefined, claim: { ...claim, ...pointer, ...own, entries, contest: null } };
 }

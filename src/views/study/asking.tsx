@@ -173,7 +173,7 @@ function Arrival({ from, tokens, height }: NonNullable<Prompt['arrives']> & { re
   return (
     <>
       <path d="M-8 -8h16l-8 10z" />
-      <text y={-18 - (tokens.length > 0 ? height + 4 : 0)} fontSize={height * 0.56}>
+      <text className="study-arrival" y={-18 - (tokens.length > 0 ? height + 4 : 0)} fontSize={height * 0.56}>
         {t('study.from', { name: from })}
       </text>
       {marks.map(({ token, x }) => (

@@ -1,5 +1,6 @@
 import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import { returnsFocus } from '../stage/return-focus';
 import { goalOf } from './menu-keys';
 import { hasPopovers, showMenu } from './show-menu';
 import './menu.css';
@@ -22,6 +23,7 @@ export function Menu({ name, anchor, children, close }: MenuProps): JSX.Element 
     box.current.querySelector('button')?.focus();
     return leave;
   }, []);
+  useLayoutEffect(() => returnsFocus(box.current, anchor), [anchor]);
   // The run can go on, which changes the height, or removes what has the focus.
   useLayoutEffect(() => {
     const menu = box.current;

@@ -14,6 +14,7 @@ import { Cuts, signIn } from '../stage/cuts';
 import type { Flight, Sky } from '../stage/flights';
 import { heldIn } from '../stage/held';
 import { Mark } from '../stage/mark';
+import { returnsFocus } from '../stage/return-focus';
 import { shownInstant } from '../stage/use-flight';
 import type { Point } from '../stage/ways';
 import type { AnyAct } from './menu-items';
@@ -52,6 +53,8 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
   const targets = targetsOf(flights, held, world.now);
   const target = targets.find(({ id }) => id === current) ?? targets[0];
   const { item, name, isStream } = useMessage(world, target);
+  const hasStreams = usePlayer(({ entry }) => Object.values(entry.protocol.channels).includes('stream'));
+  const atCut = t(hasStreams ? 'story.sky.whyHeld' : 'story.sky.whyLost');
 
   const act = (deed: AnyAct): void => {
     setLastX((cut && signIn(row)) ?? placeIn(player.getState(), target).x);
@@ -113,17 +116,16 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
       </div>
       {row.cuts.length > 0 && (
         <button
+          ref={returnsFocus}
           type="button"
           className="sky-sign"
           style={{ '--x': signIn(row), '--y': measures.sky.top } as CSSProperties}
-          title={t('story.sky.whyHeld')}
+          title={atCut}
           onClick={({ currentTarget }) => setCut(currentTarget)}
           data-testid="held"
         />
       )}
-      {cut !== null && (
-        <SkyMenu title={t('story.sky.whyHeld')} message={null} anchor={cut} perform={act} close={close} />
-      )}
+      {cut !== null && <SkyMenu title={atCut} message={null} anchor={cut} perform={act} close={close} />}
       {pulling !== null && (
         <div className="sky-pull" style={barAt(pulling.at.x, pulling.at.y, measures)} data-testid="sky-pull">
           <svg viewBox="-50 -20 100 40" aria-hidden="true">

@@ -5,6 +5,7 @@ import type { ProtocolTypes } from '../../../kernel/protocol';
 import type { Done } from '../../../player/history';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import type { Measures } from '../measures';
+import { returnsFocus } from '../stage/return-focus';
 import type { Row } from '../stage/row';
 
 interface Deeds {
@@ -12,6 +13,8 @@ interface Deeds {
   perform(deed: Act<ProtocolTypes> | string, name?: string): boolean;
   /** For a moment after an act, a button that undoes it. Then null. */
   readonly offer: JSX.Element | null;
+  /** Whether another act has followed while the offer stood. */
+  readonly isOutdated: boolean;
 }
 
 /** `leave` runs when the user has not taken the offer. */
@@ -20,7 +23,12 @@ export function useDeeds(leave?: () => void): Deeds {
   const player = usePlayerStore();
   const newest = usePlayer((state) => state.undoable.at(-1) ?? null);
   const [done, setDone] = useState<{ readonly name: string | undefined; readonly change: Done | null } | null>(null);
+  const isOutdated = usePlayer(
+    ({ undoable }) => done !== null && undoable.slice(0, -1).some((each) => each === done.change),
+  );
+  const label = words('story.verb.undo', { what: done?.name ?? done?.change?.what ?? '' });
   return {
+    isOutdated,
     perform: (deed, name) => {
       const { act, command } = player.getState();
       const isDone = typeof deed === 'string' ? command(deed) : act(deed);
@@ -30,15 +38,18 @@ export function useDeeds(leave?: () => void): Deeds {
     offer:
       done === null || done.change !== newest ? null : (
         <button
+          ref={returnsFocus}
           type="button"
           className="verbs-verb verbs-undo"
+          aria-label={label}
+          data-short={words('story.verb.undo.short')}
           onClick={() => player.getState().undo()}
           onAnimationEnd={() => {
             setDone(null);
             leave?.();
           }}
         >
-          {words('story.verb.undo', { what: done.name ?? done.change?.what ?? '' })}
+          {label}
         </button>
       ),
   };

@@ -7,6 +7,7 @@ import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import type { AnyWorld } from '../../../runs/any-trace';
 import { late } from '../../late/late';
 import type { Measures } from '../measures';
+import { returnsFocus } from '../stage/return-focus';
 import { type Box, middleOf, type Row } from '../stage/row';
 import { verbsFor } from './acts';
 import { barAt, barTop, useDeeds } from './use-deeds';
@@ -32,15 +33,21 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
   const entry = usePlayer((state) => state.entry);
   const leave = (): void => {
     setActed(false);
-    // In the Workbench, the inspector also shows the chosen process.
-    if (measures.kind !== 'compact') player.getState().select(null);
+    // Next to the stage of the Workbench, the inspector also shows the chosen process.
+    const { isWorkbench, select } = player.getState();
+    if (!isWorkbench || measures.kind !== 'compact') select(null);
   };
-  const { offer, perform } = useDeeds(leave);
+  const { offer, isOutdated, perform } = useDeeds(leave);
   /** The button that has opened the menu. */
   const [anchor, setAnchor] = useState<Element | null>(null);
   const name = nameIn(world, process.id);
   const undo = hasActed ? offer : null;
-  useStillTime(undo === null);
+  // A later act ends the offer early. The verbs must not return then, because they would stop its run.
+  const isDone = hasActed && isOutdated;
+  useStillTime(undo === null && !isDone);
+  useEffect(() => {
+    if (isDone) leave();
+  });
   const isPlaying = usePlayer((state) => state.isPlaying);
   // The speaker goes on without a verb. On a projector, the bar would cover the messages.
   useEffect(() => {
@@ -65,6 +72,7 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
           {verbsFor(process, world, entry).map(({ id, deed, says, did }) => (
             <button
               key={id}
+              ref={returnsFocus}
               type="button"
               className="verbs-verb"
               onClick={() => act(deed, did ? words(did) : words(`story.did.${id}`, { name }))}
@@ -74,6 +82,7 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
             </button>
           ))}
           <button
+            ref={returnsFocus}
             type="button"
             className="verbs-verb"
             aria-haspopup="dialog"

@@ -13,6 +13,7 @@ import { Card } from './card';
 import { columnsOf } from './card-cells';
 import { stepOf } from './card-props';
 import { describeCard } from './describe-card';
+import { hasInheritedFocus } from './return-focus';
 import type { Box, Row } from './row';
 import { sceneryOf } from './scenery';
 import type { Sizes } from './sizes';
@@ -40,15 +41,21 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   useSlide(picture, row);
   const pointed = usePointed(world, places);
   const room = (row.boxes[0]?.width ?? 0) - 4;
-  const columns = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
+  const shared = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
+  // Shared columns show only the end of the longest log. The sentence can be about the end of a shorter one.
+  const hidesEnd = places.some(({ cells }, i) => {
+    const end = cells.at(-1)?.slot;
+    return end !== undefined && end < (shared?.from ?? 0) && pointed?.[i]?.isOwn && pointed[i].slot === end;
+  });
+  const columns = hidesEnd ? null : shared;
   const choose = (id: ProcessId): void =>
     player.getState().select(chosen?.id === id && !hasActed ? null : { type: 'process', id });
   const chooseByKey = (event: KeyboardEvent, id: ProcessId): void => {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
+    if (event.key !== 'Enter' && (event.key !== ' ' || hasInheritedFocus(event.currentTarget))) return;
     event.preventDefault();
     choose(id);
     // React draws the verbs at the end of this event.
-    queueMicrotask(() => document.querySelector<HTMLElement>('.verbs button')?.focus());
+    queueMicrotask(() => picture.current?.parentElement?.querySelector<HTMLElement>('[data-verb]')?.focus());
   };
   const card = (position: number): object => {
     const [{ id }, place] = [row.boxes[position] as Box, places[position] as Place];
@@ -80,7 +87,8 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
           return (
             <g key={box.id} {...card(i)}>
               <Card
-                {...{ box, row, sizes, place, before, words, columns, pointed }}
+                {...{ box, row, sizes, place, before, words, columns }}
+                pointed={pointed?.[i] ?? null}
                 markedDisk={measures.markedDisk}
                 name={nameIn(world, box.id)}
               />

@@ -11,10 +11,15 @@ export interface Pointed {
   readonly era: Era | null;
   /** Whether the sentence has an index. Otherwise numbers above the logs would only crowd the cards. */
   readonly isNumbered: boolean;
+  /** Whether the sentence names an entry of this very log. */
+  readonly isOwn: boolean;
 }
 
-/** The entry that the sentence is about, or else the one that is being counted. Null if the labels already say which is which. */
-export function usePointed(world: AnyWorld, places: readonly Place[]): Pointed | null {
+/**
+ * For each process, the entry that the sentence is about, or else the one that is being counted. Null if the labels already say which
+ * is which.
+ */
+export function usePointed(world: AnyWorld, places: readonly Place[]): readonly Pointed[] | null {
   const story = usePlayer((state) => state.entry.story);
   const claim = useScene()?.claim;
   const { index, noted: meant = index, term } = claim?.says.values ?? {};
@@ -25,5 +30,14 @@ export function usePointed(world: AnyWorld, places: readonly Place[]): Pointed |
   const { tally } = shownTally(isCounted ? story.tallies(world) : []);
   const slot = typeof meant === 'number' ? meant - 1 : (tally?.slot ?? null);
   const era = tally?.era ?? (typeof term === 'number' ? term : null);
-  return useMemo(() => (needsHelp ? { slot, era, isNumbered } : null), [needsHelp, slot, era, isNumbered]);
+  const entries = claim?.entries;
+  const { processes } = world.setup;
+  return useMemo(() => {
+    if (!needsHelp) return null;
+    return processes.map(({ id }): Pointed => {
+      if (entries === undefined) return { slot, era, isNumbered, isOwn: false };
+      const own = entries.find(({ process }) => process === id);
+      return { slot: own?.slot ?? null, era: own?.era ?? null, isNumbered, isOwn: own !== undefined };
+    });
+  }, [needsHelp, processes, entries, slot, era, isNumbered]);
 }
