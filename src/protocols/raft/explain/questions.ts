@@ -6,6 +6,7 @@ import { at } from '../../../kernel/vector';
 import { type ClientRequest, nameIn, processOf, type World } from '../../../kernel/world';
 import { brief, counted } from '../../shared/answer';
 import { isWrite } from '../model/commands';
+import { mayCampaign } from '../model/election';
 import { agreeAt, isUpToDate, lastPosition, termAt } from '../model/log';
 import { votersOf } from '../model/members';
 import type { Raft } from '../model/state';
@@ -14,7 +15,7 @@ import { contextOf, isOpen, leaderOf, membersOf, stableOf, stateOf } from './clu
 import { entryName } from './story/entry-name';
 import { copyFirst } from './story/newcomer-claims';
 import { areEnough, committedIn, isUp, overviewOf, reachesMajority } from './story/overview';
-import { findingOf } from './story/say';
+import { amongVoters, findingOf } from './story/say';
 import { rulingOf } from './story/session-claims';
 import { oldEntry, tooFew, whyCutOff, whyMajority, whyVain } from './story/situation';
 import { tallies } from './story/tallies';
@@ -152,20 +153,29 @@ function whyNotLeading(world: World<Raft>, id: ProcessId): readonly Finding[] {
     leader !== null && hasLeader(world)
       ? finding('story.claim.leads', { name: nameIn(world, leader.id), term: leader.context.stable.term })
       : null;
-  if (server === undefined || contextOf(server) === null)
+  const context = contextOf(server);
+  if (server === undefined || context === null)
     return [finding('answer.targetDown', {}, false), leads ?? finding('story.because.opening')];
   if (leads !== null) return [leads, finding('invariant.election-safety')];
   const vain = whyVain(world, id);
   const members = membersOf(world, id);
   const voters = votersOf(members);
-  if (vain !== null) return [findingOf(vain), findingOf(whyMajority(members))];
+  if (!mayCampaign(context)) return [finding('answer.noVote', {}, false), finding('answer.onlyVoters')];
+  if (vain !== null) return [findingOf(vain), findingOf(whyMajority(world, members))];
   const own = lastPosition(stableOf(server).log);
   const willing = world.processes.flatMap((each) =>
     voters.includes(each.id) && isUpToDate(own, lastPosition(stableOf(each).log)) ? [each.id] : [],
   );
   return areEnough(members, willing)
     ? [finding('answer.notAsked', {}, false), finding('story.because.opening')]
-    : [finding('answer.olderLog', { count: voters.length - willing.length }, false), finding('rule.newer-log-wins')];
+    : [
+        finding(
+          'answer.olderLog',
+          { count: voters.length - willing.length, ...amongVoters(world.processes, voters) },
+          false,
+        ),
+        finding('rule.newer-log-wins'),
+      ];
 }
 
 function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number): readonly Finding[] {

@@ -139,3 +139,54 @@ it.each([
   );
   expect(inFlight?.[1]).toBe(label);
 });
+
+const figure7 = `---
+protocol: raft
+servers: 3
+disks:
+  S1: {term: 7, log: [1,1,1,4,4,5,5,6,6,6]}
+  S2: {term: 7, log: [1,1,1,4,4,5,5,6,6,6,7,7]}
+  S3: {term: 7, log: [1,1,1,2,2,2,3,3,3,3,3]}
+---
+run 1ms
+timer S1 electionTimeout in 0ms
+run settled`;
+
+/** The markup of each card, when the page begins the last sentence of a kind. */
+function cardsAt(text: string, kind: string, width = 1440): readonly string[] {
+  const player = playerOf(text, stillClock(), raftEntry as never);
+  const scene = toArray(toldRun(player.getState()).telling.scenes).findLast(({ claim }) => claim.kind === kind);
+  if (scene === undefined) throw new Error(`the story has a claim of the kind ${kind}`);
+  player.getState().seek(scene.at);
+  return markupIn(
+    createPage(player),
+    <MeasuresContext value={measure({ width, height: 900 }, false)}>
+      <StoryStage />
+    </MeasuresContext>,
+  )
+    .split('data-process=')
+    .slice(1);
+}
+
+it.each([
+  ['refuses', 1440, ['6', '7', undefined]],
+  ['refuses', 390, ['6', '7', undefined]],
+  ['mismatch', 1440, ['6', undefined, '3']],
+])('rings the two entries that “%s” compares, in a window that is %i wide', (kind, width, terms) => {
+  const ringed = cardsAt(figure7, kind, width).map(
+    (card) => /(\d)<\/text><\/g><rect class="card-outline"/.exec(card)?.[1],
+  );
+  expect(ringed).toEqual(terms);
+});
+
+it('shows the vote of a follower until it hears who has won', () => {
+  const text = '---\nprotocol: raft\n---\nrun settled';
+  expect(cardsAt(text, 'votes')[3]).toContain('>votes S5<');
+  expect(cardsOf(text, { width: 1440, height: 900 })).not.toContain('>votes S5<');
+  expect(cardsOf(`${text}\nisolate S4\nrestart S4`, { width: 1440, height: 900 })).not.toContain('>votes S5<');
+});
+
+it('says that a cut loses messages, because Raft sends datagrams', () => {
+  const markup = cardsOf('---\nprotocol: raft\n---\nrun settled\nisolate leader', { width: 1440, height: 900 });
+  expect(markup).toContain(createTranslator('en')('story.sky.whyLost'));
+});

@@ -9,14 +9,15 @@ import { isRunning, nameIn, processOf, type World } from '../../../../kernel/wor
 import { actClaims } from '../../../shared/act-claims';
 import { majority } from '../../../shared/quorum';
 import { lastIndex } from '../../model/log';
+import { isJoint } from '../../model/members';
 import type { Raft } from '../../model/state';
-import { contextOf, leaders } from '../cluster';
+import { contextOf, leaders, membersOf } from '../cluster';
 import { isNewsTimer } from './election-claims';
 import { shortRequest } from './entry-name';
 import type { Claim } from './kinds';
-import { areEnough, isUp, overviewOf, reachesMajority } from './overview';
+import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';
 import { requestClaim } from './request-claims';
-import { say, saying } from './say';
+import { amongVoters, say, saying } from './say';
 import { whileLeads } from './stays-true';
 
 /** What the user did, and what it means for the cluster. */
@@ -25,7 +26,10 @@ export function actClaim(
   { index, occurrence, effects }: Step<Raft>,
   world: World<Raft>,
 ): Claim | null {
-  const [plain] = actClaims(rewind(past, index, { world, ghost: null }), shortRequest);
+  const { members } = overviewOf(world);
+  // During a joint change, the number of voters on a side says nothing.
+  const counted = isJoint(members) ? undefined : members.voters;
+  const [plain] = actClaims(rewind(past, index, { world, ghost: null }), shortRequest, counted);
   if (plain === undefined || occurrence.type !== 'act') return null;
   const { act } = occurrence;
   if (act.type === 'timer' && !isNewsTimer(world, act)) return null;
@@ -81,11 +85,16 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   const { members, voters, leader } = overviewOf(earlier);
   const up = voters.filter((each) => isUp(processOf(world, each)));
   if (up.length === 0) return {};
-  const isSimple = members.outgoing.length === 0 && voters.includes(id);
-  const left = { up: up.length, need: majority(voters.length) };
+  // Without a leader, each voter counts by its own list.
+  const isAgreed =
+    (leader !== null && leader.id !== id) || up.every((each) => haveSameVoters(membersOf(world, each), members));
+  const isSimple = isAgreed && !isJoint(members) && voters.includes(id);
+  const among = amongVoters(world.processes, voters);
+  const left = { up: up.length, need: majority(voters.length), ...among };
   if (isSimple && !areEnough(members, up)) return { because: say('because.tooFewLeft', left) };
   // During a split, an older leader can still lead some of them.
-  if (leader?.id === id && leaders(world).length === 0) return { because: say('because.leaderDies', silence(world)) };
+  if (leader?.id === id && leaders(world).length === 0)
+    return { because: say('because.leaderDies', { ...silence(world), ...among }) };
   // During a cut, the number of servers says nothing.
   return isSimple && up.every((each) => reachesMajority(world, each))
     ? { because: say('because.enoughLeft', left) }

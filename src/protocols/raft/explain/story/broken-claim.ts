@@ -23,7 +23,7 @@ import { membersOf } from '../../model/members';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
 import { stableOf } from '../cluster';
-import { entryName } from './entry-name';
+import { entryName, entryOn } from './entry-name';
 import { clockOf, lostDisk, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { overviewOf } from './overview';
@@ -48,7 +48,9 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const { process, other } = found.facts;
   const name = typeof process === 'number' ? nameIn(past, process as ProcessId) : '';
   const second = typeof other === 'number' ? nameIn(past, other as ProcessId) : '';
-  const values = { ...found.facts, ...missingEntry(past, found)?.name, name, other: second };
+  const entry = missingEntry(past, found);
+  const isNamed = entry !== null && (lost !== undefined || found.invariant === 'leader-completeness');
+  const values = { ...found.facts, ...entry?.name, name, other: second };
   const isRiskyRead = found.invariant === 'fresh-reads' && ['lease', 'leader', 'follower'].includes(config.reads);
   const cause = isRiskyRead ? `old.${config.reads}` : 'broken';
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
@@ -61,6 +63,7 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const actor = typeof process === 'number' ? (process as ProcessId) : null;
   return claim('broken', say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {
     actor,
+    ...(isNamed && { entries: past.setup.processes.map(({ id }) => entryOn(id, entry)) }),
     ...{ because, tone: 'broken', about: about(process as ProcessId) },
   });
 }

@@ -10,7 +10,7 @@ import { brokenClaim } from './broken-claim';
 import type { Claim } from './kinds';
 import { latestNews, standing } from './news';
 import { overviewOf } from './overview';
-import { claimOf, say } from './say';
+import { amongVoters, claimOf, say } from './say';
 import { situationIn } from './situation';
 import { tokens } from './tokens';
 
@@ -35,7 +35,7 @@ function opening(world: World<Raft>): Claim {
   return claimOf(
     'opening',
     null,
-    { count: voters.length },
+    { count: voters.length, ...amongVoters(world.processes, voters) },
     {
       ...{ because: say('because.opening'), chapter: say('chapter.opening'), about: about(...voters) },
       terms: [say('term.term'), ...(hasBlocks ? [say('term.block')] : [])],

@@ -11,6 +11,7 @@ import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, isOpen, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
+import { entryOn } from './entry-name';
 import { type Event, isOneLeaderATerm, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { areEnough, areLinked, isDeaf, overviewOf, reachesMajority } from './overview';
@@ -186,6 +187,7 @@ export function toldBadVote({ world, actor }: Event, candidate: ProcessId, term:
     { voter: nameIn(world, actor), name: nameIn(world, candidate) },
     {
       ...{ because: say('because.votesForOlder'), about: about(actor, candidate), isKey: true },
+      entries: [entryOn(actor, lastPosition(own.log)), entryOn(candidate, lastPosition(theirs.log))],
     },
   );
 }
@@ -252,7 +254,8 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
   const isEnough = areEnough(members, [candidate, ...given]);
   const id = isEnough ? 'enoughVotes' : 'votes';
   const voters = isEnough ? {} : { others: names.slice(0, -1), last: names.at(-1) ?? '', count: names.length };
-  const count = isEnough ? { need } : { missing: need - 1 - given.length };
+  // A server whose removal is not committed yet can be a candidate, but its own vote does not count.
+  const count = isEnough ? { need } : { missing: need - given.length - Number(isVoter(members, candidate)) };
   return claimOf(
     id,
     isEnough ? null : actor,
@@ -316,7 +319,7 @@ export const cutOffLeader = (world: World<Raft>, id: ProcessId): Server | undefi
   );
 
 export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
-  const { voters, outgoing } = membersOf(world, id);
+  const { outgoing } = membersOf(world, id);
   const name = nameIn(world, id);
   const leads = whileLeads(id);
   const more = {
@@ -335,11 +338,18 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
   }
   if (hasFirstEntry(world, id))
     return claimOf('firstEntry', id, { name }, { ...more, because: unlessOff(world, 'firstEntry'), terms });
-  const values = { need: majority(voters.length), count: voters.length };
-  const because = outgoing.length > 0 ? unlessOff(world, 'leadsJoint') : unlessOff(world, 'leads', values);
+  const because = whyLeads(world, id);
   // The count of the votes gives way to the first entry.
   const staysTrue = (later: World<Raft>): boolean => leads(later) && (outgoing.length > 0 || !hasFirstEntry(later, id));
   return claimOf('leads', id, { name, term }, { ...more, staysTrue, because, terms, isKey: true });
+}
+
+/** The list of a leader can be newer than its election. Then it may have no majority of that list, or no vote in it. */
+function whyLeads(world: World<Raft>, id: ProcessId): Sentence {
+  const { voters, outgoing } = membersOf(world, id);
+  if (outgoing.length > 0) return reachesMajority(world, id) ? unlessOff(world, 'leadsJoint') : say('because.joint');
+  if (!voters.includes(id)) return say('because.leadsWithoutVote');
+  return unlessOff(world, 'leads', { need: majority(voters.length), count: voters.length });
 }
 
 /**
@@ -369,5 +379,9 @@ export function refusedVote(refusal: Event, facts: Facts): Claim | null {
   const kind = facts.index === 0 ? 'empty' : facts.term === facts.ownTerm ? 'shorter' : 'older';
   return claimOf('refuses', actor, values, {
     ...{ because: say(`because.refuses.${kind}`, values), about: about(actor, Number(facts.from) as ProcessId) },
+    entries: [
+      entryOn(actor, lastPosition(stableOf(processOf(world, actor) as Server).log)),
+      entryOn(Number(facts.from) as ProcessId, { index: Number(facts.index), term: Number(facts.term) }),
+    ],
   });
 }

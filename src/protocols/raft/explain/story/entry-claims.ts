@@ -8,16 +8,25 @@ import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
-import { agreeAt, entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
+import {
+  agreeAt,
+  type Entry,
+  entryAt,
+  type Log,
+  lastIndex,
+  newestMembership,
+  type Position,
+  termAt,
+} from '../../model/log';
 import { everyone, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
-import { entryName, shortened, shortRequest } from './entry-name';
+import { entryName, entryOn, shortened, shortRequest } from './entry-name';
 import { clockOf, type Event, logRuleOff, lostDisk, unlessOff } from './event';
 import { whyMaybeCommitted } from './first-disks';
 import type { Claim } from './kinds';
 import { lostWrites } from './lost-writes';
-import { areEnough, disksWith, isSafe, isUp, overviewOf } from './overview';
+import { allDisksWith, areEnough, disksWith, isSafe, isUp, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
 import { claimOf, ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
@@ -65,16 +74,21 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       : unlessOff(world, 'older');
     const named = write ? entryName(write.command, write.term) : {};
     const next = hasErased(past, before?.step ?? -1) ? ifSaved : more.next;
-    return claimOf('older', null, { ...values, ...named }, { ...more, because, next, isKey: true });
+    const entries = write ? world.processes.map(({ id }) => entryOn(id, write)) : undefined;
+    return claimOf('older', null, { ...values, ...named }, { ...more, entries, because, next, isKey: true });
   }
   const hasSnapshot = step.effects.some((effect) => effect.type === 'reach' && effect.milestone === 'snapshotTaken');
   // The leader may already have left a joint change. The others count both groups until they hear of that.
   const isJoint =
     members.outgoing.length > 0 ||
     world.processes.some((each) => isUp(each) && membersOf(world, each.id).outgoing.length > 0);
+  // A leader that has given up its vote does not count its own disk.
+  const isOthers = voters.length === 1 && !voters.includes(actor);
   const because = hasSnapshot
     ? say('because.snapshotTaken', { name: nameIn(world, actor) })
-    : unlessOff(world, isJoint ? 'committedJoint' : 'committed', { need: majority(voters.length) });
+    : unlessOff(world, isJoint ? 'committedJoint' : isOthers ? 'committedByOther' : 'committed', {
+        need: majority(voters.length),
+      });
   return claimOf('committed', null, values, {
     ...more,
     because,
@@ -102,7 +116,7 @@ function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: numbe
     { name: nameIn(world, leader), term: termAt(log, index) },
     {
       ...{
-        because: say('because.ownCommit', { count: disksWith(world, log, index).length }),
+        because: say('because.ownCommit', { count: allDisksWith(world, log, index).length }),
         about: about(leader),
         isKey: true,
       },
@@ -111,10 +125,13 @@ function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: numbe
 }
 
 /** The last write of an older term between two entries. The reader cares more about it than about an empty entry. */
-const olderWrite = (log: Log, after: number, index: number) =>
-  Array.from({ length: Math.max(0, index - after - 1) }, (_, i) => entryAt(log, after + i + 1)).findLast(
-    (entry) => entry && isWrite(entry.command) && entry.term !== termAt(log, index),
-  );
+function olderWrite(log: Log, after: number, before: number): (Entry & Position) | null {
+  for (let index = before - 1; index > after; index--) {
+    const entry = entryAt(log, index);
+    if (entry && isWrite(entry.command) && entry.term !== termAt(log, before)) return { ...entry, index };
+  }
+  return null;
+}
 
 /** New members count for a server as soon as it has them in its log. The leader is the first. */
 export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
@@ -144,6 +161,7 @@ function memberFacts(world: World<Raft>, id: ProcessId): Facts {
     isJoint: members.outgoing.length > 0,
     ...changeBy(world, id),
     learner,
+    ...(members.learners.includes(id) && { isLearner: true }),
   };
 }
 

@@ -1,5 +1,8 @@
+import type { ProcessId } from '../../../../kernel/ids';
 import type { Facts } from '../../../../kernel/protocol';
+import type { NamedEntry } from '../../../../kernel/story';
 import { type Command, type Write, writeIn } from '../../model/commands';
+import type { Position } from '../../model/log';
 import type { RaftRequest } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 
@@ -26,3 +29,10 @@ export function entryName(command: Command | RaftRequest | undefined, term: numb
   const entry = write === null ? '' : shortened(writeText(withShortKey(write)), longest.write);
   return { kind: write !== null ? 'set' : command?.type === 'members' ? 'members' : 'other', entry, term };
 }
+
+/** An entry in the log of one server, for the picture to ring. */
+export const entryOn = (process: ProcessId, { index, term }: Position): NamedEntry => ({
+  process,
+  slot: index - 1,
+  era: term,
+});

@@ -8,7 +8,7 @@ import { at, toArray } from '../../../../kernel/vector';
 import { nameIn, processOf, type World } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
 import type { Raft } from '../../model/state';
-import { contextOf, stateOf } from '../cluster';
+import { contextOf, membersOf, stateOf } from '../cluster';
 import { actClaim } from './act-claim';
 import { caughtUp, sendsLate, toldMissing } from './catch-up-claims';
 import {
@@ -211,6 +211,7 @@ function stepsDown(event: Event): Claim {
   const reasons = step.effects.flatMap((effect) => (effect.type === 'because' ? [effect.rule] : []));
   const { stable, leader = null } = contextOf(processOf(world, actor)) ?? {};
   const values = { term: stable?.term ?? 0 };
+  const isLearner = membersOf(world, actor).learners.includes(actor);
   const because = reasons.includes('newer-term')
     ? heardOfTerm(event, values.term)
     : reasons.includes('majority-silent')
@@ -218,7 +219,7 @@ function stepsDown(event: Event): Claim {
       : // With a rule off or an empty disk, a term can have two leaders.
         leader !== null && leader !== actor
         ? say('because.stepsDown.rival', { leader: nameIn(world, leader), ...values })
-        : say('because.stepsDown.left', values);
+        : say(isLearner ? 'because.stepsDown.learns' : 'because.stepsDown.left', values);
   return claimOf(
     'stepsDown',
     actor,

@@ -206,7 +206,17 @@ export const canAnyWin = (world: World<Raft>): boolean =>
 
 /** The voters that have the entry of a log on disk, or in the snapshot there. */
 export const disksWith = (world: World<Raft>, of: Log, index: number): readonly ProcessId[] =>
-  overviewOf(world).voters.filter((id) => {
-    const log = processOf(world, id)?.disk.stable.log;
-    return log !== undefined && (index < log.base.index || agreeAt(log, of, index));
-  });
+  overviewOf(world).voters.filter((id) => hasSaved(processOf(world, id), of, index));
+
+/** The same with the servers that have no vote. A sentence that counts disks must match the cards. */
+export const allDisksWith = ({ processes }: World<Raft>, of: Log, index: number): readonly ProcessId[] =>
+  idsOf(processes.filter((server) => hasSaved(server, of, index)));
+
+function hasSaved(server: Server | undefined, of: Log, index: number): boolean {
+  const log = server?.disk.stable.log;
+  return log !== undefined && (index < log.base.index || agreeAt(log, of, index));
+}
+
+/** Whether two lists need the same majorities. */
+export const haveSameVoters = (a: Members, b: Members): boolean =>
+  a.voters.join() === b.voters.join() && a.outgoing.join() === b.outgoing.join();

@@ -63,7 +63,8 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   const voted = isShown ? [isSaved ? say('kept.voted', { voted: nameIn(world, vote) }) : say('kept.voting')] : [];
   return {
     ...standing(server, world, overview),
-    ...(isShown && !isSaved && { stance: [say('stance.votes', { leader: nameIn(world, vote) })] }),
+    ...(isShown &&
+      (!isSaved || awaitsWinner(server, world)) && { stance: [say('stance.votes', { leader: nameIn(world, vote) })] }),
     life: lifeOf(server),
     kept: [
       say('kept.term', { term: isWriting ? `${term} → ${next}` : term }),
@@ -73,6 +74,15 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
     logName: say('block.row'),
     ...cellsOf(server, committed, world),
   };
+}
+
+/** Whether a follower has voted since its start, and has not heard yet who has won. */
+function awaitsWinner(server: Server, { setup }: World<Raft>): boolean {
+  const { term, votedFor, log } = stableOf(server);
+  const atStart = (server.earlier?.disk ?? setup.processes.find(({ id }) => id === server.id))?.stable;
+  const isOld = atStart?.term === term && atStart.votedFor === votedFor;
+  const isOpen = contextOf(server)?.leader === null && lastPosition(log).term < term;
+  return stateOf(server) === 'follower' && votedFor !== server.id && isOpen && !isOld;
 }
 
 /** If a log ends with an increment, the value of its key so far. Otherwise `none`. The entries do not show how often a server has executed it. */
@@ -131,7 +141,7 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
 export function knownTo(server: Server, { setup }: World<Raft>): number {
   const then = contextOf(server) === null ? (server.earlier ?? server) : server;
   if (then.earlier !== null) return contextOf(then)?.commitIndex ?? 0;
-  const logs = setup.processes.map(({ stable }) => stable.log);
+  const logs = setup.processes.flatMap(({ id, stable }) => (isVoter(setup.config.members, id) ? [stable.log] : []));
   const first = setup.processes.find(({ id }) => id === server.id)?.stable.log;
   let index = first === undefined ? 0 : lastIndex(first);
   while (first && index > 0 && !isSafeIn(logs, first, index)) index--;

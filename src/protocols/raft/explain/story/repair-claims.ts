@@ -5,6 +5,7 @@ import { nameIn, processOf } from '../../../../kernel/world';
 import { about } from '../../../shared/story';
 import { termAt } from '../../model/log';
 import { contextOf, stableOf } from '../cluster';
+import { entryOn } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';
 import { claimOf, say } from './say';
@@ -43,12 +44,17 @@ export function refusedEntries(event: Event, facts: Facts): Claim | null {
   if (facts.own === null || conflictsOf(event, actor).length > 1) return null;
   const leader = Number(facts.from) as ProcessId;
   const name = nameIn(world, actor);
+  const index = Number(facts.index);
   return claimOf(
     'mismatch',
     actor,
     { name, leader: nameIn(world, leader) },
     {
       ...{ because: say('because.mismatch', { ...facts, name }), about: about(actor, leader) },
+      entries: [
+        entryOn(actor, { index, term: Number(facts.own) }),
+        entryOn(leader, { index, term: Number(facts.term) }),
+      ],
     },
   );
 }
@@ -70,6 +76,7 @@ export function stepsBack(event: Event, { from, next }: Facts): Claim | null {
     { name: nameIn(world, actor), to: nameIn(world, server), index },
     {
       ...{ because: say('because.stepsBack', { first }), about: about(actor, server) },
+      entries: [actor, server].map((id) => entryOn(id, { index, term })),
     },
   );
 }

@@ -33,3 +33,7 @@ export const finding = (id: string, values: Facts): Finding => findingOf(say(id,
 export const findingOf = (sentence: Sentence, holds: boolean | null = null): Finding => ({
   ...{ sentence, holds, count: null, step: null },
 });
+
+/** The value for a sentence that counts voters. It may call them servers only if every server votes. */
+export const amongVoters = (servers: readonly unknown[], voters: readonly ProcessId[]): Facts =>
+  voters.length < servers.length ? { hasNonVoters: true } : {};

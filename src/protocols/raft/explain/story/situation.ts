@@ -7,7 +7,7 @@ import { majority } from '../../../shared/quorum';
 import { about, ifDies } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { entryAt, isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
-import { everyone, isVoter, type Members, votersOf } from '../../model/members';
+import { everyone, isJoint, isVoter, type Members, votersOf } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft, Read } from '../../model/state';
 import { contextOf, isOpen, leaders, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
@@ -16,17 +16,19 @@ import { unlessOff } from './event';
 import { ifErased } from './if-erased';
 import type { Claim } from './kinds';
 import {
+  allDisksWith,
   areEnough,
   canAnyWin,
   canCommit,
   disksWith,
+  haveSameVoters,
   isDeaf,
   isUp,
   overviewOf,
   reachedBy,
   reachesMajority,
 } from './overview';
-import { claimOf, say } from './say';
+import { amongVoters, claimOf, say } from './say';
 import { isListDue, showsLists, whomMissed } from './two-lists';
 
 /** What keeps the servers from going on. The first of these claims tells the most. */
@@ -46,18 +48,28 @@ export function tooFew(world: World<Raft>): Claim | null {
   if (members === undefined || lists.some((each) => areEnough(each, all))) return null;
   const voters = votersOf(members);
   const up = voters.filter((id) => all.includes(id));
-  const values = { have: up.length, count: voters.length, of: up.length < all.length ? 'voters' : 'servers' };
+  const values = {
+    have: up.length,
+    count: voters.length,
+    of: voters.length < world.processes.length ? 'voters' : 'servers',
+  };
   return claimOf(all.length === 0 ? 'noneUp' : 'tooFew', null, values, {
-    because: all.length === 0 ? say('because.noneUp') : whyMajority(members),
+    because: all.length === 0 ? say('because.noneUp') : whyMajority(world, members),
     ...{ about: about(...up), next: remedy(world) },
   });
 }
 
 /** Why so many servers must agree. While the members change, a single number says nothing. */
-export const whyMajority = ({ voters, outgoing }: Members): Sentence =>
-  outgoing.length > 0
-    ? say('because.joint')
-    : say('because.majority', { count: voters.length, need: majority(voters.length) });
+export function whyMajority(world: World<Raft>, members: Members): Sentence {
+  const { voters, outgoing } = members;
+  const values = { count: voters.length, need: majority(voters.length) };
+  if (outgoing.length === 0) return say('because.majority', { ...values, ...amongVoters(world.processes, voters) });
+  const old = { oldCount: outgoing.length, oldNeed: majority(outgoing.length) };
+  const names = world.processes.flatMap(({ id }) => (isVoter(members, id) ? nameIn(world, id) : []));
+  return names.length > 1 && values.need === values.count && old.oldNeed === old.oldCount
+    ? say('because.jointNeedsAll', { others: names.slice(0, -1), last: names.at(-1) ?? '' })
+    : say('because.jointNeeds', { ...values, ...old });
+}
 
 /** An old leader does not answer reads, because it cannot confirm that it still leads. */
 function unansweredRead(world: World<Raft>): Claim | null {
@@ -99,13 +111,12 @@ function isConfirmed(world: World<Raft>, leader: Server, { round }: Read): boole
 function cutOff(world: World<Raft>): Claim | null {
   const alone = leaders(world).find((id) => isUp(processOf(world, id)) && !canCommit(world, id));
   if (alone === undefined) return null;
-  const members = membersOf(world, alone);
   return claimOf(
     'cutOff',
     alone,
     { name: nameIn(world, alone) },
     {
-      because: members.outgoing.length > 0 ? whyMajority(members) : whyCutOff(world, alone),
+      because: whyCutOff(world, alone),
       ...{ about: about(alone), next: remedy(world) },
     },
   );
@@ -113,7 +124,9 @@ function cutOff(world: World<Raft>): Claim | null {
 
 /** Who can answer a leader without a majority. A leader that removes itself does not count. */
 export function whyCutOff(world: World<Raft>, id: ProcessId): Sentence {
-  const voters = votersOf(membersOf(world, id));
+  const members = membersOf(world, id);
+  const { voters, outgoing } = members;
+  if (outgoing.length > 0) return whyMajority(world, members);
   return voters.includes(id)
     ? say('because.cutOff', { have: reachedBy(world, id).length, count: voters.length })
     : say('because.cutOffWithoutVote');
@@ -140,7 +153,13 @@ export const vacant = (world: World<Raft>): Claim =>
 function noSide(world: World<Raft>): Claim | null {
   const { leader, members } = overviewOf(world);
   if (leader !== null || canAnyWin(world)) return null;
-  return claimOf('noSide', null, {}, { because: whyMajority(members), next: remedy(world) });
+  // A candidate counts by its own list, even if no majority has heard of that list.
+  const lists = world.processes.filter(isUp).flatMap(({ id }) => {
+    const own = membersOf(world, id);
+    return isVoter(own, id) ? [own] : [];
+  });
+  const counted = lists.find(isJoint) ?? lists.find((own) => haveSameVoters(own, members)) ?? lists[0] ?? members;
+  return claimOf('noSide', null, {}, { because: whyMajority(world, counted), next: remedy(world) });
 }
 
 /** No candidate of the newest term can still get a majority: too many votes went to the others, or too many logs are newer. */
@@ -170,9 +189,14 @@ function split(world: World<Raft>): Claim | null {
   // If too few servers have voted at all, the votes are not split. Then messages were lost.
   const voted = count(({ disk: { stable } }) => stable.term === term && stable.votedFor !== null);
   if (!isTooOld && voted < need) return null;
-  return claimOf(isTooOld ? 'tooOld' : 'split', null, isTooOld ? { count: newer } : { term }, {
-    ...{ because: say('because.split', { need }), about: about(...rivals.map(({ id }) => id)) },
-  });
+  return claimOf(
+    isTooOld ? 'tooOld' : 'split',
+    null,
+    isTooOld ? { count: newer, ...amongVoters(world.processes, voters) } : { term },
+    {
+      ...{ because: say('because.split', { need }), about: about(...rivals.map(({ id }) => id)) },
+    },
+  );
 }
 
 /** Whether a server has voted for another one in a term, or still can. A candidate asks only once. */
@@ -211,7 +235,7 @@ export function oldEntry(world: World<Raft>): Claim | null {
   return claimOf(
     'oldEntry',
     null,
-    { have: have.length, position: index, ...entryName(entryAt(log, index)?.command, term) },
+    { have: allDisksWith(world, log, index).length, position: index, ...entryName(entryAt(log, index)?.command, term) },
     {
       ...{ because, about: about(leader.id, ...have), isKey: true },
       terms: [say('term.block')],

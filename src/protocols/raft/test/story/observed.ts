@@ -106,9 +106,9 @@ export const areEnoughUp = (world: RaftWorld): boolean => {
   return up.some((id) => suffices(world, up, id));
 };
 
-/** The voters whose disks have this entry, or a snapshot of it. */
-export const onDisks = (world: RaftWorld, index: Value, term: Value): readonly ProcessId[] =>
-  votersIn(world).filter((id) => {
+/** The servers whose disks have this entry, or a snapshot of it. By default, only voters. */
+export const onDisks = (world: RaftWorld, index: Value, term: Value, among = votersIn(world)): readonly ProcessId[] =>
+  among.filter((id) => {
     const log = world.processes.find((each) => each.id === id)?.disk.stable.log;
     return log !== undefined && (log.base.index >= Number(index) || termAt(log, Number(index)) === term);
   });

@@ -4,6 +4,7 @@ import { last, toArray } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
 import type { Command } from '../../model/commands';
 import { lastIndex, lastPosition, membersIn, termAt } from '../../model/log';
+import { everyone, isJoint } from '../../model/members';
 import { type SafetyRule, safetyRules } from '../../model/rules';
 import type { RaftResult, Stable } from '../../model/state';
 import {
@@ -85,6 +86,9 @@ const hasWrite = ({ log }: Stable, entry: Value, term: Value): boolean =>
   toArray(log.entries).some(
     ({ command, term: own }) => own === term && command.type === 'set' && `${command.key} = ${command.value}` === entry,
   );
+
+const jointListsIn = ({ processes }: RaftWorld) =>
+  processes.flatMap((server) => knownBy(server).log.memberships.map(({ members }) => members)).filter(isJoint);
 
 /** What must be true as long as the page says it. */
 export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
@@ -176,8 +180,12 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.split': ({ run }, { term }) =>
     !toArray(run.milestones).some(({ milestone, facts }) => milestone === 'leaderElected' && facts.term === term),
   'claim.oldEntry': (moment, { position: index, term, have }) =>
-    onDisks(moment.past.head.world, index, term).length === have &&
-    !milestones(moment, 'committed').some(({ facts }) => Number(facts.index) >= Number(index)),
+    onDisks(
+      moment.past.head.world,
+      index,
+      term,
+      moment.past.setup.processes.map(({ id }) => id),
+    ).length === have && !milestones(moment, 'committed').some(({ facts }) => Number(facts.index) >= Number(index)),
   'because.oldEntry': inWorld((world, { term, now }) =>
     world.setup.processes.some(
       ({ name }) => leads(world, name) && contextOf(world, name)?.stable.term === now && Number(term) < Number(now),
@@ -235,7 +243,7 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     );
   }),
   'because.enoughVotes': inWorld((world, { name, need }) => need === majorityIn(world, named(world, name)?.id)),
-  // The candidate votes for itself.
+  // The candidate votes for itself, if it has a vote.
   'because.votes': inWorld((world, { others, missing, name, term }) => {
     const own = named(world, name)?.id;
     const need = majorityIn(world, own) ?? Number.POSITIVE_INFINITY;
@@ -244,7 +252,10 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
       const { term: newest, votedFor } = each.disk.stable;
       return newest === term && votedFor !== null ? votedFor === own : isRunning(each);
     });
-    return canStillVote.length >= need && (others as readonly string[]).length + 2 + Number(missing) === need;
+    return (
+      canStillVote.length >= need &&
+      (others as readonly string[]).length + 1 + Number(hasVote(world, own)) + Number(missing) === need
+    );
   }),
   'claim.split': inWorld((world) =>
     newestCandidates(world).some((each) => suffices(world, upToDateVoters(world, each), each.id)),
@@ -338,8 +349,32 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
   ),
   'because.stepsDown.left': inWorld((world, { name }) => {
     const own = contextOf(world, name);
-    return own !== null && !membersIn(own.stable.log).voters.includes(own.self);
+    return own !== null && !everyone(membersIn(own.stable.log)).includes(own.self);
   }),
+  'because.stepsDown.learns': inWorld((world, { name }) => {
+    const own = contextOf(world, name);
+    return own !== null && membersIn(own.stable.log).learners.includes(own.self);
+  }),
+  'because.leadsWithoutVote': inWorld((world, { name }) => !hasVote(world, named(world, name)?.id)),
+  'because.committedByOther': inWorld(
+    (world) => votersIn(world).length === 1 && leadersIn(world).some(({ self }) => !hasVote(world, self)),
+  ),
+  'because.jointNeeds': inWorld((world, { count, need, oldCount, oldNeed }) =>
+    jointListsIn(world).some(
+      ({ voters, outgoing }) =>
+        [voters, outgoing].flatMap(({ length }) => [length, Math.floor(length / 2) + 1]).join() ===
+        [count, need, oldCount, oldNeed].join(),
+    ),
+  ),
+  'because.jointNeedsAll': inWorld((world, { others, last: final }) =>
+    jointListsIn(world).some(({ voters, outgoing }) =>
+      [others, final]
+        .flat()
+        .every((name) =>
+          [voters, outgoing].some((ids) => ids.length <= 2 && ids.some((id) => id === named(world, name)?.id)),
+        ),
+    ),
+  ),
   'because.snapshotTaken': inWorld(
     (world, { name, index }) => (contextOf(world, name)?.stable.log.base.index ?? 0) >= Number(index),
   ),
