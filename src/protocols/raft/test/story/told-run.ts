@@ -15,6 +15,7 @@ import { actTruths, crashTruths } from './act-truths';
 import { erasedTruths } from './erased-truths';
 import { futileTruths } from './futile-truths';
 import { wrongMarks } from './marks';
+import { memberTruths } from './member-truths';
 import { newcomerTruths } from './newcomer-truths';
 import { areEnoughUp, isCut } from './observed';
 import { oneWayTruths } from './one-way-truths';
@@ -177,6 +178,7 @@ function falseAt(moment: Moment, { says, because }: Claim, isFirst: boolean): re
         erasedTruths[id] ??
         futileTruths[id] ??
         sessionTruths[id] ??
+        memberTruths[id] ??
         newcomerTruths[id]
       )?.(moment, {
         ...values,

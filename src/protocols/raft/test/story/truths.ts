@@ -3,8 +3,7 @@ import type { Facts } from '../../../../kernel/protocol';
 import { last, toArray } from '../../../../kernel/vector';
 import { isRunning } from '../../../../kernel/world';
 import type { Command } from '../../model/commands';
-import { lastIndex, lastPosition, membersIn, termAt } from '../../model/log';
-import { everyone, isJoint } from '../../model/members';
+import { lastIndex, lastPosition, termAt } from '../../model/log';
 import { type SafetyRule, safetyRules } from '../../model/rules';
 import type { RaftResult, Stable } from '../../model/state';
 import {
@@ -86,9 +85,6 @@ const hasWrite = ({ log }: Stable, entry: Value, term: Value): boolean =>
   toArray(log.entries).some(
     ({ command, term: own }) => own === term && command.type === 'set' && `${command.key} = ${command.value}` === entry,
   );
-
-const jointListsIn = ({ processes }: RaftWorld) =>
-  processes.flatMap((server) => knownBy(server).log.memberships.map(({ members }) => members)).filter(isJoint);
 
 /** What must be true as long as the page says it. */
 export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
@@ -335,45 +331,11 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
       !world.setup.config.checkQuorum &&
       world.setup.processes.some(({ name }) => leads(world, name)),
   ),
-  'because.joint': inWorld((world, { name }) =>
-    world.processes.some(
-      ({ id }) => (name === undefined || named(world, name)?.id === id) && membersNow(world, id).outgoing.length > 0,
-    ),
-  ),
-  'because.leadsJoint': inWorld((world) => membersNow(world).outgoing.length > 0),
   'because.stepsDown.newerTerm': inWorld((world, { name, term }) => contextOf(world, name)?.stable.term === term),
   'because.stepsDown.alone': inWorld(({ setup }) => setup.config.checkQuorum),
   'because.stepsDown.rival': inWorld(
     (world, { name, leader, term }) =>
       contextOf(world, name)?.leader === named(world, leader)?.id && contextOf(world, leader)?.stable.term === term,
-  ),
-  'because.stepsDown.left': inWorld((world, { name }) => {
-    const own = contextOf(world, name);
-    return own !== null && !everyone(membersIn(own.stable.log)).includes(own.self);
-  }),
-  'because.stepsDown.learns': inWorld((world, { name }) => {
-    const own = contextOf(world, name);
-    return own !== null && membersIn(own.stable.log).learners.includes(own.self);
-  }),
-  'because.leadsWithoutVote': inWorld((world, { name }) => !hasVote(world, named(world, name)?.id)),
-  'because.committedByOther': inWorld(
-    (world) => votersIn(world).length === 1 && leadersIn(world).some(({ self }) => !hasVote(world, self)),
-  ),
-  'because.jointNeeds': inWorld((world, { count, need, oldCount, oldNeed }) =>
-    jointListsIn(world).some(
-      ({ voters, outgoing }) =>
-        [voters, outgoing].flatMap(({ length }) => [length, Math.floor(length / 2) + 1]).join() ===
-        [count, need, oldCount, oldNeed].join(),
-    ),
-  ),
-  'because.jointNeedsAll': inWorld((world, { others, last: final }) =>
-    jointListsIn(world).some(({ voters, outgoing }) =>
-      [others, final]
-        .flat()
-        .every((name) =>
-          [voters, outgoing].some((ids) => ids.length <= 2 && ids.some((id) => id === named(world, name)?.id)),
-        ),
-    ),
   ),
   'because.snapshotTaken': inWorld(
     (world, { name, index }) => (contextOf(world, name)?.stable.log.base.index ?? 0) >= Number(index),

@@ -1,0 +1,45 @@
+import { membersIn } from '../../model/log';
+import { everyone, isJoint } from '../../model/members';
+import { contextOf, hasVote, knownBy, leadersIn, membersNow, named, type RaftWorld, votersIn } from './observed';
+import { inWorld, type Truth } from './truths';
+
+const jointListsIn = ({ processes }: RaftWorld) =>
+  processes.flatMap((server) => knownBy(server).log.memberships.map(({ members }) => members)).filter(isJoint);
+
+/** The reasons about joint lists, and about a leader that gives up its vote. */
+export const memberTruths: Readonly<Record<string, Truth>> = {
+  'raft.story.because.joint': inWorld((world, { name }) =>
+    world.processes.some(
+      ({ id }) => (name === undefined || named(world, name)?.id === id) && membersNow(world, id).outgoing.length > 0,
+    ),
+  ),
+  'raft.story.because.leadsJoint': inWorld((world) => membersNow(world).outgoing.length > 0),
+  'raft.story.because.stepsDown.left': inWorld((world, { name }) => {
+    const own = contextOf(world, name);
+    return own !== null && !everyone(membersIn(own.stable.log)).includes(own.self);
+  }),
+  'raft.story.because.stepsDown.learns': inWorld((world, { name }) => {
+    const own = contextOf(world, name);
+    return own !== null && membersIn(own.stable.log).learners.includes(own.self);
+  }),
+  'raft.story.because.leadsWithoutVote': inWorld((world, { name }) => !hasVote(world, named(world, name)?.id)),
+  'raft.story.because.committedByOther': inWorld(
+    (world) => votersIn(world).length === 1 && leadersIn(world).some(({ self }) => !hasVote(world, self)),
+  ),
+  'raft.story.because.jointNeeds': inWorld((world, { count, need, oldCount, oldNeed }) =>
+    jointListsIn(world).some(
+      ({ voters, outgoing }) =>
+        [voters, outgoing].flatMap(({ length }) => [length, Math.floor(length / 2) + 1]).join() ===
+        [count, need, oldCount, oldNeed].join(),
+    ),
+  ),
+  'raft.story.because.jointNeedsAll': inWorld((world, { others, last: final }) =>
+    jointListsIn(world).some(({ voters, outgoing }) =>
+      [others, final]
+        .flat()
+        .every((name) =>
+          [voters, outgoing].some((ids) => ids.length <= 2 && ids.some((id) => id === named(world, name)?.id)),
+        ),
+    ),
+  ),
+};
