@@ -244,6 +244,8 @@ export interface Tally {
   readonly quorums: readonly {
     readonly name: Sentence | null;
     readonly need: number;
+    /** Some servers have no vote in it, such as observers. */
+    readonly hasNonVoters?: true;
     readonly have: readonly { readonly id: ProcessId; readonly coming: boolean }[];
     /** A process that `refuses` has said no, so it cannot fill a place. */
     readonly missing: readonly { readonly id: ProcessId; readonly why: Finding; readonly refuses?: boolean }[];

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { positionOf } from '../../../kernel/world';
-import { usePlayer } from '../../../player/use-player';
+import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { worldAtPlayhead } from '../../../runs/selectors';
 import type { Selection } from '../../../runs/view';
 import { late } from '../../late/late';
@@ -33,6 +33,15 @@ export function StoryStage(): JSX.Element {
   /** The selection whose verbs have made room for an offer to undo. Another click brings them back. */
   const [acted, setActed] = useState<Selection | null>(null);
   const hasActed = selection !== null && selection === acted;
+  const player = usePlayerStore();
+  // The next stage of this run, such as that of a talk, does not know of the act. It would show the verbs, and stop the run.
+  useEffect(
+    () => () => {
+      const { selection: now, isWorkbench, select } = player.getState();
+      if (acted !== null && now === acted && !isWorkbench) select(null);
+    },
+    [player, acted],
+  );
   const sizes = allSizes[measures.kind];
   const places = placesIn(world, story, measures);
   const scenery = usePlayer(sceneryOf);

@@ -48,9 +48,6 @@ export function useQuorumNote(tally: Tally | null, world: AnyWorld): QuorumNote 
   const of = quorum === undefined ? 0 : quorum.have.length + quorum.missing.length;
   const isMajority = others.length === 0 && quorum?.need === Math.floor(of / 2) + 1 && of > 1;
   if (!isMajority) return { note: '', isGeneral: true };
-  // An observer is a server too, but a client or a proposer is not.
-  const [voter] = [...quorum.have, ...quorum.missing];
-  const kind = voter && processOf(world, voter.id)?.kind;
-  const hasNonVoters = world.processes.filter((each) => each.kind === kind).length > of;
+  const { hasNonVoters = false } = quorum;
   return { note: t('story.majority', { of, need: quorum.need, hasNonVoters }), isGeneral: true };
 }

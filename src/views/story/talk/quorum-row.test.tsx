@@ -32,3 +32,15 @@ it('says that a box is an answer and no server, until the quorum is full', () =>
   );
   expect(rowAfter(false, 'run until committed')).not.toContain('>Each box');
 });
+
+it('says that a majority is one of the voters if there are observers', () => {
+  const player = playerOf('---\nservers: 3\nobservers: 2\n---\nrun settled\nS3 create /a');
+  player.getState().toEnd();
+  const [tally = null] = player.getState().entry.story.tallies(worldAtPlayhead(player.getState()));
+  const row = (
+    <MeasuresContext value={measure({ width: 1280, height: 720 }, false)}>
+      <QuorumRow tally={tally} next={null} reason="" />
+    </MeasuresContext>
+  );
+  expect(markupIn(createPage(player), row)).toContain('A majority of three voters is two');
+});

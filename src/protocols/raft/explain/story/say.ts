@@ -35,5 +35,7 @@ export const findingOf = (sentence: Sentence, holds: boolean | null = null): Fin
 });
 
 /** The value for a sentence that counts voters. It may call them servers only if every server votes. */
-export const amongVoters = (servers: readonly unknown[], voters: readonly ProcessId[]): Facts =>
-  voters.length < servers.length ? { hasNonVoters: true } : {};
+export const amongVoters = (
+  servers: readonly unknown[],
+  voters: readonly ProcessId[],
+): { readonly hasNonVoters?: true } => (voters.length < servers.length ? { hasNonVoters: true } : {});

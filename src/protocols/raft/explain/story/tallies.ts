@@ -14,7 +14,7 @@ import { contextOf, leaders, type Server, stableOf, stateOf, termOf } from '../c
 import { entryName } from './entry-name';
 import { isOneLeaderATerm } from './event';
 import { areEnough, areLinked, committedIn, disksWith, overviewOf, reachesMajority } from './overview';
-import { finding, say } from './say';
+import { amongVoters, finding, say } from './say';
 
 /** What the servers count: votes for a candidate, and confirmed copies of the next entry to commit. */
 export function tallies(world: World<Raft>): readonly Tally[] {
@@ -121,7 +121,7 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
       {
         ...{ of, by: server.id, slot: null, value: null },
         ...{ era: 'vacant', note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null) },
-        ...counted(context.stable.log.memberships.at(-1)?.members, { have, coming, against }, (id) => {
+        ...counted(world, context.stable.log.memberships.at(-1)?.members, { have, coming, against }, (id) => {
           const voter = processOf(world, id);
           if (against.includes(id)) return finding('why.refused', { name: nameIn(world, id) });
           if (!isRunning(voter)) return finding('why.down', { name: nameIn(world, id) });
@@ -188,7 +188,7 @@ function copies(world: World<Raft>): readonly Tally[] {
   ];
   const coming = sendersTo(world, leader.id, (message) => message.type === 'Appended' && message.match >= index);
   const copied = isOnDisks ? { have: disks, coming: [] } : { have: have as ProcessId[], coming };
-  const count = counted(members, copied, (id) =>
+  const count = counted(world, members, copied, (id) =>
     finding(
       !isRunning(processOf(world, id)) ? 'why.down' : areLinked(world, id, leader.id) ? 'why.noCopy' : 'why.cut',
       {
@@ -222,6 +222,7 @@ interface Count {
 
 /** One quorum, or two while the members change. */
 function counted(
+  { processes }: World<Raft>,
   members: Members | undefined,
   { have, coming, against = [] }: Count,
   why: (id: ProcessId) => Tally['quorums'][number]['missing'][number]['why'],
@@ -236,6 +237,7 @@ function counted(
     enough: poll(members, Object.fromEntries(have.map((id) => [id, true]))) === 'won',
     quorums: lists.map((ids, i) => ({
       ...{ name: names[i] ?? null, need: majority(ids.length) },
+      ...amongVoters(processes, ids),
       have: all.filter((id) => ids.includes(id)).map((id) => ({ id, coming: !have.includes(id) })),
       missing: ids.filter((id) => !all.includes(id)).map((id) => ({ id, why: why(id), refuses: against.includes(id) })),
     })),

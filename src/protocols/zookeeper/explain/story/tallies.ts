@@ -128,6 +128,7 @@ function quorumsOf(config: ZooKeeperConfig, { have, coming, whyNot }: Count): Ta
     const missing = members.filter((id) => !have.includes(id) && !coming.includes(id));
     return {
       ...{ name, need },
+      ...(config.observers.length > 0 && { hasNonVoters: true }),
       have: [
         ...have.filter(isMember).map((id) => ({ id, coming: false })),
         ...coming.filter(isMember).map((id) => ({ id, coming: true })),
