@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
-import { isPair, releases, samplesOf } from '../../scripts/release/samples';
+import { releases, samplesOf } from '../../scripts/release/samples';
 import { known, opened, playedOn, showsOf, showsOfLink } from '../../scripts/release/shows';
 import { createPlayer } from '../../src/player/create-player';
 import { stillClock } from '../../src/player/player-fixture';
@@ -23,7 +23,7 @@ it('plays the second run of each pair of bbfd09a7 as far as the page of that rel
     samplesOf(
       releases().find(({ name }) => name === folder),
       'links',
-    ).filter(isPair);
+    ).filter(({ name }) => name.endsWith('two runs'));
   const played = await Promise.all(pairsOf('bbfd09a7').map(({ link }) => playedOn(link)));
   expect(played).toMatchObject(pairsOf('bbfd09a7-more').map(({ shows }) => shows.runs[1]));
 });
