@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { basename } from 'node:path';
+import { sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { systems } from '../add-ons/logs/systems';
 import { createTranslator, provideTexts } from '../i18n/translator';
@@ -26,7 +26,7 @@ export async function logs(
     file = path;
     yield* path === '-' ? input() : createReadStream(path);
   }
-  const named = [...new Set(files)].map((path) => ({ name: basename(path), chunks: chunksOf(path) }));
+  const named = [...new Set(files)].map((path) => ({ name: path.replaceAll(sep, '/'), chunks: chunksOf(path) }));
   const read = await readLogs(named, systems).catch(errorCode);
   if (typeof read === 'string') {
     const id = read === 'ENOENT' ? 'traceMissing' : read === 'EISDIR' ? 'fileIsDirectory' : 'fileUnreadable';

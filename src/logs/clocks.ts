@@ -8,11 +8,15 @@ export interface Message {
   readonly key: string;
   readonly isSent: boolean;
   readonly event: Event;
+  /** If not, its sender can have sent an equal one before its log begins. */
+  readonly isUnique: boolean;
 }
 
 export interface Clock {
   /** How far it is ahead. */
   readonly offsetMs: number;
+  /** If not, the messages show only that the offset is at least this large. */
+  readonly isMeasured: boolean;
   readonly lines: readonly number[];
 }
 
@@ -23,17 +27,19 @@ interface Bound {
   readonly mostMs: number;
 }
 
+type Distances = readonly (readonly number[])[];
+
 /** A thread can send before another one has logged why. */
 const slackMs = 100;
 
-/** The offsets of the clocks, because no message arrives before it is sent. A server without a common message has none. */
+/** The offsets of the clocks, because no message arrives before it is sent. A server has none if no message links it to the others, or if they contradict each other. */
 export function clocksOf(servers: readonly string[], messages: readonly Message[]): ReadonlyMap<string, Clock> {
   const ids = servers.slice(0, logLimits.servers);
   const links = groupBy(boundsOf(messages), ({ sent, received }) => `${sent.by} ${received.by}`);
   const tightest = ids.map((a) => ids.map((b) => tightestOf(links.get(`${a} ${b}`), links.get(`${b} ${a}`))));
-  const paths = shortestPaths(
-    tightest.map((row, a) => row.map((bound, b) => (a === b ? 0 : (bound?.mostMs ?? Infinity)))),
-  );
+  const direct = tightest.map((row, a) => row.map((bound, b) => (a === b ? 0 : (bound?.mostMs ?? Infinity))));
+  const paths = shortestPaths(direct) ?? shortestPaths(withoutUnconfirmed(direct)) ?? direct;
+  const areUnique = messages.every(({ isUnique }) => isUnique);
   const most = (a: number, b: number): number => paths[a]?.[b] ?? Infinity;
   const isLinked = (a: number, b: number): boolean => Math.min(most(a, b), most(b, a)) < Infinity;
   // The clock that most others agree with is the right one.
@@ -42,36 +48,54 @@ export function clocksOf(servers: readonly string[], messages: readonly Message[
     ids.filter((_, b) => isLinked(a, b)).length * ids.length;
   const order = [...ids.keys()].sort((a, b) => support(b) - support(a));
   const offsets = new Map(order.slice(0, 1).map((first) => [first, 0]));
+  const [unknown, rough] = [new Set<number>(), new Set<number>()];
   for (const _ of order) {
-    const next = order.find((b) => !offsets.has(b) && [...offsets.keys()].some((a) => isLinked(a, b)));
+    const next = order.find(
+      (b) => !offsets.has(b) && !unknown.has(b) && [...offsets.keys()].some((a) => isLinked(a, b)),
+    );
     if (next === undefined) break;
     const low = Math.max(...[...offsets].map(([a, offset]) => offset - most(next, a)));
     const high = Math.min(...[...offsets].map(([a, offset]) => offset + most(a, next)));
-    offsets.set(next, offsetBetween(low, high));
+    if (low <= slackMs && high >= -slackMs) offsets.set(next, 0);
+    else if (isNarrow(low, high)) offsets.set(next, Math.round((low + high) / 2));
+    else if (areUnique && low < high) {
+      offsets.set(next, low > 0 ? low : high);
+      rough.add(next);
+    } else unknown.add(next);
   }
   const linesAbout = (a: number): readonly number[] =>
     linesOf(
       ids.flatMap((_, b) => [tightest[a]?.[b], tightest[b]?.[a]].flatMap((it) => (it ? [it.sent, it.received] : []))),
     );
-  return new Map([...offsets].map(([a, offsetMs]) => [ids[a] ?? '', { offsetMs, lines: linesAbout(a) }]));
+  return new Map(
+    [...offsets].map(([a, offsetMs]) => [ids[a] ?? '', { offsetMs, isMeasured: !rough.has(a), lines: linesAbout(a) }]),
+  );
 }
 
-function offsetBetween(low: number, high: number): number {
-  if (low <= slackMs && high >= -slackMs) return 0;
-  if (low === -Infinity) return high;
-  return high === Infinity ? low : Math.round((low + high) / 2);
-}
+/** Whether two bounds fit together, and so closely that their middle is the offset. Whole seconds leave two seconds open. */
+const isNarrow = (low: number, high: number): boolean =>
+  low <= high + 2 * slackMs && high - low <= Math.max(2500, Math.min(Math.abs(low), Math.abs(high)) / 10);
+
+/** Drops the bounds that exclude equal clocks, unless a message in the other direction shows the same offset. */
+const withoutUnconfirmed = (direct: Distances): Distances =>
+  direct.map((row, a) =>
+    row.map((most, b) => (most >= -slackMs || isNarrow(-(direct[b]?.[a] ?? Infinity), most) ? most : Infinity)),
+  );
 
 /** Equal messages cannot be told apart, so only the first that was sent is safe. */
 function boundsOf(messages: readonly Message[]): readonly Bound[] {
   const inOrder = messages.toSorted((a, b) => a.event.at - b.event.at);
   return [...groupBy(inOrder, ({ key }) => key).values()].flatMap((ends) => {
     const sent = ends.find(({ isSent }) => isSent)?.event;
-    return ends.flatMap(({ isSent, event: received }) =>
-      sent === undefined || isSent || received.by === sent.by
-        ? []
-        : [{ sent, received, mostMs: received.at + (received.isCoarse ? 1000 : 0) - sent.at }],
-    );
+    if (sent === undefined) return [];
+    const arrivals = ends.flatMap(({ isSent, event }) => (isSent || event.by === sent.by ? [] : event));
+    const lasts = new Map(arrivals.map(({ by, until }) => [by, until]));
+    return arrivals.map((received) => {
+      // If one arrives in time, those that seem too early can be from before the log of the sender.
+      const at =
+        [received.at, lasts.get(received.by) ?? received.at].find((time) => time >= sent.at - slackMs) ?? received.at;
+      return { sent, received, mostMs: at + (received.isCoarse ? 1000 : 0) - sent.at };
+    });
   });
 }
 
@@ -92,12 +116,12 @@ function tightestOf(forth: readonly Bound[] = [], back: readonly Bound[] = []): 
   return best;
 }
 
-/** Floyd and Warshall. With a negative circle the bounds contradict each other, and only the direct ones count. */
-function shortestPaths(direct: readonly (readonly number[])[]): readonly (readonly number[])[] {
+/** Floyd and Warshall. Null with a negative circle, in which the bounds contradict each other. */
+function shortestPaths(direct: Distances): Distances | null {
   let paths = direct;
   for (const via of direct.keys()) {
     const onward = paths[via] ?? [];
     paths = paths.map((row) => row.map((most, b) => Math.min(most, (row[via] ?? Infinity) + (onward[b] ?? Infinity))));
   }
-  return paths.some((row, a) => (row[a] ?? 0) < 0) ? direct : paths;
+  return paths.some((row, a) => (row[a] ?? 0) < 0) ? null : paths;
 }

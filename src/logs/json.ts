@@ -3,7 +3,7 @@ import { distinct } from './log';
 import type { Report } from './report';
 
 /** A report as `ensemble logs --format json` prints it. Programs rely on these fields. */
-export function jsonOf({ system, servers, reigns, outages, syncs, findings, quotes }: Report) {
+export function jsonOf({ system, servers, reigns, outages, syncs, findings, alarms, quotes }: Report) {
   const places = (lines: readonly number[]): readonly string[] =>
     distinct(lines.flatMap((id) => quotes.get(id) ?? []).map(({ file, line }) => `${file}:${line}`));
   return {
@@ -25,5 +25,16 @@ export function jsonOf({ system, servers, reigns, outages, syncs, findings, quot
     })),
     syncs: syncs.map(({ id, epoch, mode, at, lines }) => ({ id, epoch, mode, at: isoText(at), lines: places(lines) })),
     findings: findings.map(({ kind, id, proof }) => ({ kind, id, lines: places(proof.lines) })),
+    unexplained: alarms.map(({ kind, ids, peers, message, cause, count, at, until, proof }) => ({
+      level: kind,
+      ids,
+      peers,
+      message,
+      cause,
+      count,
+      from: at === null ? null : isoText(at),
+      to: until === null ? null : isoText(until),
+      lines: places(proof.lines),
+    })),
   };
 }

@@ -14,6 +14,14 @@ export const logLimits = {
   servers: 25,
   /** Lines that prove one sentence. */
   proof: 20,
+  /** Characters of an alarm that are read, and that are quoted. */
+  record: 8_000,
+  quote: 1_000,
+  /** Different alarms of one level in memory: in all, and with one prefix in one file. */
+  series: 2_000,
+  seriesOfSource: 200,
+  /** Groups of alarms in a report. */
+  groups: 20,
   /** Steps of a run on the stage. */
   steps: 5_000,
 } as const;

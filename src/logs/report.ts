@@ -8,13 +8,18 @@ import {
   type Server,
   type Sync,
 } from './account';
+import { type AlarmGroup, alarmGroups, withFatalLines } from './alarm-groups';
+import type { Series } from './alarm-rules';
+import { unexplained } from './alarms';
 import type { Clock } from './clocks';
+import { withoutGaps } from './gaps';
 import { type History, historyOf, type Outage, outagesOf } from './history';
+import { logLimits } from './limits';
 import { groupBy, type Log } from './log';
 import { sayerOf, shared, spanText } from './sentences';
 import type { Fact, Quote, System } from './system';
 
-/** Everything that Ensemble says about some logs. Only `quotes` has text of them, and `notes` can name a file. */
+/** Everything that Ensemble says about some logs. Only `quotes` and `alarms` have text of them, and `notes` can name a file. */
 export interface Report extends History {
   readonly system: string;
   readonly catalogue: string;
@@ -23,6 +28,8 @@ export interface Report extends History {
   readonly outages: readonly Outage[];
   readonly syncs: readonly Sync[];
   readonly findings: readonly Finding[];
+  /** What no finding explains. */
+  readonly alarms: readonly AlarmGroup[];
   /** The headline if there is no finding. */
   readonly verdict: Said | null;
   readonly remarks: readonly Said[];
@@ -38,11 +45,22 @@ interface Yield {
   readonly dropped: number;
   /** The files without a known line. */
   readonly unused: readonly string[];
+  readonly dateless: readonly string[];
+  readonly series: readonly Series[];
+  readonly lostAlarms: number;
 }
 
 export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<string, Clock>, read: Yield): Report {
   const { name, catalogue } = system;
-  const account = system.account(log);
+  const { account: concluded, gaps } = withoutGaps(system.account(log));
+  const open = unexplained(read.series, system.alarms, concluded, log);
+  const account = withFatalLines(concluded, open, log);
+  const groups = alarmGroups(
+    open,
+    (id) => account.servers.find((server) => server.id === id)?.name ?? system.nameOf(id),
+  );
+  const alarms = groups.slice(0, logLimits.groups);
+  const lostAlarms = groups.slice(logLimits.groups).reduce((sum, { count }) => sum + count, read.lostAlarms);
   const servers = account.servers.map((server) => ({
     ...server,
     hasLog: log.byServer.has(server.id),
@@ -54,14 +72,27 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
   const findings = [...causes, ...noQuorum(account, catalogue)];
   const history = historyOf({ ...account, findings }, log, catalogue);
   const outages = outagesOf(account.reigns);
-  const verdict = findings.length > 0 ? null : verdictOf(account, history, outages);
-  const nameless = log.named.length === 0 ? [note('nameless', {})] : [];
-  const notes = [...nameless, ...notesOnServers(servers, clocks), ...notesOnFiles(read)];
+  const verdict = findings.length > 0 ? null : besideAlarms(gaps[0] ?? verdictOf(account, history, outages), groups);
+  const nameless = log.named.length === 0 && read.series.every(({ by }) => by === null) ? [note('nameless', {})] : [];
+  const notes = [
+    ...gaps.filter((gap) => gap !== verdict),
+    ...nameless,
+    ...notesOnServers(servers, clocks, read),
+    ...notesOnFiles({ ...read, lostAlarms }),
+  ];
   const { reigns, syncs, remarks } = account;
-  const proved = [...reigns, ...findings, ...remarks, ...notes, ...history.moments.flatMap(({ said }) => said ?? [])];
+  const proved = [
+    ...reigns,
+    ...findings,
+    ...alarms,
+    ...gaps,
+    ...remarks,
+    ...notes,
+    ...history.moments.flatMap(({ said }) => said ?? []),
+  ];
   const wanted = new Set([...proved.map(({ proof }) => proof), ...syncs, ...outages].flatMap(({ lines }) => lines));
   const quotes = new Map<number, Quote>();
-  for (const event of log.events)
+  for (const event of [...log.events, ...open])
     for (const quote of event.quotes) if (wanted.has(quote.id)) quotes.set(quote.id, quote);
   return {
     system: name,
@@ -71,6 +102,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     outages,
     syncs,
     findings,
+    alarms,
     verdict,
     remarks,
     notes,
@@ -120,7 +152,7 @@ function verdictOf({ servers, reigns }: Account, { lastStates }: History, outage
   const lost = reigns.findLast(({ ending }) => ending?.lacksLogs);
   if (lost?.ending) {
     const { because, proof } = lost.ending;
-    return { kind: 'unclear', says: shared('verdict.unexplained', { name: nameOf(lost) }), because, proof };
+    return { kind: 'unexplained', says: shared('verdict.unexplained', { name: nameOf(lost) }), because, proof };
   }
   const unclear = { kind: 'unclear', says: shared('verdict.unclear') };
   if (last === undefined) return { ...unclear, because: shared('verdict.neverLeader'), proof: known([]) };
@@ -145,6 +177,21 @@ function verdictOf({ servers, reigns }: Account, { lastStates }: History, outage
       };
 }
 
+/** No all-clear stands beside an alarm. Only a warning that is about no other server leaves the elections in order. */
+function besideAlarms(verdict: Said, alarms: readonly AlarmGroup[]): Said {
+  const level = alarms[0]?.kind;
+  if (level === undefined || (level === 'warning' && verdict.kind === 'unexplained')) return verdict;
+  const isInOrder = verdict.kind === 'healthy' || verdict.kind === 'recovered';
+  if (isInOrder && level === 'warning' && alarms.every(({ peers }) => peers.length === 0))
+    return { ...verdict, kind: 'warned', says: shared('verdict.warned') };
+  return {
+    kind: 'alarmed',
+    says: shared('verdict.alarmed', { level }),
+    because: shared('verdict.alarmed.because'),
+    proof: known([]),
+  };
+}
+
 const note = (kind: string, values: Said['says']['values'], proof = known([])): Said => ({
   kind,
   says: shared(`note.${kind}`, values),
@@ -152,13 +199,27 @@ const note = (kind: string, values: Said['says']['values'], proof = known([])): 
   proof,
 });
 
-function notesOnServers(servers: Report['servers'], clocks: ReadonlyMap<string, Clock>): readonly Said[] {
+function notesOnServers(
+  servers: Report['servers'],
+  clocks: ReadonlyMap<string, Clock>,
+  { dateless }: Yield,
+): readonly Said[] {
   const namesOf = (some: Report['servers']): readonly string[] => some.map(({ name }) => name);
   const missing = namesOf(servers.filter(({ hasLog }) => !hasLog));
   const unlinked = namesOf(servers.filter(({ hasLog, clockMs }) => hasLog && clockMs === null));
   const corrected = servers.flatMap(({ id, name, clockMs }) => {
-    const proof = { lines: clocks.get(id)?.lines ?? [], inferredBy: shared('rule.clock') };
-    return clockMs ? [note(clockMs > 0 ? 'ahead' : 'behind', { name, time: spanText(clockMs) }, proof)] : [];
+    if (!clockMs) return [];
+    const { lines = [], isMeasured } = clocks.get(id) ?? {};
+    const proof = { lines, inferredBy: shared(isMeasured ? 'rule.clock' : 'rule.clock.bound') };
+    // Then the day or the year that was assumed is wrong, and not the clock.
+    if (Math.abs(clockMs) > (dateless.length > 0 ? 0.5 : 300) * 86_400_000) return [note('otherDate', { name }, proof)];
+    return [
+      note(
+        `${clockMs > 0 ? 'ahead' : 'behind'}${isMeasured ? '' : '.atLeast'}`,
+        { name, time: spanText(clockMs) },
+        proof,
+      ),
+    ];
   });
   return [
     ...corrected,
@@ -167,7 +228,9 @@ function notesOnServers(servers: Report['servers'], clocks: ReadonlyMap<string, 
   ];
 }
 
-const notesOnFiles = ({ lines, known, dropped, unused }: Yield): readonly Said[] => [
+const notesOnFiles = ({ lines, known, dropped, unused, dateless, lostAlarms }: Yield): readonly Said[] => [
+  ...(dateless.length > 0 ? [note('dateless', { files: dateless })] : []),
+  ...(lostAlarms > 0 ? [note('moreAlarms', { count: lostAlarms })] : []),
   ...(unused.length > 0 ? [note('unused', { files: unused })] : []),
   ...(dropped > 0 ? [note('dropped', { count: dropped })] : []),
   note('skipped', { known, skipped: lines - known }),

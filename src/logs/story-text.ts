@@ -11,7 +11,7 @@ const quoted = 3;
 
 /** A report as plain text: the diagnosis, then the history. */
 export function* storyText(report: Report, t: (sentence: Sentence) => string): Generator<string> {
-  const { findings, verdict, remarks, notes, chapters, moments, quotes } = report;
+  const { findings, alarms, verdict, remarks, notes, chapters, moments, quotes } = report;
   const quotesOf = ({ proof }: Said) => proof.lines.slice(0, quoted).flatMap((id) => quotes.get(id) ?? []);
   const sentences = (said: Said): readonly string[] => [
     t(said.says),
@@ -32,6 +32,12 @@ export function* storyText(report: Report, t: (sentence: Sentence) => string): G
     const lines = quotesOf(finding).map(({ file, line, text }) => `${file}:${line}: ${text.replaceAll('\t', ' ')}`);
     const lesson = t(shared('lessonCommand', { lesson: finding.lesson }));
     yield (i === 0 ? '' : '\n') + block('', 2, [...sentences(finding), t(finding.advice), lesson, ...lines]);
+  }
+  for (const alarm of alarms) {
+    const texts = [alarm.message, alarm.cause].flatMap((text) =>
+      text === null ? [] : `> ${text.replaceAll('\t', ' ')}`,
+    );
+    yield `\n${block('', 2, [...sentences(alarm), ...texts, ...places(alarm)])}`;
   }
   for (const [i, { at, title }] of chapters.entries()) {
     const told = within(moments, at, (chapters[i + 1]?.at ?? Infinity) - 1).filter(({ said }) => said !== undefined);

@@ -1,4 +1,5 @@
 import type { Account, Cluster } from './account';
+import type { AlarmRules } from './alarm-rules';
 import type { Message } from './clocks';
 import type { Log } from './log';
 
@@ -13,6 +14,9 @@ export interface System<F extends Fact = Fact> {
   /** How long a message flies on the stage. The logs show only when it arrived. */
   readonly latencyMs: number;
   readonly rules: readonly LineRule<F>[];
+  readonly alarms: AlarmRules<F>;
+  /** The name of a server that only alarms mention. */
+  nameOf(id: string): string;
   /** The id of the server that wrote this line, if the line has it. */
   idIn(line: string): string | null;
   /** The reason in the line after one whose rule `hasCause`. */

@@ -5,13 +5,16 @@ export function crc32(text: string): string {
   return sum.digits();
 }
 
-/** The CRC-32 of a text that comes in pieces. */
-export function crc32Sum(): { add(piece: string): void; digits(): string } {
+/** The CRC-32 of a text or of bytes that come in pieces. */
+export function crc32Sum(): { add(piece: string | Uint8Array): void; digits(): string } {
   const encoder = new TextEncoder();
   let crc = 0xffffffff;
   return {
     add: (piece) => {
-      for (const byte of encoder.encode(piece)) crc = (crc >>> 8) ^ (table[(crc ^ byte) & 0xff] ?? 0);
+      const bytes = typeof piece === 'string' ? encoder.encode(piece) : piece;
+      let sum = crc | 0;
+      for (let i = 0; i < bytes.length; i++) sum = (sum >>> 8) ^ (table[(sum ^ (bytes[i] ?? 0)) & 0xff] ?? 0);
+      crc = sum;
     },
     digits: () => ((crc ^ 0xffffffff) >>> 0).toString(16).padStart(8, '0'),
   };

@@ -37,7 +37,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   ],
   // It reads real logs, and knows no product.
   logs: ['kernel', 'protocols/shared'],
-  'logs/read/lines': ['kernel', 'fflate'],
+  'logs/read/gzip': ['trace-formats', 'fflate'],
   scenario: ['kernel', 'valibot'],
   // The page loads it only for a file or an assignment. `scripts/check-dist.mjs` checks that.
   'scenario/read-fields': ['kernel', 'yaml'],

@@ -63,6 +63,10 @@ describe.each(incidents)('the logs of $name', async ({ name, truth, texts }) => 
     expect(required(json).sort()).toEqual(required(truth).sort());
   });
 
+  it('have no error or warning that stays unexplained', () => {
+    expect(json.unexplained).toEqual([]);
+  });
+
   it('have a line that proves each entry', () => {
     const entries = [
       ...json.leaders.map(({ lines }) => [proofs.leader, lines]),

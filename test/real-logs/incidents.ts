@@ -1,7 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { systems } from '../../src/add-ons/logs/systems';
+import { answer } from '../../src/cli/answer';
+import { readArguments } from '../../src/cli/arguments';
 import { jsonOf } from '../../src/logs/json';
 import { readLogs } from '../../src/logs/read-logs';
 
@@ -32,6 +35,20 @@ export async function reportOn(texts) {
 }
 
 export const jsonOn = async (texts) => jsonOf(await reportOn(texts));
+
+export async function storyOf(text, language = 'en') {
+  const input = Readable.from([Buffer.from(text)]);
+  const { output } = await answer(readArguments(['logs', '-', '--language', language]), { input });
+  return [...output].join('');
+}
+
+/** The short logs in a folder of `excerpts`, by their names. */
+export function excerptsIn(name) {
+  const home = join(import.meta.dirname, 'excerpts', name);
+  return Object.fromEntries(
+    readdirSync(home).map((file) => [file.replace('.gz', ''), gunzipSync(readFileSync(join(home, file))).toString()]),
+  );
+}
 
 export const leadersIn = ({ leaders }) => leaders.map(({ id, epoch }) => `${id} in ${epoch}`);
 export const findingsIn = ({ findings }) => findings.map(({ kind, id }) => `${kind} ${id}`);

@@ -1,9 +1,6 @@
-import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
-import { answer } from '../../src/cli/answer';
-import { readArguments } from '../../src/cli/arguments';
 import { jsonOf } from '../../src/logs/json';
-import { incidents, reportOn, textsOf } from './incidents';
+import { incidents, reportOn, storyOf, textsOf } from './incidents';
 
 const alone = (name, file) => reportOn({ [file]: textsOf(name)[file] });
 
@@ -43,12 +40,6 @@ describe('the log of one server', () => {
     }
   });
 });
-
-async function storyOf(text, language) {
-  const input = Readable.from([Buffer.from(text)]);
-  const { output } = await answer(readArguments(['logs', '-', '--language', language]), { input });
-  return [...output].join('');
-}
 
 const withoutId = (...messages) =>
   messages.map((message, i) => `2026-01-01 10:00:0${i},000 [myid:] - WARN [main] - ${message}\n`).join('');

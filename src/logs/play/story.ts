@@ -68,7 +68,7 @@ function claims({ head: { world }, milestones, steps }: Past<Observed>): readonl
 }
 
 function placeOf({ role, era, other, position, isInferred }: State, isObserver: boolean, say: typeof shared): Place {
-  const called = shared(`role.${role === 'follows' && isObserver ? 'observes' : role}`);
+  const called = role === 'follows' && isObserver ? say('nonVoter') : shared(`role.${role}`);
   const kept = position === null ? [] : [say('position', { position })];
   const common = { ...plainPlace, group: isObserver ? 'observers' : '', called, kept };
   if (role === 'unknown' || role === 'closed') return { ...common, life: 'unknown', onLane: called };

@@ -1,15 +1,24 @@
 import { logLimits } from '../limits';
 import type { Fact, LineRule, Quote, System } from '../system';
-import { isRecord, ownStamp, prefixOf, type Stamp, sourceIn, stampsIn } from './stamps';
-import { addEntry, type Entry, newStream, type Stream, thin } from './stream';
+import { alarmReader, type Surroundings } from './alarm-reader';
+import { type AlarmStore, newAlarmStore } from './alarm-store';
+import { isRecord, ownStamp, prefixOf, type Stamp, sourceIn, stampsIn, timeAfter } from './stamps';
+import { addEntry, copyOf, type Entry, newStream, type Stream, thin } from './stream';
 import { type Found, wordFinder } from './word-finder';
 
 /** What the lines of all files have yielded so far. Its size has a limit. */
 export interface Collection {
+  readonly systems: readonly System[];
+  readonly alarms: AlarmStore;
   readonly rules: ReadonlyMap<string, { readonly system: System; readonly rule: LineRule<Fact> }>;
-  /** It rejects most lines, so it is the only work that they cost. */
+  /** It rejects most lines quickly. */
   wordsIn(line: string): readonly Found[];
-  readonly streams: { readonly system: System; readonly file: string; readonly stream: Stream }[];
+  readonly streams: {
+    readonly system: System;
+    readonly file: string;
+    readonly source: string;
+    readonly stream: Stream;
+  }[];
   readonly counts: { lines: number; known: number; quotes: number; entries: number; dropped: number };
 }
 
@@ -18,6 +27,8 @@ export function newCollection(systems: readonly System[]): Collection {
     systems.flatMap((system) => system.rules.map((rule) => [rule.words, { system, rule }] as const)),
   );
   return {
+    systems,
+    alarms: newAlarmStore(),
     rules,
     wordsIn: wordFinder([...rules.keys()]),
     streams: [],
@@ -60,11 +71,39 @@ export function fileReader(collection: Collection, file: string): { take(line: s
     unfinished: [],
     line: 0,
   };
-  return { take: (line) => takeLine(reading, line), end: () => endFile(reading) };
+  const alarms = alarmReader(collection.alarms, collection.systems, surroundingsOf(reading));
+  return {
+    take(line) {
+      const text = withoutColours(line);
+      takeLine(reading, text);
+      alarms.take(text);
+    },
+    end() {
+      endFile(reading);
+      alarms.end();
+    },
+  };
 }
 
-function takeLine(reading: Reading, line: string): void {
-  const text = withoutColours(line);
+function surroundingsOf(reading: Reading): Surroundings {
+  const lineBefore = (distance: number): string | undefined =>
+    distance < Math.min(recentLines, reading.line)
+      ? reading.recent[(reading.line - distance) % recentLines]
+      : undefined;
+  return {
+    file: reading.file,
+    lineBefore,
+    quote(text) {
+      const [quote, before] = [quoteOf(reading, copyOf(text.slice(0, logLimits.quote).trimEnd())), lineBefore(1)];
+      quote.before = before === undefined ? null : neighbour(before);
+      reading.unfinished.push(quote);
+      return quote;
+    },
+    lastEventAt: (source, system) => reading.sources.get(source)?.get(system)?.lastAt ?? null,
+  };
+}
+
+function takeLine(reading: Reading, text: string): void {
   const { counts, wordsIn } = reading.collection;
   reading.recent[++reading.line % recentLines] = text;
   counts.lines++;
@@ -78,8 +117,6 @@ function takeLine(reading: Reading, line: string): void {
 const colour = /\u001b\[[\d;]*m/g;
 const withoutColours = (text: string): string => (text.includes('\u001b') ? text.replace(colour, '') : text);
 
-/** A part of a text keeps the whole text in memory. Here that would be a chunk of the file for each event. */
-const copyOf = (text: string): string => ` ${text}`.slice(1);
 const neighbour = (text: string): string => copyOf(text.slice(0, 240).trimEnd());
 
 /** A line has several messages if its line breaks were lost. Returns whether it has a known one. */
@@ -102,7 +139,8 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
     const isBare = rule.isBare === true && !isRecord(own);
     const source = isBare || stamps.length === 0 ? knownSource(reading, text) : sourceIn(text, stamps);
     const stream = streamOf(reading, source, system);
-    const stamp = isBare && stream.lastAt !== null ? undefined : ownStamp(near, index);
+    flush(reading, source);
+    const stamp = isBare && stream.lastAt !== null ? undefined : admit(stream, ownStamp(near, index, stream.lastAt));
     const id = system.idIn(own) ?? (isBare && reading.line - stream.lastLine < 5 ? stream.lastId : null);
     const cause = rule.hasCause ? (system.causeIn?.(rest) ?? null) : null;
     // A line that has lost its stamp can be the first of another log.
@@ -110,7 +148,6 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
     const at = isForeign ? null : timeIn(stream, stamp);
     const quotes = [quoteOf(reading, message)];
     const entry = { rule, fact, id, at, until: at, count: 1, isCoarse: stamp?.isCoarse ?? false, cause, quotes };
-    flush(reading, source);
     stream.lastAt = at;
     stream.lastId = id ?? stream.lastId;
     stream.lastLine = reading.line;
@@ -120,11 +157,23 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
   return isKnown;
 }
 
+/** Among stamps with a date, one without is in a line that was cut off. It has no time, even if it came first. */
+function admit(stream: Stream, stamp: Stamp | undefined): Stamp | undefined {
+  if (stamp === undefined || (stream.hasDate && !stamp.hasDate)) return undefined;
+  if (stream.hasDate === false && stamp.hasDate) {
+    stream.entries = stream.entries.map((entry) => ({ ...entry, at: null, until: null }));
+    stream.open.clear();
+  }
+  stream.hasDate = stamp.hasDate;
+  return stamp;
+}
+
 /** A line with whole seconds is not earlier than the finer one before it. */
 function timeIn({ lastAt }: Stream, stamp: Stamp | undefined): number | null {
   if (stamp === undefined) return lastAt;
-  const isSameSecond = stamp.isCoarse && lastAt !== null && lastAt > stamp.at && lastAt < stamp.at + 1000;
-  return isSameSecond ? lastAt : stamp.at;
+  const at = timeAfter(lastAt, stamp);
+  const isSameSecond = stamp.isCoarse && lastAt !== null && lastAt > at && lastAt < at + 1000;
+  return isSameSecond ? lastAt : at;
 }
 
 /** A line of a stack trace has no stamp at which its prefix would end. */
@@ -147,7 +196,7 @@ function streamOf({ sources, collection, file }: Reading, wanted: string, system
   if (known !== undefined) return known;
   const stream = newStream();
   sources.set(copyOf(source), streams.set(system, stream));
-  collection.streams.push({ system, file, stream });
+  collection.streams.push({ system, file, source: copyOf(source), stream });
   return stream;
 }
 
@@ -215,10 +264,10 @@ function endFile(reading: Reading): void {
     const [source, stamp] = [sourceIn(text, stamps), ownStamp(stamps.slice(0, 2), text.length)];
     if (stamp === undefined || !isRecord(text) || ended.has(source)) continue;
     ended.add(source);
-    const { at, isCoarse } = stamp;
-    for (const [system, { entries, lastAt }] of reading.sources.get(source) ?? []) {
-      const id = system.idIn(text);
-      if (at > (lastAt ?? Infinity))
+    const { isCoarse } = stamp;
+    for (const [system, { entries, lastAt, hasDate }] of reading.sources.get(source) ?? []) {
+      const [id, at] = [system.idIn(text), timeAfter(lastAt, stamp)];
+      if (hasDate === stamp.hasDate && at > (lastAt ?? Infinity))
         entries.push({
           rule: lastLine,
           fact: { kind: 'end' },

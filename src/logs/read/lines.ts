@@ -1,11 +1,11 @@
-import { Gunzip } from 'fflate';
 import type { Sentence } from '../../kernel/describe';
 import { wideEncodingOf } from '../../text/decode-text';
 import { logLimits } from '../limits';
 import { shared } from '../sentences';
+import { gzipReader, joined } from './gzip';
 
 export interface LogFile {
-  /** Without its folder. */
+  /** With its folders, if they are known. A slash follows each. */
   readonly name: string;
   readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
@@ -29,14 +29,11 @@ const headLength = 64;
 
 /** A pipe can deliver single bytes. This waits for enough of them to choose the sink. */
 function afterHead(choose: (head: Uint8Array) => Sink): Sink {
-  let head = new Uint8Array();
+  let head: Uint8Array = new Uint8Array();
   let sink: Sink | null = null;
   return (bytes, isLast) => {
     if (sink !== null) return sink(bytes, isLast);
-    const joined = new Uint8Array(head.length + bytes.length);
-    joined.set(head);
-    joined.set(bytes, head.length);
-    head = joined;
+    head = joined(head, bytes);
     if (head.length < headLength && !isLast) return null;
     sink = choose(head);
     return sink(head, isLast);
@@ -49,16 +46,12 @@ const harmlessBytes = 16_000_000;
 
 function unpacking(file: string, sink: Sink): Sink {
   let [packed, unpacked] = [0, 0];
-  const pieces: Uint8Array[] = [];
-  const gunzip = new Gunzip((piece) => pieces.push(piece));
+  const gunzip = gzipReader();
   const unpack: Sink = (bytes, isLast) => {
-    try {
-      gunzip.push(bytes, isLast);
-    } catch {
-      return shared('problem.damaged', { file });
-    }
+    const pieces = gunzip(bytes, isLast);
+    if (pieces === null) return shared('problem.damaged', { file });
     packed += bytes.length;
-    for (const piece of pieces.splice(0)) {
+    for (const piece of pieces) {
       unpacked += piece.length;
       if (unpacked > logLimits.unpacked) return shared('problem.unpacked', { file, limit: logLimits.unpacked / 1e6 });
       if (unpacked > Math.max(harmlessBytes, packed * logLimits.growth))

@@ -24,6 +24,8 @@ export interface Stream {
   lastAt: number | null;
   lastId: string | null;
   lastLine: number;
+  /** Whether its stamps have a date. Null before the first. */
+  hasDate: boolean | null;
 }
 
 export const newStream = (): Stream => ({
@@ -33,10 +35,14 @@ export const newStream = (): Stream => ({
   lastAt: null,
   lastId: null,
   lastLine: 0,
+  hasDate: null,
 });
 
 /** A server without a leader logs its attempts at least once a minute. */
-const longestPauseMs = 120_000;
+export const longestPauseMs = 120_000;
+
+/** A part of a text keeps the whole text in memory. Here that would be a chunk of the file for each event. */
+export const copyOf = (text: string): string => ` ${text}`.slice(1);
 
 /** Equal for entries that say the same. */
 export const keyOf = ({ fact, cause }: Pick<Entry, 'fact' | 'cause'>): string =>

@@ -1,14 +1,25 @@
 import type { Cluster, Position } from '../../logs/account';
 import { rankAmong, scenarioOf } from '../../logs/renumber';
 
-export function continued(cluster: Cluster): string {
+export function continued(members: Cluster): string {
+  const [voters, learners] = [
+    members.filter(({ isObserver }) => !isObserver),
+    members.filter(({ isObserver }) => isObserver),
+  ];
+  // The simulator numbers its learners last.
+  const cluster = [...voters, ...learners];
   const ends = cluster.flatMap(({ disk }) => (disk === null ? [] : [disk.position]));
   const [terms = [], indexes = []] = [0, 1].map((half) => ends.map((end) => end[half] ?? 0));
   const small = ([term, index]: Position): Position => [rankAmong(terms, term), rankAmong(indexes, index)];
   const lines = cluster.flatMap(({ disk }, i) =>
     disk === null ? [] : `  S${i + 1}: {log: [${termsOf(small(disk.position), ends.map(small)).join(', ')}]}`,
   );
-  const setup = ['protocol: raft', `servers: ${cluster.length}`, ...(lines.length > 0 ? ['disks:', ...lines] : [])];
+  const setup = [
+    'protocol: raft',
+    `servers: ${voters.length}`,
+    ...(learners.length > 0 ? [`learners: ${learners.length}`] : []),
+    ...(lines.length > 0 ? ['disks:', ...lines] : []),
+  ];
   return scenarioOf(
     cluster,
     cluster.map((_, i) => `S${i + 1}`),

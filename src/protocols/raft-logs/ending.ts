@@ -3,7 +3,8 @@ import { linesOf, majorityOf } from '../../logs/log';
 import { seenByMinority } from '../../logs/minority';
 import { shared, spanText } from '../../logs/sentences';
 import type { Lines, Seen } from './lines';
-import { isClosing, type Members, readTimeoutMs } from './members';
+import { isClosing, whyClosed } from './losses';
+import { type Members, readTimeoutMs } from './members';
 import { say } from './say';
 
 export type Leadership = Omit<Reign, 'ending'>;
@@ -25,7 +26,9 @@ export function endingOf(given: Case): Ending | null {
   const losses = lastLosses(given);
   const hasMajority = members.hasMajorityAt(losses[0]?.at ?? reign.from);
   const certain = handover(given) ?? deposition(given) ?? closing(given, losses) ?? resignation(given, losses);
-  const isDeserted = losses.length >= majorityOf(members.votersAt(reign.from).length);
+  const isDeserted =
+    losses.filter(({ by, at }) => members.votersAt(at).includes(by)).length >=
+    majorityOf(members.votersAt(reign.from).length);
   const left = log.of(reign.id, reign.from + 1, until).find(({ kind }) => kind === 'start');
   const isOver = (certain ?? next ?? left) !== undefined || isDeserted;
   if (!isOver && (hasMajority || losses.length === 0)) return null;
@@ -110,7 +113,7 @@ function closing({ reign, log, members }: Case, losses: readonly Seen[]): Ending
       noticed.at + (noticed.isCoarse ? slackMs : 0),
     )
     .filter((loss) => loss.peer === reign.id && isClosing(loss, log));
-  return closed[0] ? ending('closed', closed[0].at, closed, say('ended.closed')) : null;
+  return closed[0] ? ending('closed', closed[0].at, closed, whyClosed(closed[0], log)) : null;
 }
 
 /** A leader that is cut off also steps down. But then the others replace it at once. */

@@ -2,7 +2,7 @@ import type { Facts } from '../../kernel/protocol';
 import { type Finding, known, type Reign, type Said } from '../../logs/account';
 import { distinct, groupBy, linesOf, majorityOf } from '../../logs/log';
 import { spanText } from '../../logs/sentences';
-import { isNamed } from '../../logs/system';
+import { isNamed, mixed } from '../../logs/system';
 import type { Lines, Seen } from './lines';
 import { type Members, readTimeoutMs } from './members';
 import { say } from './say';
@@ -23,8 +23,25 @@ export function findingsOf(log: Lines, members: Members, reigns: readonly Reign[
       proof: known(linesOf(events)),
     };
   };
+  // The receiver's line does not show which side is in the wrong cluster, so it counts only without the sender's.
+  const ignored = log.all('ignoredBy').length > 0 ? [] : log.all('ignores');
+  const receivers = distinct(ignored.map(({ by }) => by)).filter(isNamed);
+  const says = say(receivers.length > 0 ? 'wrong-id.received' : 'wrong-id.received.nameless', {
+    names: receivers.map(members.nameOf),
+  });
   return [
-    ...[...groupBy(log.all('ignoredBy'), strangerIn(log))].map(([id, events]) => finding('wrong-id', id, events)),
+    ...(ignored.length > 0
+      ? [{ ...finding('wrong-id', mixed, ignored), says, because: say('wrong-id.received.because') }]
+      : []),
+    ...[...groupBy(log.all('ignoredBy'), strangerIn(log))].map(([id, events]) =>
+      id === null
+        ? {
+            ...finding('wrong-id', mixed, events),
+            says: say('wrong-id.pair', { name: members.nameOf(events[0]?.peer ?? mixed) }),
+            because: say('wrong-id.received.because'),
+          }
+        : finding('wrong-id', id, events),
+    ),
     ...[...groupBy(log.all('slowDisk'), ({ by }) => by)].map(([id, events]) =>
       finding('slow-disk', id, events, {
         time: spanText(events.reduce((most, { tookMs }) => Math.max(most, tookMs), 0)),
@@ -39,16 +56,17 @@ export function findingsOf(log: Lines, members: Members, reigns: readonly Reign[
   ];
 }
 
-/** Both sides log a mismatch. The stranger is the one that several members ignore, unless the writer has a working cluster. */
-function strangerIn(log: Lines): (event: Seen<'ignoredBy'>) => string {
+/** Both sides log a mismatch. The stranger is the one that several members ignore, unless the writer has a working cluster. Null if it can be either. */
+function strangerIn(log: Lines): (event: Seen<'ignoredBy'>) => string | null {
   const pairs = distinct(
-    log.all('ignoredBy').flatMap(({ by, peer }) => (isNamed(by) ? [`${by} ${peer}`, `${peer} ${by}`] : [])),
+    log.all('ignoredBy').flatMap(({ by, peer }) => [`${by} ${peer}`, ...(isNamed(by) ? [`${peer} ${by}`] : [])]),
   );
   const opponents = groupBy(pairs, (pair) => pair.split(' ')[0]);
   const led = new Set(log.all('knowsLeader').map(({ by }) => by));
   return ({ by, peer }) => {
     const [own = 0, theirs = 0] = [by, peer].map((id) => opponents.get(id)?.length);
-    return theirs > own || (theirs === own && led.has(by)) ? peer : by;
+    if (Math.max(own, theirs) > 1 && own !== theirs) return theirs > own ? peer : by;
+    return led.has(by) ? peer : null;
   };
 }
 
@@ -61,7 +79,9 @@ export function blamingTimeouts(log: Lines, members: Members): readonly Seen<'lo
     log.all('loses', at - 2 * readTimeoutMs, at + 2 * readTimeoutMs).filter(({ how }) => how === 'silent');
   const isConnected = ({ by, at }: Seen): boolean => {
     const voters = Math.max(3, members.votersAt(at).length);
-    const lost = distinct(timeouts(at).flatMap((each) => (each.by === by ? each.peer : [])));
+    const lost = distinct(
+      timeouts(at).flatMap((each) => (each.by === by && members.votersAt(at).includes(each.peer) ? each.peer : [])),
+    );
     const events = log.of(by, at - 2 * readTimeoutMs, at + spreadMs);
     const last = events.findLast(({ kind }) => ['knowsLeader', 'lostLeader', 'campaigns', 'stepsDown'].includes(kind));
     const hasLeader = last === undefined || (last.kind === 'knowsLeader' && last.at < at);

@@ -1,4 +1,5 @@
 import { systemOf } from '../../logs/system';
+import { alarms } from './alarms';
 import { continued } from './continued';
 import { findingsOf, remarksOf } from './findings';
 import { idIn, type Line, rules } from './lines';
@@ -15,6 +16,8 @@ export const raftLogs = systemOf<Line>({
   home: import.meta.url,
   latencyMs,
   rules,
+  alarms,
+  nameOf: (id) => id.slice(0, 4),
   idIn,
   messages,
   account(log) {
@@ -25,7 +28,7 @@ export const raftLogs = systemOf<Line>({
       reigns,
       syncs: [],
       findings: findingsOf(log, members, reigns),
-      searches: searchesOf(log),
+      searches: searchesOf(log, members),
       disks: disksOf(log),
       moments: momentsOf(log, members, reigns),
       remarks: remarksOf(log),

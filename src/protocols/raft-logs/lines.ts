@@ -32,6 +32,12 @@ export type Line =
   /** `unsaid`: the text format has the reason in another line, and none for an orderly end. */
   | { readonly kind: 'loses'; readonly peer: string; readonly how: 'closed' | 'silent' | 'unsaid' }
   | { readonly kind: 'ignoredBy'; readonly peer: string }
+  /** A request from another cluster. Only JSON says who has sent it. */
+  | { readonly kind: 'ignores'; readonly sender: string | null }
+  | { readonly kind: 'stops' }
+  | { readonly kind: 'hangsUp'; readonly on: string }
+  | { readonly kind: 'reaches'; readonly peer: string }
+  | { readonly kind: 'configuration'; readonly voters: readonly string[]; readonly learners: readonly string[] }
   | { readonly kind: 'slowDisk'; readonly tookMs: number }
   | { readonly kind: 'end' };
 
@@ -124,8 +130,8 @@ const member =
   });
 
 /** A member that shuts down cancels its own connections. That says nothing about its peers. */
-function loses([peer = '']: Groups, line: string): Line | null {
-  if (/context canceled|use of closed network/.test(line)) return null;
+function loses([peer = '']: Groups, line: string): Line {
+  if (/context canceled|use of closed network/.test(line)) return hangsUp([peer]);
   const how = line.includes('i/o timeout')
     ? 'silent'
     : /EOF|reset by peer|broken pipe/.test(line)
@@ -134,6 +140,12 @@ function loses([peer = '']: Groups, line: string): Line | null {
   return { kind: 'loses', peer, how };
 }
 
+const hangsUp = ([on = '']: Groups): Line => ({ kind: 'hangsUp', on });
+
+/** A configuration has its ids as decimal numbers. */
+const idsIn = (list = ''): readonly string[] => (list.match(/\d+/g) ?? []).map((id) => BigInt(id).toString(16));
+
+const isWeak = { isWeak: true } as const;
 const repeats = { repeats: true } as const;
 const isTurn = { isTurn: true } as const;
 const timeless = { repeats: true, isTimeless: true } as const;
@@ -211,6 +223,29 @@ export const rules: readonly Rule[] = [
     '(?:remote-peer-id\\W+|(?:peer|remote)\\[)ID\\W',
     ([peer = ''], line) => (line.includes('cluster ID mismatch') ? { kind: 'ignoredBy', peer } : null),
     timeless,
+  ),
+  rule(
+    'request cluster ID mismatch',
+    'remote-peer-server-name\\W+ID\\W|$',
+    ([sender = null]) => ({ kind: 'ignores', sender }),
+    timeless,
+  ),
+  ...['signal, shutting down', 'signal; shutting down'].map((words) =>
+    rule(words, '', () => ({ kind: 'stops' }), isWeak),
+  ),
+  rule('stopping peer ', 'stopping peer ID', hangsUp, isWeak),
+  rule('stopping remote peer', 'remote-peer-id\\W+ID', hangsUp, isWeak),
+  rule(
+    'became active',
+    'ID became active|peer-id\\W+ID\\W',
+    ([inText, peer = inText ?? '']) => ({ kind: 'reaches', peer }),
+    isWeak,
+  ),
+  rule(
+    'switched to configuration',
+    'voters=\\(([\\d ]+)\\)(?:\\S* learners=\\(([\\d ]+)\\))?',
+    ([voters, learners]) => ({ kind: 'configuration', voters: idsIn(voters), learners: idsIn(learners) }),
+    { repeats: true, isWeak: true },
   ),
   rule('slow fdatasync', `took\\W+${duration}`, slowDisk, timeless),
   rule('sync duration of', `sync duration of ${duration}`, slowDisk, timeless),

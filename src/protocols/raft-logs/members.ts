@@ -41,11 +41,16 @@ export function membersOf(log: Lines): Members {
   const ids = distinct([...log.named, ...firsts.keys()]).filter((id) => log.byServer.has(id) || !isPast(id));
   const digits = [4, 8].find((length) => distinct(ids.map((id) => id.slice(0, length))).length === ids.length) ?? 16;
   const nameOf = (id: string): string => (isNamed(id) ? id.slice(0, digits) : '?');
+  const promotions = promotionsIn(log);
   const votersAt = (time: number): readonly string[] =>
-    ids.filter((id) => !changes.some(({ peer, at, isAdded }) => peer === id && (isAdded ? at > time : at <= time)));
+    ids.filter(
+      (id) =>
+        (promotions.get(id) ?? time) <= time &&
+        !changes.some(({ peer, at, isAdded }) => peer === id && (isAdded ? at > time : at <= time)),
+    );
   const timeoutMs = log.all('limit').at(-1)?.timeoutMs;
   return {
-    servers: ids.map((id) => ({ id, name: nameOf(id), isObserver: false })),
+    servers: ids.map((id) => ({ id, name: nameOf(id), isObserver: promotions.get(id) === Infinity })),
     nameOf,
     changes,
     votersAt,
@@ -56,15 +61,12 @@ export function membersOf(log: Lines): Members {
   };
 }
 
+/** When each learner became a voter, or Infinity. A voter never becomes a learner, so a replay of old changes does no harm. */
+function promotionsIn(log: Lines): ReadonlyMap<string, number> {
+  const all = log.all('configuration');
+  const learners = distinct(all.flatMap((event) => event.learners));
+  return new Map(learners.map((id) => [id, all.find(({ voters }) => voters.includes(id))?.at ?? Infinity]));
+}
+
 /** A member gives up a silent connection after this time. */
 export const readTimeoutMs = 5000;
-
-/** Whether a connection has closed, and not timed out. After a timeout, the other connections to that peer end without a reason. */
-export const isClosing = (loss: Seen<'loses'>, log: Lines): boolean =>
-  loss.how !== 'silent' &&
-  !log
-    .all('loses', loss.at - 24 * readTimeoutMs, loss.at + 100)
-    .some(
-      ({ by, peer, how, until }) =>
-        by === loss.by && peer === loss.peer && how === 'silent' && until > loss.at - 2 * readTimeoutMs,
-    );

@@ -3,7 +3,7 @@ import type { Lines, Seen } from './lines';
 
 /** Requests, votes and first heartbeats, which appear in two logs. Pre-votes repeat within a term, so they do not count. */
 export const messages = (log: Lines): readonly Message[] =>
-  log.events.flatMap((event) => endsOf(event).map(([isSent, key]) => ({ key, isSent, event })));
+  log.events.flatMap((event) => endsOf(event).map(([isSent, key]) => ({ key, isSent, event, isUnique: true })));
 
 function endsOf(event: Seen): readonly (readonly [isSent: boolean, key: string])[] {
   const { by } = event;

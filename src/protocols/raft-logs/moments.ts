@@ -9,11 +9,13 @@ import {
   type Search,
   tokenOf,
 } from '../../logs/account';
+import { searchesIn } from '../../logs/gaps';
 import { linesOf, reignAt } from '../../logs/log';
 import { shared } from '../../logs/sentences';
 import { blamingTimeouts } from './findings';
 import type { Lines, Seen } from './lines';
-import { isClosing, type Members, readTimeoutMs } from './members';
+import { hasRunOn, isClosing, isOwnDoing, stopOf, whyClosed } from './losses';
+import { type Members, readTimeoutMs } from './members';
 import { say } from './say';
 
 const told = (kind: string, values: Said['says']['values'], event: Seen): Said => ({
@@ -108,14 +110,14 @@ function ofAnswer(event: Seen<'answers'>, { nameOf }: Members): readonly Moment[
 /** Closed connections and a log that stops show a member gone. */
 function ofLoss(event: Seen<'loses'>, log: Lines, { nameOf }: Members): readonly Moment[] {
   const { at, peer } = event;
-  const isFirst = log.all('loses', at - 2 * readTimeoutMs, at).find((each) => each.peer === peer) === event;
-  const next = log.of(peer, at + 1000, at + readTimeoutMs).find(({ kind }) => kind !== 'end' && kind !== 'limit');
-  if (!isFirst || !isClosing(event, log) || (next !== undefined && next.kind !== 'start')) return [];
+  const isFirst =
+    log.all('loses', at - 2 * readTimeoutMs, at).find((each) => each.peer === peer && !isOwnDoing(each, log)) === event;
+  if (!isFirst || !isClosing(event, log) || hasRunOn(event, log)) return [];
   const said = {
     kind: 'closed',
     says: shared('ended.closed', { name: nameOf(peer) }),
-    because: say('ended.closed'),
-    proof: known(linesOf(event)),
+    because: whyClosed(event, log),
+    proof: known(linesOf(event, stopOf(event, log))),
   };
   return [{ at, id: peer, change: becomes('closed'), said }];
 }
@@ -125,19 +127,24 @@ function campaignsOf(log: Lines): readonly (readonly Seen[])[] {
   return [...log.byServer.values()].flatMap((events) => {
     const runs: Seen[][] = [[]];
     for (const event of events) {
-      if (event.kind === 'campaigns') runs.at(-1)?.push(event);
+      // A vote for another candidate delays its own next attempt.
+      if (event.kind === 'campaigns' || (event.kind === 'answers' && runs.at(-1)?.length)) runs.at(-1)?.push(event);
       else if (event.kind === 'knowsLeader' || event.kind === 'leads' || event.kind === 'start') runs.push([]);
     }
     return runs;
   });
 }
 
-export const searchesOf = (log: Lines): readonly Search[] =>
-  campaignsOf(log).flatMap((attempts) => {
-    const [first] = attempts;
-    const to = attempts.reduce((end, { until }) => Math.max(end, until), 0);
-    return first ? [{ by: first.by, from: first.at, to, lines: linesOf(attempts.slice(0, 3), attempts.at(-1)) }] : [];
-  });
+/** A candidate tries again within two timeouts. If the logs lack that limit, it can well be 5 s. */
+export function searchesOf(log: Lines, { timeoutMs }: Members): readonly Search[] {
+  const pauseMs = Math.max(12_000, 3 * timeoutMs);
+  return campaignsOf(log).flatMap((events) =>
+    searchesIn(
+      events.map((event) => ({ event, pauseMs })),
+      ({ kind }) => kind === 'campaigns',
+    ),
+  );
+}
 
 export const disksOf = (log: Lines): readonly Disk[] =>
   log.events.flatMap((event) => {

@@ -1,11 +1,12 @@
 import { systemOf } from '../../logs/system';
+import { alarms } from './alarms';
 import { continued } from './continued';
 import { findingsOf, remarksOf } from './findings';
 import { causeIn, idIn, type Line, rules } from './lines';
 import { messages } from './messages';
 import { disksOf, momentsOf } from './moments';
 import { reignsOf } from './reigns';
-import { catalogue } from './say';
+import { catalogue, nameOf } from './say';
 import { searchesOf, serversOf, sessionsOf } from './sessions';
 import { syncsOf } from './syncs';
 
@@ -16,6 +17,8 @@ export const zookeeperLogs = systemOf<Line>({
   home: import.meta.url,
   latencyMs: 30,
   rules,
+  alarms,
+  nameOf,
   idIn,
   causeIn,
   messages,

@@ -13,7 +13,7 @@ export type Line =
   | { readonly kind: 'broken'; readonly peer: string }
   /** An observer has no zxid. */
   | { readonly kind: 'looking'; readonly zxid: Position | null }
-  | { readonly kind: 'waiting' }
+  | { readonly kind: 'waiting'; readonly nextMs: number }
   | Vote
   | { readonly kind: 'elected'; readonly leads: boolean }
   | { readonly kind: 'serves'; readonly epoch: number; readonly supporters: readonly string[] }
@@ -227,7 +227,11 @@ export const rules: readonly Rule[] = [
     after(/zxid=0x([\da-f]+)/, ([zxid]) => ({ kind: 'looking', zxid: zxid === noZxid ? null : zxidOf(zxid) })),
     isTurn,
   ),
-  rule('Notification time out', () => ({ kind: 'waiting' }), repeats),
+  rule(
+    'Notification time out',
+    after(/^(?:: *(\d+))?/, ([ms = '0']) => ({ kind: 'waiting', nextMs: Number(ms) })),
+    repeats,
+  ),
   rule('Notification:', readVote, repeats),
   rule('LEADING - LEADER ELECTION TOOK', () => ({ kind: 'elected', leads: true }), isTurn),
   rule('FOLLOWING - LEADER ELECTION TOOK', () => ({ kind: 'elected', leads: false }), isTurn),

@@ -1,8 +1,9 @@
 import type { Message } from '../../logs/clocks';
 import type { Lines, Seen } from './lines';
 
-const sent = (key: string, event: Seen): Message => ({ key, isSent: true, event });
-const received = (key: string, event: Seen): Message => ({ key, isSent: false, event });
+// Rounds begin anew with each start.
+const sent = (key: string, event: Seen): Message => ({ key, isSent: true, event, isUnique: false });
+const received = (key: string, event: Seen): Message => ({ key, isSent: false, event, isUnique: false });
 const voteKey = (sender: string, { round, leader, epoch, zxid }: Seen<'vote'>): string =>
   `${sender} votes ${round} ${leader} ${epoch} ${zxid}`;
 

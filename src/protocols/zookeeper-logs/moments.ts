@@ -149,7 +149,7 @@ function ofBroken(
   const isFirst =
     log.all('broken', at - 1000, at).find((each) => each.peer === peer && each.cause === 'closed') === event;
   const isVoting = log.all('vote', at - 2000, at + 2000).some(({ sender }) => sender === peer);
-  const next = log.of(peer, at, at + 5000).find(({ kind }) => kind !== 'end');
+  const next = log.of(peer, at, at + 3_600_000).find(({ kind }) => kind !== 'end');
   if (!isFirst || isVoting || reign === undefined || (next !== undefined && next.kind !== 'start')) return [];
   const said = {
     kind: 'closed',

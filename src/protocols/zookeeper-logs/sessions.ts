@@ -1,5 +1,6 @@
 import type { Search, Server } from '../../logs/account';
-import { distinct, groupBy, linesOf } from '../../logs/log';
+import { type Attempt, searchesIn } from '../../logs/gaps';
+import { distinct, groupBy } from '../../logs/log';
 import type { Lines, Seen } from './lines';
 import { nameOf } from './say';
 import { twinsOf } from './twins';
@@ -75,25 +76,31 @@ export function serversOf(log: Lines): readonly Server[] {
     .map((id) => ({ id, name: nameOf(id), isObserver: observers.has(id) }));
 }
 
-/** The times in which a server had no leader and heard of none. An election after which no sync follows does not end one. */
+/** A server waits for votes twice as long after each attempt, up to this time. */
+const longestWaitMs = 60_000;
+/** What dialling dead peers, or joining a leader in vain, adds to a wait. */
+const delayMs = 25_000;
+
+/** The times in which a server had no leader and heard of none. An election ends one, unless a line shows that it was in vain. */
 export function searchesOf(log: Lines): readonly Search[] {
-  return [...log.byServer].flatMap(([by, events]) => {
-    const searches: Seen[][] = [[]];
-    let isLooking = false;
+  return [...log.byServer.values()].flatMap((events) => {
+    const searches: Attempt[][] = [[]];
+    let [isLooking, isElected, hasBegun, waitMs] = [false, false, false, longestWaitMs];
     for (const event of events) {
       const { kind } = event;
       const isOver =
         kind === 'vote' ? event.state === 'LEADING' : ['start', 'gets', 'serves', 'upToDate'].includes(kind);
-      if (isOver) searches.push([]);
-      if (isOver || kind === 'elected') isLooking = false;
-      else if (kind === 'looking' || kind === 'waiting' || (kind === 'vote' && event.isCounted)) isLooking = true;
-      if (isLooking) searches.at(-1)?.push(event);
+      const looks = kind === 'looking' || kind === 'waiting' || (kind === 'vote' && event.isCounted);
+      // Before a second `New election`, the first has ended, even if that line is missing.
+      if (isOver || (looks && isElected) || (kind === 'looking' && hasBegun)) searches.push([]);
+      if (isOver || kind === 'elected') [isLooking, isElected, hasBegun] = [false, !isOver, false];
+      else if (looks) [isLooking, isElected] = [true, false];
+      else if (kind === 'lostLeader' || kind === 'error') isElected = false;
+      if (kind === 'looking' || kind === 'waiting') [hasBegun, waitMs] = [true, kind === 'waiting' ? event.nextMs : 0];
+      if (isLooking && (looks || (hasBegun && (kind === 'cannotOpen' || kind === 'smallerId'))))
+        searches.at(-1)?.push({ event, pauseMs: waitMs + delayMs });
     }
-    return searches.flatMap((own) => {
-      const to = own.reduce((end, { until }) => Math.max(end, until), 0);
-      const proof = own.filter(({ kind }) => kind === 'looking' || kind === 'waiting');
-      return own[0] ? [{ by, from: own[0].at, to, lines: linesOf(proof.length > 0 ? proof : own[0]) }] : [];
-    });
+    return searches.flatMap((attempts) => searchesIn(attempts, ({ kind }) => kind === 'looking' || kind === 'waiting'));
   });
 }
 

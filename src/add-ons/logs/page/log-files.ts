@@ -16,7 +16,7 @@ export function openLogs(page: PageStore, logs: Logs): void {
 /** A time of day with a level next to it. A scenario can quote such a line, but it begins with its front matter. */
 const looksLikeLog = (text: string): boolean =>
   !/^---\s*$/m.test(text.slice(0, 10)) &&
-  /\d\d:\d\d:\d\d.{0,80}(?:\b(?:INFO|WARN|ERROR)\b| [IWE] \| |etcd\[)|"level":"\w+","ts"/.test(text);
+  /\d\d:\d\d:\d\d.{0,80}(?:\b(?:INFO|WARN|ERROR|FATAL)\b| [INWEC] \| |etcd[[:])|"level":"\w+","ts"/.test(text);
 
 async function isLog(file: File): Promise<boolean> {
   if (/\.(?:gz|out|log(?:[.-][\d-]+)?)$/i.test(file.name)) return true;

@@ -7,6 +7,7 @@ import type { Registry } from '../../../runs/registry';
 import { Cover } from '../../../views/modal/cover';
 import { HeadStart } from '../../../views/story/talk/story-head';
 import { realLogsDialog } from '../tool';
+import { Alarms } from './alarms';
 import { History } from './history';
 import { waiting } from './log-files';
 import { reading, startReading, stopReading } from './reading';
@@ -119,7 +120,7 @@ function Progress({ percent }: { readonly percent: number }): JSX.Element {
 function Diagnosis({ report }: { readonly report: Report }): JSX.Element {
   const t = useWords();
   const page = usePageStore();
-  const { verdict, findings, quotes } = report;
+  const { verdict, findings, alarms, quotes } = report;
   return (
     <section aria-label={t('real-logs.diagnosis')} data-testid="diagnosis">
       {(verdict ? [verdict] : findings).map((said, i) => {
@@ -144,6 +145,7 @@ function Diagnosis({ report }: { readonly report: Report }): JSX.Element {
           </div>
         );
       })}
+      {alarms.length > 0 && <Alarms alarms={alarms} quotes={quotes} />}
       {(['remarks', 'notes'] as const).map(
         (part) =>
           report[part].length > 0 && (

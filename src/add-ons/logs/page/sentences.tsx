@@ -26,12 +26,13 @@ export function Sentences({ all, quotes }: SentencesProps): JSX.Element {
   );
 }
 
+export const shown = (text: string | null): string => printableLine((text ?? '').replaceAll('\t', '  '));
+
 /** The lines that prove a sentence, with their neighbours, and the rule that infers it. */
 export function Evidence({ proof, quotes }: Pick<Report, 'quotes'> & { readonly proof: Proof }): JSX.Element {
   const t = useWords();
   const [isOpen, setOpen] = useState(false);
   const lines = proof.lines.flatMap((id) => quotes.get(id) ?? []);
-  const shown = (text: string | null): string => printableLine((text ?? '').replaceAll('\t', '  '));
   return (
     <>
       {lines.length > 0 && (

@@ -1,0 +1,91 @@
+import type { Account } from './account';
+import { type AlarmRules, failedExit, type Series, wordingOf } from './alarm-rules';
+import { groupBy, type Log } from './log';
+import type { Fact, Quote } from './system';
+
+/** Lines this close together are about the same thing. */
+const nearMs = 5000;
+const isNear = (a: Series, b: Series): boolean =>
+  a.quotes[0]?.file === b.quotes[0]?.file &&
+  (a.by ?? b.by) === (b.by ?? a.by) &&
+  Math.abs((a.until ?? 0) - (b.until ?? 0)) <= nearMs;
+
+/** The fatal lines, errors and repeated warnings that neither a diagnosis nor the history explains. */
+export function unexplained(
+  all: readonly Series[],
+  rules: AlarmRules,
+  account: Account,
+  log: Log<Fact>,
+): readonly Series[] {
+  const isExit = ({ message }: Series): boolean => failedExit.test(message);
+  const reasons = all.filter((each) => each.level === 'fatal' && !isExit(each));
+  const told = placesTold(account, log);
+  const isTold = ({ quotes }: Series): boolean => quotes.some((quote) => told.has(placeOf(quote)));
+  const [isAbsent, diagnosed] = [absenceIn(account), new Set(account.findings.map(({ kind }) => kind))];
+  const open = withoutCopies(all).filter((each) => {
+    const wording = wordingOf(each);
+    if (isExit(each)) return !reasons.some((reason) => isNear(reason, each));
+    if ([...diagnosed].some((kind) => rules.explained[kind]?.test(wording))) return false;
+    if (!rules.transient.test(wording)) return true;
+    return !(isAbsent(each) || (each.count === 1 && isTold(each)) || rules.hasPassed(each, log));
+  });
+  // The warning next to an error often has its cause.
+  const errors = open.filter(({ level }) => level !== 'warning');
+  const weighty = [...groupBy(open, ({ by, shape, quotes }) => `${by ?? quotes[0]?.file} ${shape}`).values()]
+    .filter(
+      (same) =>
+        same.some((each) => each.level !== 'warning' || errors.some((error) => isNear(error, each))) ||
+        repeats(same, log),
+    )
+    .flat();
+  // In a few pasted lines, a single warning can be all there is to say.
+  return weighty.length + account.findings.length + account.reigns.length > 0 ? weighty : open;
+}
+
+/** A warning does not repeat if it comes once for each start, or once for each peer at the same instant. */
+function repeats(same: readonly Series[], log: Log<Fact>): boolean {
+  const count = same.reduce((sum, each) => sum + each.count, 0);
+  const times = same.flatMap(({ at, until }) => [at ?? 0, until ?? 0]);
+  const [from, to] = [Math.min(...times), Math.max(...times)];
+  const own = log.of(same[0]?.by ?? '', from - nearMs, to + nearMs);
+  return count > own.filter(({ kind }) => kind === 'start').length && (count >= 5 || to - from >= 1000);
+}
+
+/** Two downloads of one log can overlap. Then the one with more lines counts. */
+function withoutCopies(all: readonly Series[]): readonly Series[] {
+  const overlap = (a: Series, b: Series): boolean =>
+    a.quotes[0]?.file !== b.quotes[0]?.file && (a.at ?? 0) <= (b.until ?? 0) && (b.at ?? 0) <= (a.until ?? 0);
+  return [
+    ...groupBy(all, ({ by, peer, shape, quotes }) => `${by ?? quotes[0]?.text} ${peer} ${shape}`).values(),
+  ].flatMap((same) =>
+    same.sort((a, b) => b.count - a.count).filter((each, i) => !same.slice(0, i).some((other) => overlap(each, other))),
+  );
+}
+
+const placeOf = ({ file, line }: Quote): string => `${file}:${line}`;
+
+/** The lines that already prove a sentence. */
+function placesTold({ findings, remarks, reigns, moments }: Account, log: Log<Fact>): ReadonlySet<string> {
+  const sentences = [
+    ...findings,
+    ...remarks,
+    ...reigns.map(({ ending }) => ending),
+    ...moments.map(({ said }) => said),
+  ];
+  const ids = new Set(sentences.flatMap((said) => said?.proof.lines ?? []));
+  return new Set(log.events.flatMap(({ quotes }) => quotes.filter(({ id }) => ids.has(id)).map(placeOf)));
+}
+
+/** Whether the report says why the peer of an alarm could not be reached: it has a diagnosis, or it had stopped. */
+function absenceIn({ findings, reigns, moments }: Account): (series: Series) => boolean {
+  const changes = [
+    ...reigns.flatMap(({ id, ending }) => (ending?.cause === 'closed' ? { id, at: ending.at, role: 'closed' } : [])),
+    ...moments.flatMap(({ id, at, change }) => (change?.role ? { id, at, role: change.role } : [])),
+  ].sort((a, b) => a.at - b.at);
+  return ({ peer, until }) =>
+    peer !== null &&
+    (findings.some(({ kind, id }) => id === peer && kind !== 'slow-disk') ||
+      [-nearMs, 0].some(
+        (shift) => changes.findLast(({ id, at }) => id === peer && at <= (until ?? 0) + shift)?.role === 'closed',
+      ));
+}
