@@ -56,6 +56,13 @@ test('dropped logs get a diagnosis, a history and a run, and their text stays in
   );
 });
 
+test('a fatal line is quoted as text, without a click', async ({ page }) => {
+  await openReady(page);
+  await drop(page, { 'a.txt': '2026-01-01 10:00:00.000000 C | etcdmain: cannot open <b>wal</b>' });
+  await expect(page.getByTestId('diagnosis').locator('h1')).toHaveText('These logs show a fatal error.');
+  await expect(page.getByTestId('alarms').locator('pre')).toHaveText('cannot open <b>wal</b>');
+});
+
 test('pasted lines get a diagnosis that leads to its lesson and back', async ({ page }) => {
   await openReady(page);
   await page.evaluate((text) => {

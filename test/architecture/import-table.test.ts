@@ -145,7 +145,7 @@ describe('the import table', () => {
     ['src/app/main.tsx', `const late = import(\`\${name}.ts\`);`],
     ['src/cli/run.ts', `const late = import(\`../views/\${name}.ts\`);`],
     ['src/cli/run.ts', `const late = import(\`../\${name}/index.ts\`);`],
-    ['src/cli/run.ts', "import { readLogs } from '../logs/read-logs';"],
+    ['src/runs/run.ts', "import { readLogs } from '../logs/read-logs';"],
     ['src/views/stage/stage.tsx', "import { tool } from '../../add-ons/logs/tool';"],
     ['src/scenarios/index.ts', 'export const all = [];'],
     ['src/helpers/index.ts', 'export const all = [];'],

@@ -38,7 +38,7 @@ export function stampsIn(line: string): readonly Stamp[] {
   return bare === null ? stamps : [withoutDate(bare)];
 }
 
-const timeOnly = /(?<![\d:])([01]\d|2[0-3]):([0-5]\d):([0-5]\d)(?:[.,](\d{1,9}))?(?=[\] ])/;
+const timeOnly = /\b([01]\d|2[0-3]):([0-5]\d):([0-5]\d)(?:[.,](\d{1,9}))?(?=[\] ])/;
 const dayMs = 86_400_000;
 
 function withoutDate(found: RegExpExecArray): Stamp {

@@ -13,7 +13,7 @@ const layouts = [
 ];
 /** Go's runtime and systemd write these without a level. */
 const crash =
-  /(?<=^\s{0,8}|[|\]:ZF] )(?:panic: |fatal error: |unexpected fault address).*|etcd[\w@-]{0,40}\.service: [Mm]ain process exited.*/;
+  /(?:^\s{0,8}|[|\]:ZF] )((?:panic: |fatal error: |unexpected fault address).*)|etcd[\w@-]{0,40}\.service: [Mm]ain process exited.*/;
 
 // Syslog drops the level, so only the words are left.
 const inSyslog = / etcd(?:\[\d+\])?: (.*)/;
@@ -47,7 +47,7 @@ function partsOf(record: string): { readonly level: Level | undefined; readonly 
   if (named !== null) return { level: levels[named.charAt(0)], message: field(record, 'msg') ?? '' };
   const [, letter, text = ''] = layouts.map((layout) => layout.exec(record)).find((found) => found !== null) ?? [];
   if (letter !== undefined) return { level: levels[letter.toLowerCase()], message: text };
-  const last = crash.exec(record)?.[0];
+  const [whole, last = whole] = crash.exec(record) ?? [];
   if (last !== undefined)
     return last.startsWith('etcd') && !failedExit.test(last) ? null : { level: 'fatal', message: last };
   const message = inSyslog.exec(record)?.[1] ?? '';

@@ -111,8 +111,10 @@ function ofAnswer(event: Seen<'answers'>, { nameOf }: Members): readonly Moment[
 function ofLoss(event: Seen<'loses'>, log: Lines, { nameOf }: Members): readonly Moment[] {
   const { at, peer } = event;
   const isFirst =
-    log.all('loses', at - 2 * readTimeoutMs, at).find((each) => each.peer === peer && !isOwnDoing(each, log)) === event;
-  if (!isFirst || !isClosing(event, log) || hasRunOn(event, log)) return [];
+    log
+      .all('loses', at - 2 * readTimeoutMs, at)
+      .find((each) => each.peer === peer && !isOwnDoing(each, log) && !hasRunOn(each, log)) === event;
+  if (!isFirst || !isClosing(event, log)) return [];
   const said = {
     kind: 'closed',
     says: shared('ended.closed', { name: nameOf(peer) }),

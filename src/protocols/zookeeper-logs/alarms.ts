@@ -3,10 +3,10 @@ import { logLimits } from '../../logs/limits';
 import type { Line, Lines, Seen } from './lines';
 
 const exception =
-  /(?<![\w.])(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)(?![\w.$])|\bjava\.lang\.(?:Exception|Error)\b|\bEndOfStreamException/;
+  /\b(?:[a-z]\w*\.){1,12}[A-Z][\w$]*(?:Exception|Error)(?![\w.$])|\bjava\.lang\.(?:Exception|Error)\b|\bEndOfStreamException/;
 /** The JVM and the start scripts write these without a level. */
 const crash =
-  /Exception in thread "|Exception: \S+ thrown from|(?:Terminating due to |(?<=^|\| ))java\.lang\.OutOfMemoryError|Error: Could not (?:find or load|create)|Error occurred during initialization|A fatal error has been detected|(?:zookeeper|zk)[\w@-]{0,40}\.service: [Mm]ain process exited/;
+  /Exception in thread "|Exception: \S+ thrown from|(?:Terminating due to |^|\| )java\.lang\.OutOfMemoryError|Error: Could not (?:find or load|create)|Error occurred during initialization|A fatal error has been detected|(?:zookeeper|zk)[\w@-]{0,40}\.service: [Mm]ain process exited/;
 /** ZooKeeper logs its last words at the level ERROR. */
 const fatal = anyOf(
   /exiting abnormally|Severe unrecoverable|Unable to load database|OutOfMemoryError|^Exception in thread "main"/,
@@ -35,7 +35,7 @@ function read(record: string): Alarm | null {
 
 function readCrash(record: string): Alarm | null {
   const start = record.search(crash);
-  const message = beforeFrames(record.slice(start));
+  const message = beforeFrames(record.slice(start).replace(/^\| /, ''));
   if (start < 0 || (message.includes('.service') && !failedExit.test(message))) return null;
   const level = message.startsWith('Exception') && !fatal.test(message) ? 'error' : 'fatal';
   return { level, message, cause: null, peer: null };
