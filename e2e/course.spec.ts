@@ -29,6 +29,7 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
     await page.getByRole('link', { name, exact: true }).last().click();
     const present = page.locator('.story-sections [aria-current]').last();
     await expect(present).toHaveText(name, loaded);
+    await expect(page.getByTestId('waiting')).toHaveCount(0, loaded);
     await expect(present).toBeInViewport({ ratio: 0.9 });
     expect((await present.boundingBox())?.y, name).toBeGreaterThan(780);
     expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(390);

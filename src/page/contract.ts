@@ -43,7 +43,7 @@ export interface Dialog extends DialogOptions {
 export interface Origin {
   readonly scenario: ScenarioSource;
   readonly route: Route;
-  /** The way back that this screen had. */
+  /** The way back that a place of the course had. A cover has none, because it then lies over this run. */
   readonly back?: Route | null;
   /** The run that the screen was about, if it needs that run again. */
   readonly about?: ScenarioSource;

@@ -14,7 +14,7 @@ import { pairOf } from './compare/pair';
 import type { PageStore } from './contract';
 import { createPage } from './create-page';
 import { openFinding } from './open-finding';
-import { isFindingTold } from './way-back';
+import { isFindingTold, leaveCover, returnToOpener } from './way-back';
 import { nextQuestion } from './what-next';
 
 let page: PageStore;
@@ -66,6 +66,15 @@ it('opens a finding with its second run and its way back in one change', () => {
   expect(changes).toMatchObject([
     { scenario: { id: 'found' }, pair: { crux: {} }, route: { screen: 'play' }, origin: { route } },
   ]);
+});
+
+it('closes the checker to its finding, also if the user has come from the course', () => {
+  const { workshop, played } = answered('two-phase-commit', 'blocked');
+  for (const route of [{ screen: 'contents' }, checkRoute(checkDialogs.cluster)]) page.getState().navigate(route);
+  openFinding(page, played, workshop, t);
+  returnToOpener(page);
+  leaveCover(page);
+  expect(page.getState().where).toMatchObject({ route: { screen: 'play' }, scenario: { id: 'found' } });
 });
 
 it('plays an answer from its beginning, and pauses when it is reached', () => {

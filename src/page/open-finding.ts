@@ -43,7 +43,7 @@ export function openFinding(page: PageStore, opening: Opening, workshop: Worksho
     first.getState().open(source);
     first.getState().seek(startBefore(found, first.getState()));
     const state = first.getState();
-    const origin = { ...opening.origin, scenario: state.scenario, route: where.route, back: where.back };
+    const origin = { ...opening.origin, scenario: state.scenario, route: where.route };
     const pair = alike ? withAlike(page, alike, workshop) : isBeside ? withRule(page, found, workshop, t) : null;
     return { pair, origin: { ...origin, sequels: runsFor(sequels, workshop, state) } };
   });
