@@ -114,7 +114,7 @@ test('a result from a lesson opens its stop', async ({ page }) => {
   await expect(result).toContainText(/stop \d+/, whenIndexed);
   const headline = (await result.locator('.find-text').textContent())?.split(' › ')[1] ?? 'no stop';
   await result.click();
-  await expect(page).toHaveURL(/#lesson=tcc-and-sagas.+\d/);
+  await expect(page).toHaveURL(/#lesson=tcc-and-sagas&stop=[a-z]/);
   await expect(page.getByTestId('stop-headline')).toHaveText(headline, whenIndexed);
 });
 

@@ -50,10 +50,17 @@ describe('the table of routes', () => {
     expect(screenNames.filter((screen) => !tried.includes(screen))).toEqual(['play', 'starting']);
   });
 
-  it.each(['', '#', '#scenario=main-job&step=120', '#run=packed', '#trace=a.json', '#constructor', '#%'])(
-    'leaves “%s” to the reader of runs',
-    (address) => expect(routeAt(address)).toBeNull(),
-  );
+  it.each([
+    '',
+    '#',
+    '#scenario=main-job&step=120',
+    '#check=0a1b2c3d&scenario=main-job',
+    '#main-job',
+    '#run=packed',
+    '#trace=a.json',
+    '#constructor',
+    '#%',
+  ])('leaves “%s” to the reader of runs', (address) => expect(routeAt(address)).toBeNull());
 
   it('reads the secret of a class, and never prints it', () => {
     const route = routeAt('#class=SECRET');

@@ -168,7 +168,8 @@ const routes: { readonly [Name in ScreenName]: ScreenFacts & Addressing<RouteTo<
     parse: ({ key, value, words }) => {
       const [protocol, rule] = [words.get('protocol'), words.get('rule')];
       const inquiry = protocol && rule ? { protocol, own: null, goal: null, rule } : null;
-      return key === 'check' ? { id: checkIdOf(value), inquiry } : null;
+      // In the link to a scenario, `check` is its checksum.
+      return key === 'check' && !words.has('scenario') ? { id: checkIdOf(value), inquiry } : null;
     },
     place: ({ id }) => id,
   },

@@ -261,7 +261,7 @@ test('a question about a protocol is asked afresh', async ({ page }) => {
     await page.keyboard.press('PageDown');
     await expect(page.locator('[data-end]')).toBeVisible({ timeout: 200 });
   }).toPass({ intervals: [0], timeout: 60_000 });
-  await expect(page).toHaveTitle(/has saved no commit/);
+  await expect(page.getByTestId('run-1')).toContainText('has saved no commit');
   for (let more = 0; more < 4; more++) await page.keyboard.press('PageDown');
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
