@@ -5,8 +5,14 @@
 const titles = [
   ['question', /^(?:question(?: text)?|right answer|frage|pregunta|试题|题目|题干|问题|正确答案|标准答案)$/],
   ['started', /^(?:start time|completion time|开始时间|完成时间)$/],
-  ['other', /\b(?:teacher|tutor|instructor|grader|partner|section|group|team|course|quiz)\b|教师|老师|批阅|助教/],
-  ['number', /\b(?:student ?(?:id|number|no)|id ?number|sis (?:user )?id|sisid|roll (?:no|number)|matri[ck]\w*)\b/],
+  [
+    'other',
+    /\b(?:teacher|tutor|instructor|grader|partner|section|group|team|course|quiz|paste)\b|作业码|教师|老师|批阅|助教/,
+  ],
+  [
+    'number',
+    /\b(?:student ?(?:id|number|no|code)|id ?number|sis (?:user )?id|sisid|roll (?:no|number)|matri[ck]\w*)\b/,
+  ],
   ['number', /学号|學號|工号|学籍|考号|학번|^(?:sid|org ?defined ?id|id nummer)$/],
   ['email', /\be ?mail|邮箱|电子邮件|電子郵件|^(?:correo|adresse de courriel|メールアドレス|이메일)/],
   ['login', /^(?:user ?(?:name|id)|(?:sis )?login(?: id)?|net ?id|anmeldename|identifier|用户名|用户 ?id|[账帐]号)$/],

@@ -1,5 +1,6 @@
 import { readTable, type Table, type TableRow } from '../text/table-rows';
 import { kindOfTitle } from './column-titles';
+import { idKeysOf } from './identity';
 import { hasCodes, marker, plainText, type ScannedCode, scanCodes } from './scan-codes';
 import { cellsOfLine, type Head, headAmong, identifierFor } from './student-columns';
 import { handedInBy, type Submission } from './submission';
@@ -12,8 +13,8 @@ const inspected = { columns: 300, rowsAbove: 30, samples: 200 };
 
 /** Three groups of a code, or as many characters without hyphens. */
 const partOfCode = /(?:[a-z\d]{6}-){2}[a-z\d]{6}|[a-z\d]{24}/i;
-/** Moodle and Canvas put these rows among the students. */
-const summary = /^(?:overall average|group average|points possible|总平均分?)$/i;
+/** Course systems, spreadsheets and chats put these rows among the students. */
+const noStudent = /^(?:overall average|group average|points possible|total|总平均分?|合计|sep=.?|```\w*)$/i;
 
 /** The codes in any text, in their order. A row of a table that lacks its code is in the list too, so that no student goes unnoticed. */
 export function findCodes(text: string, file: string): readonly Submission[] {
@@ -38,7 +39,11 @@ export function submissionsIn(table: Table, file: string): readonly Submission[]
   const lacking = rows.flatMap((row, i) => {
     if (coded.has(i) || (continued.has(row) && !(row.cells.length > 1 && isStudent(row)))) return [];
     const code = partIn(row);
-    return code !== '' || isStudent(row) ? { file, line: row.line, code, ...describe(row) } : [];
+    if (code === '' && !isStudent(row)) return [];
+    const submission = { file, line: row.line, code, ...describe(row) };
+    // Without titles of columns, a lone text can be a name or a heading.
+    const isLone = head === null && row.cells.length === 1 && idKeysOf(submission.who).length === 0;
+    return isLone && code === '' ? { ...submission, mayBeHead: true } : submission;
   });
   const doubtful = head?.isSure === false ? table.rows.slice(0, head.index + 1) : [];
   const heads = doubtful.map((row) => {
@@ -109,7 +114,7 @@ function layoutOf(rows: readonly TableRow[], codes: readonly ScannedCode[], titl
       return { beside: besideIn(row), ...(who && { who }) };
     },
     isStudent: (row) =>
-      !summary.test(row.cells[0]?.trim() ?? '') &&
+      !noStudent.test(row.cells[0]?.trim() ?? '') &&
       ((hasColumns && row.cells.length > 1) || (isList && (hasColumns || identify(cellsOf(row)) !== undefined))),
     partIn({ cells }) {
       const answers = hasColumns && codeColumns.length > 0 ? codeColumns.map((i) => cells[i] ?? '') : cells;

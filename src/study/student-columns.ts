@@ -1,5 +1,5 @@
 import { type ColumnKind, kindOfTitle } from './column-titles';
-import { type Identity, idKeysIn, wordsOf } from './identity';
+import { fits, type Identity, idKeysIn, nameFit, wordsOf } from './identity';
 
 type Cells = readonly string[];
 
@@ -12,9 +12,9 @@ export interface Sample {
 const email = /^[^\s@]+@[^\s@]+\.[^\s@]+$/;
 const studentNumber = /^(?:\d{4,}|[a-z]{1,4}-?\d{2,}|\d{2,4}[a-z/-]{1,4}\d{3,})[a-z]?$/i;
 const date = /^\d{1,4}[-/.年]\d{1,2}[-/.月]\d/;
-const placeholder = /^\(?(?:anonymous|n\/a|none|null|空|跳过|无|匿名|匿名用户|未填写?|未提?交|未作答)\)?$/i;
-/** A spreadsheet has rounded the number, or the encoding is unknown. Different students can then look the same. */
-const mangled = /^\d[.,]?\d*e\+\d+$|\ufffd/i;
+const placeholder = /^\(?(?:anonymous|n\/a|none|null|nan|空|跳过|无|匿名|匿名用户|未填写?|未提?交|未作答)\)?$/i;
+/** A spreadsheet has rounded the number or shows an error, or the encoding is unknown. Different students can then look the same. */
+const mangled = /^\d[.,]?\d*e\+\d+$|^#(?:n\/a|[\w/]+[!?])$|\ufffd/i;
 /** In characters. */
 const longestValue = 80;
 
@@ -43,13 +43,15 @@ export function headAmong(above: readonly Cells[], first: Cells): Head | null {
 /** Returns who a row belongs to. It knows a column by its title, or else by its values. */
 export function identifierFor(titles: Cells, samples: readonly Sample[]): (cells: Cells) => Identity | undefined {
   const width = Math.max(titles.length, ...samples.map(({ cells }) => cells.length));
-  const kinds = Array.from({ length: width }, (_, i) => kindOfTitle(titles[i] ?? ''));
+  const kinds = Array.from({ length: width }, (_, i) =>
+    isCommon(i, samples) ? 'other' : kindOfTitle(titles[i] ?? ''),
+  );
   const titled = (kind: ColumnKind | null): number[] => kinds.flatMap((each, i) => (each === kind ? i : []));
   const [names, parts, untitled] = [titled('name'), titled('part'), titled(null)];
   const guessed = names.length + parts.length > 0 ? [] : nameColumns(untitled, samples);
   const ids = { number: titled('number'), email: titled('email'), login: titled('login'), id: titled('id') };
   // Small numbers without names only count the rows, and begin again in the next file.
-  if (kinds.includes('started')) ids.id = [];
+  if (titles.map(kindOfTitle).includes('started')) ids.id = [];
   else if (names.length + parts.length + guessed.length === 0) ids.id = idColumns(ids.id, samples, /\D|\d{4}/);
   if (Object.values(ids).flat().length === 0) {
     ids.email = idColumns(untitled, samples, email);
@@ -69,8 +71,19 @@ export function identifierFor(titles: Cells, samples: readonly Sample[]): (cells
   };
 }
 
+/** Whether several students all have one value that is not their name, such as the account of the teacher who has collected the codes. */
+function isCommon(column: number, samples: readonly Sample[]): boolean {
+  const value = valueIn(samples[0]?.cells[column]);
+  const isForeign = ({ cells, typed }: Sample): boolean =>
+    cells[column] === value && nameFit(typed, value) === fits.not;
+  return value !== '' && samples.every(isForeign) && new Set(samples.map(({ typed }) => typed)).size > 2;
+}
+
 function valueIn(cell = ''): string {
-  const value = cell.replace(/^="/, '').slice(0, longestValue);
+  const value = cell
+    .replace(/^="/, '')
+    .replace(/^(\d+)\.0$/, '$1')
+    .slice(0, longestValue);
   return placeholder.test(value) || mangled.test(value) ? '' : value;
 }
 
