@@ -57,9 +57,11 @@ export function submissionsIn(table: Table, file: string): readonly Submission[]
 function headOf(table: Table): Head | null {
   const rows = table.rows.slice(0, inspected.rowsAbove);
   const isCode = (cell: string): boolean => /^\W*ENSHW\d-?\w{2}|ENSHW\d-\w{6}-\w*\d/i.test(plainText(cell));
-  const good = scanCodes({ ...table, rows }).find(handedInBy)?.row;
   const isTitled = (row: TableRow): boolean => textsOf(row).filter(kindOfTitle).length > 1;
-  const end = rows.findIndex((row, i) => i === good || (row.cells.some(isCode) && !isTitled(row)));
+  const obvious = rows.findIndex((row) => row.cells.some(isCode) && !isTitled(row));
+  const above = obvious === -1 ? rows : rows.slice(0, obvious);
+  const end = scanCodes({ ...table, rows: above }).find(handedInBy)?.row ?? obvious;
+  if (end === 0) return null;
   const first = rows[end] ?? table.rows.slice(rows.length).find(({ cells }) => cells.some(isCode));
   if (first?.cells.length === 1) return null;
   return headAmong((end === -1 ? rows : rows.slice(0, end)).map(textsOf), textsOf(first));
