@@ -8,7 +8,7 @@ import { classFor, type LecturerSession, lecturerSession } from '../../src/class
 import type { Wire } from '../../src/class/line';
 import { standingOf } from '../../src/class/phone';
 import { type PhoneSession, phoneSession } from '../../src/class/phone-session';
-import { createPageServer } from '../../src/cli/page-server';
+import { backlog, createPageServer } from '../../src/cli/page-server';
 import { attachRelay } from '../../src/relay/relay';
 import { browserShelf, type Shelf } from '../../src/sharing/shelf';
 import { fakeStorage } from '../../src/sharing/storage-fixture';
@@ -142,7 +142,7 @@ async function timeVote(lecturer: LecturerSession, phones: readonly PhoneSession
 export async function serveRelay(page: string): Promise<never> {
   const server = createPageServer(page);
   attachRelay(server);
-  await once(server.listen({ host: '127.0.0.1', port: 0 }), 'listening');
+  await once(server.listen({ host: '127.0.0.1', port: 0, backlog }), 'listening');
   process.on('message', () => {
     const { user, system } = process.cpuUsage();
     globalThis.gc?.();

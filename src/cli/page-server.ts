@@ -4,6 +4,9 @@ import serveStatic from 'serve-static';
 import { isHashed } from './built-page';
 import { compressedFiles } from './compressed-files';
 
+/** The phones of a hall open six connections each, all at once. By default, only 511 can wait. The system may have a lower limit. */
+export const backlog = 8192;
+
 /** A server for the files in the folder `page`, and for no others. It does not listen yet. `redirect` can name another address for a request. */
 export function createPageServer(page: string, redirect?: (request: IncomingMessage) => string | null): Server {
   const compressed = compressedFiles(page);
@@ -16,7 +19,8 @@ export function createPageServer(page: string, redirect?: (request: IncomingMess
     lastModified: false,
     setHeaders: (response, path) => response.setHeader('Cache-Control', cacheControlOf(relative(page, path))),
   });
-  return createServer(async (request, response) => {
+  // With the default of 5 s, a busy server closes connections whose next request is already in flight.
+  return createServer({ keepAliveTimeout: 30_000 }, async (request, response) => {
     response.setHeader('Vary', 'Accept-Encoding');
     response.setHeader('X-Content-Type-Options', 'nosniff');
     // The library throws if it cannot parse the address, which would end the process.

@@ -6,7 +6,7 @@ import { createTranslator, type Translate } from '../i18n/translator';
 import type { Answer } from './answer';
 import { builtPage, isBuilt } from './built-page';
 import { errorCode } from './error-code';
-import { createPageServer } from './page-server';
+import { backlog, createPageServer } from './page-server';
 import { refuse } from './refuse';
 import { roomHosts } from './room-hosts';
 import type { ServeRequest } from './serve-arguments';
@@ -56,7 +56,7 @@ function announcePage([url = '', ...others]: readonly string[], words: Translate
 /** Listens on the first port that is free. Returns null, or the code of the error. */
 async function listen(server: Server, host: string, [port, ...others]: readonly number[]): Promise<string | null> {
   try {
-    await once(server.listen({ host, port }), 'listening');
+    await once(server.listen({ host, port, backlog }), 'listening');
     return null;
   } catch (error) {
     const code = errorCode(error);
