@@ -38,7 +38,12 @@ export function* writeMarkdown<P extends ProtocolTypes>(
   for (const step of slice(trace.steps, from, to + 1)) {
     const actor = actorOf(step);
     const said = describer.portrait.narrate(trace, step, 'cause-first').map((sentence) => say(words, sentence));
-    yield row([String(step.index + 1), time(step.at), actor === null ? '' : nameIn(trace, actor), said.join(' ')]);
+    yield row([
+      String(step.index + 1),
+      time(step.at),
+      actor === null ? '' : nameIn(trace, actor),
+      [...new Set(said)].join(' '),
+    ]);
   }
   yield `${heading('invariants')}${listed(teller, invariants(teller))}`;
 }
