@@ -3,6 +3,7 @@ import { chmodSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 import { licenceFile } from './scripts/vite-licences.mjs';
+import { withoutPageParts } from './scripts/vite-without-page-parts.mjs';
 import { wsWithoutAddons } from './scripts/ws-without-addons.mjs';
 
 /** The command reads its data from the folders of the sources. So `import.meta.url` must remain that of the source. */
@@ -16,18 +17,6 @@ function sourceAddresses(): Plugin {
         const source = relative(resolve(root, build.outDir), id).split(sep).map(encodeURIComponent).join('/');
         return code.replaceAll('import.meta.url', `new URL(${JSON.stringify(source)}, import.meta.url).href`);
       },
-    },
-  };
-}
-
-/** The `index.ts` of a protocol also names its views and the files of the page. The command never uses them. */
-function withoutPageParts(): Plugin {
-  return {
-    name: 'without-page-parts',
-    enforce: 'pre',
-    load: {
-      filter: { id: /\/src\/protocols\/[^/]+\/(?:files\.ts$|panels\/)/ },
-      handler: () => 'export const files = null;',
     },
   };
 }

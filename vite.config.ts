@@ -1,10 +1,10 @@
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { contentSecurityPolicy } from './scripts/content-security-policy.mjs';
 import { lessonFolder, offline } from './scripts/offline.mjs';
+import { builtData, isLessonModule } from './scripts/vite-built.mjs';
 import { compiledCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
-import { lessonData } from './scripts/vite-lessons.mjs';
 import { licences } from './scripts/vite-licences.mjs';
 import { scenarioParts } from './scripts/vite-scenarios.mjs';
 import { shell } from './scripts/vite-shell.mjs';
@@ -24,11 +24,26 @@ function strictPolicy(): Plugin {
   };
 }
 
+/**
+ * Each of these is one file with all its imports, except those that an earlier one has. Otherwise a screen would load dozens of tiny files,
+ * six at a time. A part that shares one module with such a file loads all of it, so shared modules come first. `e2e/loading.spec.ts` checks the result.
+ */
+const together = Object.entries({
+  visit:
+    /\/(?:visit\/index|page-bars|offline\/start|load-run|use-(?:when-)?loaded|use-heading|base-32|save-file)\.tsx?$/,
+  'course-page': /\/(?:course-page|browser-wire|class\/(?:model\/)?(?:messages|line|pieces))\.tsx?$/,
+  strip: /\/strip-picture\.tsx$/,
+  course: /\/(?:app\/course|around\/contents)\.tsx$/,
+  'stage-parts':
+    /\/(?:presenter-(?:frame|bar)|printed-stage|logs\/log-table|partition-dialog|offer-scissors|study-player|own-acts|use-print|use-deselect)\.tsx?$/,
+  lesson: /\/(?:shipped-lesson|talk-frame|perform-lesson)\.tsx?$/,
+}).map(([name, pattern]) => ({ name, test: (id: string) => pattern.test(normalizePath(id)) }));
+
 export default defineConfig({
   plugins: [
     react(),
     scenarioParts(),
-    lessonData(),
+    builtData(),
     compiledCatalogues(),
     shell(),
     strictPolicy(),
@@ -57,9 +72,9 @@ export default defineConfig({
       checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
       output: {
         // Everything that the page needs first is one file, because many small files compress badly.
-        codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] },
+        codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }, ...together] },
         chunkFileNames: ({ facadeModuleId }) => {
-          if (facadeModuleId?.endsWith('?lesson')) return `${lessonFolder}[name]-[hash].js`;
+          if (isLessonModule(facadeModuleId)) return `${lessonFolder}[name]-[hash].js`;
           const texts = textChunkName(facadeModuleId);
           return texts === null ? 'assets/[name]-[hash].js' : `assets/${texts}-[hash].js`;
         },

@@ -35,7 +35,7 @@ test('the search takes every key before it has loaded, and then Enter', async ({
   const isWanted = new Promise<void>((resolve) => {
     load = resolve;
   });
-  await page.route(/\/scenarios-[^/]*\.js$/, async (route) => {
+  await page.route(/\/listing-[^/]*\.js$/, async (route) => {
     await isWanted;
     await route.continue();
   });
@@ -88,15 +88,13 @@ test('on a phone, the way back from a run leads to the search that found it', as
   await expect(page.getByTestId('find')).toHaveValue('zxid');
 });
 
-test('the search finds a background page, and loads the lessons only when it opens', async ({ page }) => {
-  const lessons = (): Promise<number> =>
-    page.evaluate(
-      () => performance.getEntriesByType('resource').filter(({ name }) => /why-2pc-blocks/.test(name)).length,
-    );
-  expect(await lessons()).toBe(0);
+test('the search finds a background page, and loads its index only when it opens', async ({ page }) => {
+  const indexes = (): Promise<number> =>
+    page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => /search-en-/.test(name)).length);
+  expect(await indexes()).toBe(0);
   await page.keyboard.type('/Kafka\n');
   await expect(page.getByRole('heading', { name: 'Kafka: from ZooKeeper to KRaft' })).toBeVisible(whenIndexed);
-  expect(await lessons()).toBe(1);
+  expect(await indexes()).toBe(1);
 });
 
 test('the user reads the key points of a question, and that counts as no attempt', async ({ page }) => {

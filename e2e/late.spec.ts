@@ -44,7 +44,7 @@ test('a dialog that does not load shows an error in a dialog, and opens even if 
 }) => {
   // The error shows when the first file fails. On a slow machine or network, another one fails only after the click.
   let isBlocked = true;
-  const slow = new Promise<Route>((resolve) => void page.route(/\/files-/, resolve, { times: 1 }));
+  const slow = new Promise<Route>((resolve) => void page.route(/\/search-[\w-]{8}\.js$/, resolve, { times: 1 }));
   await openFirstFiles(page, () => isBlocked);
   await page.keyboard.press('/');
   await expect(page.getByTestId('dialog-early')).toContainText('did not load');
@@ -115,8 +115,8 @@ test('the search keeps a space that was typed just before it has loaded', async 
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  await page.route('**/protocol-views-*.js', (route) => released.then(() => route.continue()));
-  await Promise.all([page.waitForRequest('**/protocol-views-*.js'), page.goto('/', { waitUntil: 'commit' })]);
+  await page.route('**/listing-*.js', (route) => released.then(() => route.continue()));
+  await Promise.all([page.waitForRequest('**/listing-*.js'), page.goto('/', { waitUntil: 'commit' })]);
   await page.keyboard.type('/compare ');
   await expect(page.getByTestId('dialog-early')).toBeVisible();
   release();

@@ -46,7 +46,7 @@ export function inOneLanguage(sizes) {
 }
 
 /** @type {(path: string) => string | null} */
-const languageOf = (path) => textChunk.exec(path)?.[2] ?? null;
+const languageOf = (path) => textChunk.exec(path)?.[2] ?? /\/(?:search|listing)-(en|zh-CN)-[\w-]{8}\.js$/.exec(path)?.[1] ?? null;
 
 /**
  * The files that a browser loads before the page can be used: the page, its scripts with their imports, its styles with
@@ -119,11 +119,17 @@ export function problemsOfSize(dist) {
 const yamlReaders = [
   'front-matter',
   'scenario-file',
-  'lectures',
   'open-lecture',
+  'add-dialog',
+  'lecture-editor',
+  'lecture-list',
+  'linked-lecture',
+  'lesson-choice',
+  'problem-line',
+  'text-field',
   'lecture-parcel',
   'class-talk',
-  'phone-page',
+  'phone-pictures',
   'moment-code',
 ];
 

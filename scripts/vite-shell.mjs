@@ -69,13 +69,23 @@ const living =
 async function rendered() {
   /** @type {import('vite').Plugin} */
   const noStyles = { name: 'no-styles', enforce: 'pre', resolveId: noStyle, load: noStyle };
-  const plugins = [noStyles, scenarioParts(), compiledCatalogues()];
+  const plugins = [noStyles, noBuiltData, scenarioParts(), compiledCatalogues()];
   /** @type {import('vite').InlineConfig} */
   const options = { configFile: false, logLevel: 'error', plugins };
   /** @type {{ readonly module: ShellRenderer }} */
   const { module } = await runnerImport(`${folder}render-shells.tsx`, options);
   return module;
 }
+
+/**
+ * The first picture loads none of that data.
+ * @type {import('vite').Plugin}
+ */
+const noBuiltData = {
+  name: 'no-built-data',
+  resolveId: (id) => (id === 'virtual:built' ? '\0no-data' : null),
+  load: (id) => (id === '\0no-data' ? 'export default {};' : null),
+};
 
 /** @type {(id: string) => string | null} */
 const noStyle = (id) => (id === '\0no-style' ? '' : id.endsWith('.css') ? '\0no-style' : null);

@@ -23,8 +23,14 @@ declare module 'virtual:first-protocol' {
   export const parts: import('./scenario/parts').Parts;
 }
 
-/** The shipped lessons, without their stops (`scripts/vite-lessons.mjs`). */
-declare module 'virtual:lessons' {
-  const lessons: readonly import('./course/lesson').ListedLesson[];
-  export default lessons;
+/** A loader for each file that the build makes (`scripts/vite-built.mjs`). */
+declare module 'virtual:built' {
+  type Files = import('./app/built/built-files').BuiltFiles;
+  const loaders: { readonly [Name in keyof Files]: () => Promise<{ readonly default: Files[Name] }> };
+  export default loaders;
+}
+
+declare module 'virtual:built/outline' {
+  const outline: import('./app/built/built-files').BuiltFiles['outline'];
+  export default outline;
 }

@@ -1,20 +1,21 @@
+import outline from 'virtual:built/outline';
 import type { ComponentType } from 'react';
 import { openLogs } from '../add-ons/logs/page/log-files';
-import { performShipped } from '../course/perform-lesson';
-import { assert } from '../kernel/assert';
+import type { LanguageTag } from '../i18n/languages';
 import type { PageStore } from '../page/contract';
-import type { Registry } from '../runs/registry';
 import { CoursePage } from '../views/course/course-page';
-import type { Course } from '../views/course/use-course';
+import type { Course, StudyFiles } from '../views/course/use-course';
 import type { FrameProps } from '../views/late/framed';
 import { lateData } from '../views/late/late';
 import { browserClock } from './browser-clock';
+import { lateListing } from './late-listing';
 import { LectureList } from './late-parts';
 import { shippedLessons as lessons } from './lessons';
+import { loadLesson } from './load-lesson';
+import { loadOpenings, loadRun } from './load-run';
 import { keepLessons } from './offline/keep-lessons';
-import { loadProtocols } from './registry';
+import { loadedRegistry } from './registry';
 import { startRound } from './start-round';
-import { shippedPages, shippedQuestions } from './study-files';
 import { browserStudyStore } from './study-storage';
 
 /** The recorded logs that ship with the page show what this lesson teaches. */
@@ -24,30 +25,50 @@ const offers: Course['offers'] = [
 
 /** All screens share it, so that a lesson is performed only once. */
 let only: Course | null = null;
+let keeping: Promise<void> | null = null;
 
-export async function courseFrame(main: PageStore): Promise<ComponentType<FrameProps>> {
-  const registry = await loadProtocols(main);
-  only ??= courseOf(main, registry);
-  const course = only;
-  void keepLessons(window, 'from now on');
+export function courseFrame(main: PageStore): ComponentType<FrameProps> {
+  const course = courseOf(main);
+  keeping ??= keepLessons(window, 'from now on');
   return ({ children }) => <CoursePage course={course}>{children}</CoursePage>;
 }
 
-function courseOf(main: PageStore, registry: Registry): Course {
-  const library = { ...registry, questions: shippedQuestions };
-  const lateLesson = lateData(async (id) => {
-    const lesson = lessons.find((each) => each.id === id);
-    assert(lesson !== undefined, 'the course opens only its own lessons');
-    return performShipped(await lesson.load(), library);
-  });
+export function courseOf(main: PageStore): Course {
+  only ??= newCourse(main);
+  return only;
+}
+
+async function loadStudyFiles(): Promise<StudyFiles> {
+  const { shippedPages, shippedQuestions } = await import('./study-files');
+  return { questions: shippedQuestions, pages: shippedPages };
+}
+
+function newCourse(main: PageStore): Course {
+  const lateStudyFiles = lateData(loadStudyFiles);
   const lateTexts = lateData(() => Promise.all(lessons.map(({ load }) => load())));
   return {
     lessons,
-    library,
-    pages: shippedPages,
+    questions: outline.questions,
+    strips: outline.strips,
     offers,
     store: browserStudyStore(main),
-    lateLesson,
+    lateLesson: lateData((id) => loadLesson(main, id)),
+    loadStudyFiles,
+    lateStudyFiles: () => lateStudyFiles(''),
+    lateRuns: lateData(async (language) =>
+      (await lateListing(language as LanguageTag)).runs.map(({ id, title, variant }) => ({
+        id,
+        title,
+        remark: variant,
+      })),
+    ),
+    latePageProtocols: lateData(async (id) => {
+      const page = (await loadStudyFiles()).pages.find((each) => each.id === id);
+      return loadOpenings(main, page?.runs.map(({ setup }) => setup) ?? []);
+    }),
+    loadOpenings: (openings) => loadOpenings(main, openings),
+    loadRun: (id) => loadRun(main, id),
+    loadedRegistry,
     lateTexts: () => lateTexts(''),
     Lectures: LectureList,
     practise: (practised) => void startRound(main, practised),

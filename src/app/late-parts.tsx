@@ -1,6 +1,7 @@
 import { type ComponentType, Fragment, type JSX, useEffect } from 'react';
 import type { Workshop } from '../page/compare/second-run';
 import type { OverviewId, PageStore } from '../page/contract';
+import { currentState } from '../page/current-run';
 import { usePair } from '../page/use-page';
 import type { Registry } from '../runs/registry';
 import { framed, type Load } from '../views/late/framed';
@@ -8,10 +9,11 @@ import { late } from '../views/late/late';
 import { StoryPage } from '../views/story/story-page';
 import { AfterRunContext } from '../views/story/talk/onward';
 import { browserClock } from './browser-clock';
+import { lateExplainer } from './late-explainer';
+import { lateListing } from './late-listing';
 import { loadVisit } from './load-visit';
 import { MissingDialog, MissingPresenter, MissingWorkbench } from './missing-dialog';
 import { loadedRegistry, loadProtocols } from './registry';
-import { takeText } from './typed-ahead';
 import { WaitingSearch } from './waiting-search';
 
 const views = () => import('./protocol-views');
@@ -58,7 +60,7 @@ export const LectureList = late(
   atDesk(async () => (await import('../views/lecture/lecture-list')).LectureList),
   Fragment,
 );
-export const FindPage = late(findPageOfAll, MissingDialog, WaitingSearch);
+export const FindPage = late(searching, MissingDialog, WaitingSearch);
 
 /** One run, or two. It also stands in for a presentation that has not loaded. */
 export function Story(): JSX.Element {
@@ -78,18 +80,15 @@ async function pageBars(page: PageStore) {
 }
 
 /** The entrance, with all scenarios and saved runs. */
-async function findPageOfAll(page: PageStore) {
-  const [{ ProtocolFind, prepareViews }, { loadOverviews }, { earlierRuns }, registry] = await Promise.all([
-    views(),
-    protocolParts(),
+async function searching(page: PageStore) {
+  const [{ searchOver }, { earlierRuns }] = await Promise.all([
+    import('./search'),
     loadVisit(),
-    loadProtocols(page),
+    // The search itself waits for these two, and reports their failure.
+    lateListing(page.getState().language).catch(() => null),
+    lateExplainer(currentState(page).entry.protocol.id).catch(() => null),
   ]);
-  const earlier = earlierRuns(page);
-  const [overviews] = await Promise.all([loadOverviews(registry), prepareViews(registry)]);
-  const workshop = workshopOf(registry);
-  const loadLibrary = async () => (await import('./search-library')).loadStudyLibrary();
-  return () => <ProtocolFind typed={takeText} loadLibrary={loadLibrary} {...{ workshop, earlier, overviews }} />;
+  return searchOver(page, earlierRuns(page));
 }
 
 /** A view of the user's lectures. */

@@ -1,6 +1,9 @@
-import listed from 'virtual:lessons';
-import { inOrder } from '../course/contents';
+import outline from 'virtual:built/outline';
 import type { ListedLesson } from '../course/lesson';
+import { loadBuilt } from './built/load-built';
 
 /** Their heads. The stops of each load on demand. */
-export const shippedLessons: readonly ListedLesson[] = inOrder(listed);
+export const shippedLessons: readonly ListedLesson[] = outline.lessons.map((head) => ({
+  ...head,
+  load: async () => (await loadBuilt(`lessons/${head.id}`)).lesson,
+}));

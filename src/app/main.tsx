@@ -17,13 +17,13 @@ import { tellInParts } from '../story/telling';
 import { inParts } from '../views/in-parts';
 import { ownKeyboard } from '../views/keys/key-scopes';
 import { missingNotice, watchDownloads } from '../views/late/failed-downloads';
-import { fetchLateParts } from '../views/late/late';
 import { reopenDialog } from '../views/late/reload-page';
 import { WaitingScreen } from '../views/screen/waiting-screen';
 import { App } from './app';
 import { browserClock } from './browser-clock';
 import { leaveToInputMethod } from './input-method';
 import { attachKeyboard } from './keyboard';
+import { loadAhead } from './load-ahead';
 import { loadedVisit, loadVisit } from './load-visit';
 import { PageFrame } from './page-frame';
 import { firstRegistry } from './registry';
@@ -77,7 +77,7 @@ function firstPage(registry: Registry): PageStore {
 async function begin(root: HTMLElement, page: PageStore): Promise<void> {
   const player = page.getState().first;
   // If a language does not load, the page uses the other one instead of staying blank.
-  await loadFirstTexts(page.getState().language).catch(async () => {
+  const texts = loadFirstTexts(page.getState().language).catch(async () => {
     const { language, setLanguage } = page.getState();
     await loadFirstTexts('en');
     setLanguage('en');
@@ -85,10 +85,17 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
   });
   const address = presentAddress();
   const route = routeAt(address.hash);
+  // All downloads begin together. `visitFirst` reports a failure.
+  if (route !== null) prefetchScreen(page, route);
+  if (isRunExpected(address, memory))
+    Promise.all([loadVisit(), loadTexts(page.getState().language)]).catch(() => undefined);
+  const tell = (): Promise<unknown> =>
+    inParts(tellInParts(currentTrace(player.getState()), player.getState().entry.story));
+  // Unless a link brings another run, the page uses the wait to tell the first one.
+  await Promise.all([texts, route === null && isRunExpected(address, memory) ? null : tell()]);
   const view = createRoot(root);
   if (route !== null) {
     page.getState().navigate(route);
-    prefetchScreen(page, route);
     // The screen itself waits for the saved run, because it can ask about that run or replace it.
     view.render(
       <PageFrame page={page}>
@@ -100,8 +107,7 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
   const isElsewhere = route !== null || arrival !== 'nothing';
   const { step, isWorkbench } = player.getState();
   if (step === beforeFirst && !isWorkbench) {
-    const { entry, ...run } = player.getState();
-    await inParts(tellInParts(currentTrace(run), entry.story));
+    await tell();
     beginStory(player);
   }
   if (arrival === 'failed') player.getState().tell({ ...missingNotice, id: 'app.late.run' });
@@ -118,7 +124,7 @@ async function begin(root: HTMLElement, page: PageStore): Promise<void> {
   if (!isElsewhere && !prefersCalm()) player.getState().play();
   // Start saving at once. Until then, a reload would lose what the user does.
   void startVisit(page, address, arrival === 'failed');
-  whenIdle(window, () => void fetchLateParts(page));
+  whenIdle(window, () => void loadAhead(page));
 }
 
 /**

@@ -1,4 +1,3 @@
-import { tool as realLogs } from '../add-ons/logs/tool';
 import type { Model } from '../kernel/model';
 import { explaining } from '../page/talk/speaker-notes';
 import type { BuildOffer } from '../player/cluster-draft';
@@ -7,7 +6,6 @@ import { packages } from '../protocols/packages';
 import type { Measured } from '../runs/counted-write';
 import type { Registry } from '../runs/registry';
 import type { Overview } from '../views/inspector/panel';
-import { checkerOverviews } from './checker/overviews';
 import { costsOverviews } from './costs/overview';
 
 export type ProtocolParts = Partial<Explanation> & ProtocolViews;
@@ -32,13 +30,12 @@ async function load(protocol: string): Promise<ProtocolParts> {
   return { ...none, ...explanation, ...panels };
 }
 
-/** The tables that compare many runs, of one family of protocols or of all, and the tools of the page and of each protocol. */
+/** The tables that compare many runs, of one family of protocols or of all, and the tools of each protocol. */
 export async function loadOverviews({ entries }: Registry): Promise<readonly Overview[]> {
   const parts = await Promise.all(entries.map(({ protocol }) => partsOf(protocol.id)));
   const measured = await loadMeasured({ entries });
   const own = parts.flatMap(({ overview, tools = [] }) => (overview === null ? tools : [overview, ...tools]));
-  const checks = checkerOverviews(await loadModels({ entries }), entries);
-  return [...costsOverviews(measured), ...checks, { ...realLogs, group: null }, ...new Set(own)];
+  return [...costsOverviews(measured), ...new Set(own)];
 }
 
 /** What the checker knows about these protocols. */

@@ -2,11 +2,9 @@ import { type ComponentProps, type JSX, use, useEffect } from 'react';
 import type { Question } from '../kernel/describe';
 import { usePair } from '../page/use-page';
 import { usePlayer, usePlayerStore } from '../player/use-player';
-import type { Registry } from '../runs/registry';
 import { Inspector } from '../views/inspector/inspector';
 import { lateData } from '../views/late/late';
 import { Presenter } from '../views/presenter/presenter';
-import { FindPage } from '../views/story/find/find-page';
 import { Answer } from '../views/story/talk/answer';
 import { ExplainerContext } from '../views/why/explainer-context';
 import { WhyPanel } from '../views/why/why-panel';
@@ -14,10 +12,6 @@ import { type ProtocolParts, partsOf } from './protocol-parts';
 
 const lateParts = lateData(partsOf);
 const useParts = (): ProtocolParts => use(lateParts(usePlayer((state) => state.entry.protocol.id)));
-
-/** After this, the views below appear without a pause for these protocols. */
-export const prepareViews = ({ entries }: Registry): Promise<unknown> =>
-  Promise.all(entries.map(({ protocol }) => lateParts(protocol.id)));
 
 /** The inspector with the panels of the current protocol. */
 export function ProtocolInspector(): JSX.Element {
@@ -38,15 +32,6 @@ export function ProtocolWhy(): JSX.Element {
 export function ProtocolAnswer({ asked }: { readonly asked: Question }): JSX.Element | null {
   const { explainer } = useParts();
   return explainer === undefined ? null : <Answer asked={asked} explainer={explainer} />;
-}
-
-/** The search, also for the questions about the current run. */
-export function ProtocolFind(props: ComponentProps<typeof FindPage>): JSX.Element {
-  return (
-    <ExplainerContext value={useParts().explainer ?? null}>
-      <FindPage {...props} />
-    </ExplainerContext>
-  );
 }
 
 /** The presentation. The notes of the speaker have the answers of all protocols that the audience sees. */

@@ -1,4 +1,5 @@
 import * as firstProtocol from 'virtual:first-protocol';
+import type { LanguageTag } from '../i18n/languages';
 import { addTextSource, loadTexts, textSourceOf } from '../i18n/load-texts';
 import type { PageStore } from '../page/contract';
 import { runsOf } from '../page/current-run';
@@ -10,6 +11,7 @@ import { sceneries } from '../views/story/stage/scenery';
 
 /** The parts of each package that have loaded. */
 const loaded = new Map<ProtocolPackage, Registry>();
+const withTexts = new Set<ProtocolPackage>();
 const complete = new Set<ProtocolPackage>();
 
 /** All protocols and scenarios that have loaded so far. */
@@ -25,7 +27,8 @@ export function loadedRegistry(): Registry {
 export function firstRegistry(): Registry {
   const [first] = packages;
   const { files, entries, parts } = firstProtocol;
-  learn(first, files, { entries, scenarios: [{ id: first.firstScenario, parts }] });
+  addTexts(first, files);
+  loaded.set(first, { entries, scenarios: [{ id: first.firstScenario, parts }] });
   return loadedRegistry();
 }
 
@@ -35,28 +38,36 @@ export async function loadProtocols(page: PageStore, names?: readonly string[]):
   const isWanted = ({ name, protocols }: ProtocolPackage): boolean =>
     protocols.some((protocol) => names?.includes(protocol) ?? true) ||
     packages.some((each) => each.catalogue === name && isWanted(each));
-  await Promise.all(packages.filter((each) => isWanted(each) && !complete.has(each)).map(loadWhole));
+  await Promise.all(
+    packages
+      .filter((each) => isWanted(each) && !complete.has(each))
+      .map((each) => loadWhole(each, page.getState().language)),
+  );
   await loadTexts(page.getState().language);
   for (const run of runsOf(page.getState())) run.getState().know(loadedRegistry());
   return loadedRegistry();
 }
 
-async function loadWhole(wanted: ProtocolPackage): Promise<void> {
-  const { files } = await wanted.files();
-  const [{ entries }, { scenarios, groups }, own] = await Promise.all([
+async function loadWhole(wanted: ProtocolPackage, language: LanguageTag): Promise<void> {
+  const loadScenarios = async (): ReturnType<ProtocolFiles['scenarios']> => {
+    const { files } = await wanted.files();
+    addTexts(wanted, files);
+    return (await Promise.all([files.scenarios(), loadTexts(language)]))[0];
+  };
+  const [{ scenarios, groups }, { entries }, own] = await Promise.all([
+    loadScenarios(),
     wanted.load(),
-    files.scenarios(),
     wanted.scenery?.(),
   ]);
   for (const { story } of entries) if (own) sceneries.set(story, own.scenery);
   const sources = Object.entries(scenarios).map(([path, parts]) => ({ id: baseName(path), parts }));
-  learn(wanted, files, { entries, scenarios: sources.toSorted(inCourse(groups)) });
+  loaded.set(wanted, { entries, scenarios: sources.toSorted(inCourse(groups)) });
   complete.add(wanted);
 }
 
-function learn(learnt: ProtocolPackage, files: ProtocolFiles, registry: Registry): void {
-  if (!loaded.has(learnt)) addTextSource(textSourceOf(files.texts(), () => learnt.catalogue ?? learnt.name));
-  loaded.set(learnt, registry);
+function addTexts(owner: ProtocolPackage, files: ProtocolFiles): void {
+  if (!withTexts.has(owner)) addTextSource(textSourceOf(files.texts(), () => owner.catalogue ?? owner.name));
+  withTexts.add(owner);
 }
 
 /** `./main.txt` is `main`. */

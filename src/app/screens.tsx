@@ -1,11 +1,14 @@
 import type { JSX } from 'react';
+import { preload } from 'react-dom';
 import type { PageStore } from '../page/contract';
 import type { Route, RouteTo, ScreenName } from '../page/route';
 import { factsOf, placeOf } from '../page/routes';
+import courseStyles from '../views/course/sheets.css?url';
 import { framed, type Load } from '../views/late/framed';
 import { type LatePart, late } from '../views/late/late';
 import { WaitingScreen } from '../views/screen/waiting-screen';
 import { atDesk } from './late-parts';
+import { fetchLesson } from './load-lesson';
 
 /** The component of each screen. It loads on demand, and gets the fields of its route. Play is in the first download. */
 const screens: { readonly [Name in Exclude<ScreenName, 'play'>]: LatePart<RouteTo<Name>> } = {
@@ -21,7 +24,7 @@ const screens: { readonly [Name in Exclude<ScreenName, 'play'>]: LatePart<RouteT
   edit: withTalk(atDesk(async () => (await import('../views/lecture/lecture-editor')).LectureEditor)),
   lecture: withTalk(atDesk(async () => (await import('../views/lecture/linked-lecture')).LinkedLecture)),
   class: inClass(async () => (await import('../views/class/class-desk')).ClassDesk),
-  join: inClass(async () => (await import('../views/class/phone-page')).PhonePage),
+  join: screen(async (page) => (await import('./phone')).phoneOver(page)),
   misses: inClass(async () => (await import('../views/class/misses-page')).MissesPage),
   resume: screen(async (page) => (await import('./study-entrances')).resumeOver(page)),
   assignment: screen(async (page) => (await import('./study-entrances')).assignmentOver(page)),
@@ -52,7 +55,12 @@ export function Screen({ route }: { readonly route: Route }): JSX.Element | null
 }
 
 /** Begins to load a screen before the page shows it. */
-export const prefetchScreen = (page: PageStore, route: Route): void => void partFor(route)?.prefetch(page);
+export function prefetchScreen(page: PageStore, route: Route): void {
+  // Its protocols can load only after it, so it comes first. The screen reports a failure.
+  if (route.screen === 'lesson') fetchLesson(page, route.id).catch(() => undefined);
+  if (factsOf(route).frame === 'course') preload(courseStyles, { as: 'style' });
+  void partFor(route)?.prefetch(page);
+}
 
 function screen<Props extends object>(load: Load<Props>): LatePart<Props> {
   return late(load, WaitingScreen);

@@ -1,12 +1,17 @@
-import { type JSX, useLayoutEffect, useRef } from 'react';
+import { type JSX, useEffect, useLayoutEffect, useRef } from 'react';
 import { useWords } from '../i18n/use-words';
+import { usePage } from '../page/use-page';
 import { FindDialog } from '../views/story/find/find-dialog';
+import { loadIndexFiles } from './index-files';
 import { enter, keepText, takeText } from './typed-ahead';
 
 /** The field of the search, until the search has loaded. It then continues with the same text. */
 export function WaitingSearch(): JSX.Element {
   const t = useWords();
   const field = useRef<HTMLInputElement>(null);
+  const language = usePage((page) => page.language);
+  // The index loads together with the search, which reports a failure.
+  useEffect(() => void loadIndexFiles(language, false).catch(() => undefined), [language]);
   useLayoutEffect(() => {
     const typed = takeText();
     if (field.current === null) return;

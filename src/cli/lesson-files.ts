@@ -23,7 +23,7 @@ export const shippedLessonFiles = (): readonly Shipped[] =>
 
 export function readShippedLesson({ id, path }: Shipped): Lesson {
   const read = readLesson({ file: `${id}.md`, text: readFileSync(path, 'utf8') });
-  assert(read.ok, `the shipped lesson ${id} can be read`);
+  if (!read.ok) throw new Error(`${path}:${read.problem.line}: cannot read ${read.problem.found}`);
   return read.value;
 }
 

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packages } from '../protocols/packages';
 
@@ -17,3 +17,7 @@ export const shippedIn = (name: 'scenarios' | 'questions' | 'background' | 'arch
   });
 
 export const shippedScenarios = (): readonly Shipped[] => shippedIn('scenarios');
+
+/** For the id of each shipped scenario, the name of its package. */
+export const scenarioHomes = (): ReadonlyMap<string, string> =>
+  new Map(shippedScenarios().map(({ id, path }) => [id, basename(join(path, '../..'))]));

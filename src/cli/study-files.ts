@@ -7,7 +7,6 @@ import type { CutSource } from '../scenario/script';
 import { type Background, readBackground } from '../study/background';
 import type { Tried } from '../study/mistake';
 import { type Question, readQuestion } from '../study/question';
-import type { Naming } from './load-entries';
 import { type Shipped, shippedIn } from './shipped';
 
 export function readStudyFile<T>(source: Source, read: (cut: CutSource) => Tried<T>): Tried<T> {
@@ -25,11 +24,7 @@ function readAll<T>(files: readonly Shipped[], read: (cut: CutSource) => Tried<T
   });
 }
 
-/** The setups with which a question runs: its own, and those with a wrong rule. */
-export const setupsOf = ({ setup, yours }: Question): readonly Naming[] => [
-  setup,
-  ...yours.map(({ changes }) => ({ ...setup, ...changes })),
-];
+export { setupsOf } from '../study/question';
 
 export const shippedQuestions = (): readonly Question[] => readAll(shippedIn('questions'), readQuestion);
 

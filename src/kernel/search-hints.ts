@@ -25,6 +25,10 @@ export interface Tool {
   readonly phrases?: readonly string[];
   /** It asks what runs answer too, so the search prefers those. */
   readonly isSecond?: boolean;
+  /** Only a query finds it. The list of the tables and tools leaves it out. */
+  readonly isOnlyFound?: boolean;
+  /** Its place among the first questions of the page, as for a scenario. */
+  readonly entrance?: number;
   /** The safety rule that it explains, such as `raft/commits-own-term`. */
   readonly rule?: string;
 }

@@ -12,17 +12,19 @@ import { factsOf, routeAt } from './routes';
  * course, there is a way back to that place.
  */
 export function openLink(page: PageStore, { kind, id }: Link, workshop: Workshop): void {
+  if (kind !== 'run') return openPlace(page, kind, id);
+  const { scenarios } = workshop.registry;
+  const source = scenarios.find((each) => each.id === id);
+  const { route, back } = page.getState().where;
+  if (source === undefined) return;
+  openWithPartner(page, source, workshop);
+  if (factsOf(route).frame === 'course')
+    page.getState().go({ origin: { scenario: page.getState().where.scenario, route, back } });
+}
+
+/** The same for the links that need no loaded protocol. */
+export function openPlace(page: PageStore, kind: Exclude<Link['kind'], 'run'>, id: string): void {
   switch (kind) {
-    case 'run': {
-      const { scenarios } = workshop.registry;
-      const source = scenarios.find((each) => each.id === id);
-      const { route, back } = page.getState().where;
-      if (source === undefined) return;
-      openWithPartner(page, source, workshop);
-      if (factsOf(route).frame === 'course')
-        page.getState().go({ origin: { scenario: page.getState().where.scenario, route, back } });
-      return;
-    }
     case 'rule': {
       const [protocol = '', rule = ''] = id.split('/');
       return openInquiry(page, { protocol, own: null, goal: null, rule });

@@ -37,6 +37,9 @@ export interface Findable extends Heading {
   readonly weight?: number;
 }
 
+/** What the index keeps of it. */
+export type Indexed = Omit<Findable, 'texts' | 'names' | 'messages'>;
+
 export interface Result extends Heading {
   /** Whether it has only some words of the query, so that it is probably no answer. */
   readonly isWeak: boolean;

@@ -4,20 +4,14 @@ import type { Tool } from '../kernel/search-hints';
 import { groupOf } from '../runs/opening';
 import type { ScenarioSource } from '../runs/registry';
 import { readHeader } from '../scenario/script';
+import { commandFindables } from './command-findables';
 import { type Findable, linkTo } from './findable';
 import { lessonFindables } from './lesson-findables';
 import type { Library, Reader } from './library';
 import { protocolsOf } from './protocol-name';
 import { pageFindables, questionFindables } from './study-findables';
-import english from './synonyms/en.json' with { type: 'json' };
-import chinese from './synonyms/zh-CN.json' with { type: 'json' };
 
-export type ActionName = keyof typeof english.actions;
-
-/** What the page can do with any run. The text of each is `find.action.<name>`. */
-export const actionNames = Object.keys(english.actions) as readonly ActionName[];
-
-/** One after another, so that the page can pause between them. The first ones are about the first protocol. */
+/** The first ones are about the first protocol. */
 export function* findablesOf(library: Library, reader: Reader): Generator<Findable> {
   const terms = new Map(library.hints.flatMap((each) => Object.entries(each.terms)));
   const messages = new Map(library.hints.flatMap((each) => Object.entries(each.messages)));
@@ -51,9 +45,6 @@ function* withoutHints(library: Library, reader: Reader): Generator<Findable> {
   for (const tool of library.tools) yield toolFindable(tool, reader);
   yield* commandFindables(reader);
 }
-
-export const commandFindables = (reader: Reader): readonly Findable[] =>
-  actionNames.map((name) => actionFindable(name, reader));
 
 /** These were not written to answer a question. A run without a rule shows what does not happen. */
 const weights = { statement: 0.68, counterexample: 0.6, rule: 0.8, second: 0.75 };
@@ -95,17 +86,5 @@ function toolFindable(
     names: [title, ...phrases],
     protocols,
     weight: rule !== undefined ? weights.rule : isSecond ? weights.second : 1,
-  };
-}
-
-function actionFindable(name: ActionName, { t }: Reader): Findable {
-  const what = t(`find.action.${name}`);
-  return {
-    kind: 'command',
-    id: name,
-    title: what,
-    answer: '',
-    texts: { terms: [english.actions[name], chinese.actions[name]] },
-    names: [what],
   };
 }

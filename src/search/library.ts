@@ -6,21 +6,12 @@ import type { Background } from '../study/background';
 import type { Question } from '../study/question';
 
 /** Everything that the search looks through. */
-export interface Library extends Registry, StudyLibrary {
+export interface Library extends Registry {
   readonly tools: readonly Tool[];
-}
-
-/** The part of it that the page loads only for the search. */
-interface StudyLibrary {
   readonly lessons: readonly Lesson[];
   readonly questions: readonly Question[];
   readonly pages: readonly Background[];
   readonly hints: readonly SearchHints[];
-}
-
-export interface LoadedLibrary extends StudyLibrary {
-  /** False if some lesson did not load. */
-  readonly isWhole: boolean;
 }
 
 /** The language in which the results are shown. */

@@ -1,10 +1,10 @@
-import type { Field, Findable } from './findable';
+import type { Field, Indexed } from './findable';
 import type { Query, Wanted } from './read-query';
 import { type Fit, fitsOf, type SearchIndex } from './search-index';
 
 /** A findable that has some word of a query. */
 export interface Match {
-  readonly findable: Findable;
+  readonly findable: Indexed;
   /** Its position in the index. */
   readonly position: number;
   /** The sum of the BM25 scores. */

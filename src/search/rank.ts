@@ -1,4 +1,4 @@
-import { type Findable, kinds } from './findable';
+import { type Indexed, kinds } from './findable';
 import { asksWhat, namesProcess } from './intent';
 import { type Match, matchesOf } from './match';
 import type { Query, Wanted } from './read-query';
@@ -6,7 +6,7 @@ import { countOf, fitsOf, type SearchIndex } from './search-index';
 import { comparing, formsOf, subjects } from './vocabulary';
 
 export interface Hit {
-  readonly findable: Findable;
+  readonly findable: Indexed;
   readonly isWeak: boolean;
 }
 
@@ -94,12 +94,12 @@ function commandsIn(index: SearchIndex, matches: readonly Match[], { wanted }: Q
 
 /** One text can have the words by chance. Several texts of one lesson rarely do. The hits must be in order. */
 function withLessons(hits: readonly Scored[]): readonly Scored[] {
-  const votes = new Map<Findable['lesson'], number>();
+  const votes = new Map<Indexed['lesson'], number>();
   for (const { findable, score } of hits.slice(0, 12))
     if (findable.lesson) votes.set(findable.lesson, (votes.get(findable.lesson) ?? 0) + score);
   const most = Math.max(...votes.values());
   // A tool belongs to no lesson, and must not lose by that.
-  const support = ({ lesson }: Findable): number => (lesson ? (votes.get(lesson) ?? 0) / most : 0.5);
+  const support = ({ lesson }: Indexed): number => (lesson ? (votes.get(lesson) ?? 0) / most : 0.5);
   return hits.map((hit) => ({ ...hit, score: hit.score * (1 + worthOfLesson * (support(hit.findable) || 0)) }));
 }
 
@@ -107,7 +107,7 @@ function worthByProtocol(
   all: readonly string[],
   named: readonly string[],
   current?: string,
-): (findable: Findable) => number {
+): (findable: Indexed) => number {
   const worth = (name: string): number => {
     if (named.length > 0)
       return named.includes(name) ? 1 : isVariantOf(named, name) ? worthOf.variant : worthOf.notNamed;

@@ -1,5 +1,5 @@
+import { commandFindables } from './command-findables';
 import type { Result } from './findable';
-import { commandFindables } from './findables';
 import type { Reader } from './library';
 import { search } from './search';
 import { countOf, indexOf } from './search-index';

@@ -1,13 +1,13 @@
-import { type Field, type Findable, fields } from './findable';
+import { type Field, type Findable, fields, type Indexed } from './findable';
 import { type Message, messageOf } from './messages';
 import { isWordAlone, phraseAt, termAt, wordPairAt } from './vocabulary';
 import { plain, tokensIn } from './words';
 
 /** Findables are known by their position in `findables`. */
 export interface SearchIndex {
-  readonly findables: Findable[];
+  readonly findables: Indexed[];
   /** The texts that have a term, in order, and once for each time that they have it. */
-  readonly terms: Map<string, Text[]>;
+  readonly terms: { get(term: string): readonly Text[] | undefined };
   readonly meanLengths: Record<Field, number>;
   /** The stem of each English word, to mend typos. */
   readonly words: Map<string, string>;
@@ -16,8 +16,13 @@ export interface SearchIndex {
   readonly protocols: Set<string>;
 }
 
+/** An index that was not packed. It can list its terms. */
+export interface WholeIndex extends SearchIndex {
+  readonly terms: Map<string, Text[]>;
+}
+
 /** One field of a findable. */
-interface Text {
+export interface Text {
   readonly position: number;
   readonly field: Field;
   /** How many different terms it has. */
@@ -34,7 +39,7 @@ const boost: Readonly<Record<Field, number>> = { title: 2.2, terms: 1.5, answer:
 
 const zeros = (): Record<Field, number> => ({ title: 0, terms: 0, answer: 0, body: 0, context: 0 });
 
-export const emptyIndex = (): SearchIndex => ({
+const emptyIndex = (): WholeIndex => ({
   findables: [],
   terms: new Map(),
   meanLengths: zeros(),
@@ -44,19 +49,18 @@ export const emptyIndex = (): SearchIndex => ({
   protocols: new Set(),
 });
 
-export function addTo(index: SearchIndex, findable: Findable): void {
-  const position = index.findables.push(findable) - 1;
-  const { texts, names = [], messages = [], protocols = [] } = findable;
+function addTo(index: WholeIndex, { texts, names = [], messages = [], ...indexed }: Findable): void {
+  const position = index.findables.push(indexed) - 1;
   for (const field of fields) {
     const written = texts[field]?.join('\n');
     if (written !== undefined) addText(index, { position, field, length: 0 }, written);
   }
   for (const name of new Set(names.map(plain))) index.names.set(name, [...(index.names.get(name) ?? []), position]);
   for (const message of messages) index.messages.push(messageOf(message, position));
-  for (const protocol of protocols) index.protocols.add(protocol);
+  for (const protocol of indexed.protocols ?? []) index.protocols.add(protocol);
 }
 
-export function indexOf(findables: Iterable<Findable>): SearchIndex {
+export function indexOf(findables: Iterable<Findable>): WholeIndex {
   const index = emptyIndex();
   for (const findable of findables) addTo(index, findable);
   return index;
@@ -84,7 +88,7 @@ export function fitsOf({ findables, terms, meanLengths }: SearchIndex, term: str
 /** How often a term occurs. */
 export const countOf = ({ terms }: SearchIndex, term: string | null): number => terms.get(term ?? '')?.length ?? 0;
 
-function addText({ terms, meanLengths, words }: SearchIndex, text: Text, written: string): void {
+function addText({ terms, meanLengths, words }: WholeIndex, text: Text, written: string): void {
   const { position, field } = text;
   const add = (term: string | null | undefined): void => {
     if (!term) return;

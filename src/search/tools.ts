@@ -44,5 +44,9 @@ export function checkerTools(models: readonly Model[], entries: readonly Protoco
     phrases: [...bugs.map(bugName), ...bugs.flatMap((bug) => ('number' in bug ? String(bug.number) : []))],
     rule: `${protocol}/${rule}`,
   }));
-  return [...own, ...goals, ...rules].map((tool) => ({ ...tool, address: checkAddress(tool.id) }));
+  return [...own, ...goals, ...rules].map((tool) => ({
+    ...tool,
+    address: checkAddress(tool.id),
+    isOnlyFound: tool.id !== checkDialogs.cluster && tool.id !== checkDialogs.rules,
+  }));
 }

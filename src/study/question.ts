@@ -150,3 +150,9 @@ function complete(question: Question): Tried<Question> {
 /** The texts of a line such as `option yes`. Null if the file has no such line. */
 export const textsOf = ({ passages }: { readonly passages: readonly Passage[] }, key: string, name = '') =>
   passages.find((passage) => passage.key === key && passage.name === name)?.texts ?? null;
+
+/** The setups with which a question runs: its own, and those with a wrong rule. */
+export const setupsOf = ({ setup, yours }: Question): readonly Fields[] => [
+  setup,
+  ...yours.map(({ changes }) => ({ ...setup, ...changes })),
+];

@@ -46,7 +46,7 @@ export const taskFor = ({ question, seed, edition, revision }: Pick<Source, 'que
 });
 
 /** Today's text of a question, on today's engine. */
-export const seenToday = (questions: readonly Question[], question: string): Seen => ({
+export const seenToday = (questions: readonly Pick<Question, 'id' | 'edition'>[], question: string): Seen => ({
   edition: questions.find(({ id }) => id === question)?.edition,
   revision: currentRevision,
 });

@@ -10,7 +10,6 @@ export const costsOverviews = (measured: readonly Measured[]): readonly Overview
     : [
         {
           ...costsTool(measured.map(({ entry }) => entry)),
-          group: null,
           component: () => <Costs measured={measured} />,
         },
       ];

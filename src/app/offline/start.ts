@@ -1,5 +1,6 @@
 import type { PageStore } from '../../page/contract';
 import { reloadPage } from '../../views/late/reload-page';
+import { whenWhere } from '../when-where';
 import { keepLessons } from './keep-lessons';
 import { type Update, updates } from './updates';
 import { workOffline } from './work-offline';
@@ -17,6 +18,9 @@ export function startOffline(page: PageStore, window: Window): void {
     reload: () => reloadPage(page),
   };
   const offer = (update: Update): void => updates.setState({ update });
-  workOffline(place, new URL('sw.js', document.baseURI), offer).catch(() => undefined);
+  // A class shares one network. So a new phone caches the whole page only when it opens another screen.
+  whenWhere(page, ({ route }) => route.screen !== 'join' || place.container.controller !== null)
+    .then(() => workOffline(place, new URL('sw.js', document.baseURI), offer))
+    .catch(() => undefined);
   void keepLessons(window, 'if kept');
 }

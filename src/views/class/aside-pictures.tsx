@@ -13,7 +13,7 @@ import { StopPicture } from '../course/picture/stop-picture';
 import { useStopPage } from '../course/picture/use-stop-page';
 import { useCourse } from '../course/use-course';
 import type { Kind } from '../story/measures';
-import { faultText } from './topic-at';
+import { faultText } from './fault-text';
 
 interface AsideProps {
   readonly stop: PerformedStop;
@@ -50,14 +50,14 @@ interface BothRunsProps {
 /** The real run, and the one in which a wrong answer comes true. */
 function BothRuns({ stop, option, kind }: BothRunsProps): JSX.Element {
   const t = useWords();
-  const { entries } = useCourse().library;
+  const { loadedRegistry } = useCourse();
   const { choices } = textOf(
     stop,
     usePage(({ language }) => language),
   );
   const { second, picture } = stop;
   const rule = stop.switches?.[option] ?? '';
-  const other = useMemo(() => withRuleSwitched(second, rule, entries), [second, rule, entries]);
+  const other = useMemo(() => withRuleSwitched(second, rule, loadedRegistry().entries), [second, rule, loadedRegistry]);
   const half = { picture: picture === 'time' ? 'disks' : picture, kind: kind === 'phone' ? kind : 'compact' } as const;
   const isOff = !second.trace.setup.rulesOff.includes(rule);
   return (

@@ -1,15 +1,15 @@
 import { type Miss, missesIn } from '../../class/misses';
 import { type PhoneSession, phoneSession } from '../../class/phone-session';
 import { attending } from '../../page/talk/attending';
-import { joined } from '../../study/progress';
-import { seenToday } from '../../study/task';
 import type { Course } from '../course/use-course';
 import { browserWire, classShelf } from './browser-wire';
+
+export type LoadCourse = () => Promise<Course>;
 
 let current: { readonly room: string; readonly session: PhoneSession; readonly end: AbortController } | null = null;
 
 /** The session of this phone. It goes on while the student tries something elsewhere on the page. */
-export function attend(room: string, course: Course): PhoneSession {
+export function attend(room: string, loadCourse: LoadCourse): PhoneSession {
   if (current?.room === room) return current.session;
   leaveClass();
   const session = phoneSession(browserWire, classShelf, room);
@@ -21,7 +21,7 @@ export function attend(room: string, course: Course): PhoneSession {
   document.addEventListener('visibilitychange', wake, { signal: end.signal });
   session.store.subscribe(({ scene, seat }, before) => {
     attending.setState({ room: scene === null || scene.isEnded ? null : room, isAsking: scene?.poll?.split === null });
-    if (seat !== before.seat) practiseLater(missesIn(seat), course);
+    if (seat !== before.seat) void keepMisses(missesIn(seat), loadCourse);
   });
   return session;
 }
@@ -33,13 +33,9 @@ function leaveClass(): void {
   attending.setState({ room: null });
 }
 
-/** Makes the questions of these misses due. The same miss counts once, however often it arrives. */
-export function practiseLater(misses: readonly Miss[], { store, library: { questions } }: Course): void {
-  const { progress } = store.getState();
-  const attempts = misses
-    .flatMap(({ practice, at }) => practice.map((question) => ({ question, at })))
-    .filter(({ question }) => questions.some(({ id }) => id === question))
-    .map(({ question, at }) => ({ question, seed: 0, ...seenToday(questions, question), at, isRight: false, said: 0 }));
-  const next = joined({ ...progress, attempts }, progress);
-  if (next.attempts.length > progress.attempts.length) store.setState({ progress: next });
+/** The seat keeps its misses. So after a failed download, its next change brings them all. */
+async function keepMisses(misses: readonly Miss[], loadCourse: LoadCourse): Promise<void> {
+  if (misses.length === 0) return;
+  const loaded = await Promise.all([import('./practise-later'), loadCourse()]).catch(() => null);
+  loaded?.[0].practiseLater(misses, loaded[1]);
 }

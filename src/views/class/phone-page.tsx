@@ -5,31 +5,39 @@ import { missesIn, packMisses } from '../../class/misses';
 import type { PhoneSession } from '../../class/phone-session';
 import { useWords } from '../../i18n/use-words';
 import { addressOf, routeAt } from '../../page/routes';
+import { usePageStore } from '../../page/use-page';
 import { Button, verbatim } from '../controls';
-import { useCourse } from '../course/use-course';
 import { reloadPage } from '../late/reload-page';
+import { useLoaded } from '../late/use-loaded';
 import { useHeading } from '../screen/use-heading';
 import { CopyField } from '../share/copy-field';
-import { attend } from './attend';
+import { attend, type LoadCourse } from './attend';
 import { thisPage } from './browser-wire';
-import { MissList } from './misses-page';
+import { MissList } from './miss-list';
 import { PhoneScene } from './phone-scene';
 
+interface Loading {
+  readonly loadCourse: LoadCourse;
+}
+
 /** The class on a student's phone. Without a room, it asks for the code. */
-export function PhonePage({ room: typed }: { readonly room: string }): JSX.Element | null {
-  const course = useCourse();
+export function PhonePage({ room: typed, loadCourse }: Loading & { readonly room: string }): JSX.Element | null {
   const room = readRoom(typed);
   const [session, setSession] = useState<PhoneSession | null>(null);
   useHeading(useWords()('class.title'));
-  useEffect(() => setSession(room === null ? null : attend(room, course)), [room, course]);
-  if (room === null) return <JoinForm first={typed} problem={typed === '' ? null : 'class.join.wrong'} />;
-  return session && <Seat session={session} />;
+  useEffect(() => setSession(room === null ? null : attend(room, loadCourse)), [room, loadCourse]);
+  if (room === null)
+    return <JoinForm loadCourse={loadCourse} first={typed} problem={typed === '' ? null : 'class.join.wrong'} />;
+  return session && <Seat loadCourse={loadCourse} session={session} />;
 }
 
-function JoinForm({ first, problem }: { readonly first: string; readonly problem: string | null }): JSX.Element {
+function JoinForm({
+  first,
+  problem,
+  loadCourse,
+}: Loading & { readonly first: string; readonly problem: string | null }): JSX.Element {
   const t = useWords();
-  const course = useCourse();
-  const { main } = course;
+  const main = usePageStore();
   const [text, setText] = useState(first);
   const join = (event: SyntheticEvent): void => {
     event.preventDefault();
@@ -37,7 +45,7 @@ function JoinForm({ first, problem }: { readonly first: string; readonly problem
     const linked = routeAt(text.trim().replace(/^[^#]*/, ''));
     if (linked?.screen === 'misses') return main.getState().navigate(linked);
     const room = readRoom(text);
-    if (room === first) attend(room, course).redial();
+    if (room === first) attend(room, loadCourse).redial();
     else main.getState().navigate({ screen: 'join', room: room ?? text });
   };
   return (
@@ -63,19 +71,20 @@ function JoinForm({ first, problem }: { readonly first: string; readonly problem
   );
 }
 
-function Seat({ session }: { readonly session: PhoneSession }): JSX.Element {
+function Seat({ session, loadCourse }: Loading & { readonly session: PhoneSession }): JSX.Element {
   const t = useWords();
-  const { main } = useCourse();
+  const main = usePageStore();
   const { seat, link, scene, isLecturerHere } = useStore(session.store);
+  const course = useLoaded(scene === null ? null : loadCourse, scene);
   if (codePattern.test(seat.room) && (link === 'noRoom' || link === 'guesses'))
-    return <JoinForm first={seat.room} problem={`class.join.${link}`} />;
+    return <JoinForm loadCourse={loadCourse} first={seat.room} problem={`class.join.${link}`} />;
   if (scene?.isEnded) {
     const misses = missesIn(seat);
     const address = (scene.home ?? thisPage()) + addressOf({ screen: 'misses', code: packMisses(misses) });
     return (
       <main className="course-sheet" data-testid="class-ended">
         <h1>{t('class.ended')}</h1>
-        <MissList misses={misses} />
+        <MissList misses={misses} course={course.data} />
         {misses.length > 0 && (
           <CopyField id="misses" label={t(scene.home ? 'class.misses.link' : 'class.misses.paste')} text={address} />
         )}
@@ -92,7 +101,7 @@ function Seat({ session }: { readonly session: PhoneSession }): JSX.Element {
         {link === 'version' && <Button onClick={() => reloadPage(main)}>{t('class.reload')}</Button>}
       </p>
       {scene?.place ? (
-        <PhoneScene session={session} scene={scene} place={scene.place} />
+        <PhoneScene course={course} session={session} scene={scene} place={scene.place} />
       ) : (
         status === '' && <p>{t('class.waiting')}</p>
       )}

@@ -1,4 +1,4 @@
-import { type JSX, useEffect, useMemo, useState } from 'react';
+import { type JSX, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Place, Scene } from '../../class/messages';
 import { standingOf, voteIn } from '../../class/phone';
@@ -6,45 +6,33 @@ import type { PhoneSession } from '../../class/phone-session';
 import { plainText } from '../../course/lesson';
 import { letterOf, textOf } from '../../course/lesson-text';
 import type { PerformedStop } from '../../course/perform-lesson';
-import { isAsking, stretchOf } from '../../course/position';
 import { useWords } from '../../i18n/use-words';
-import { showAlone } from '../../page/show-alone';
-import { PageProvider, usePage } from '../../page/use-page';
-import { lastStep } from '../../runs/timeline';
+import { usePage } from '../../page/use-page';
 import { Button } from '../controls';
-import { KeyPointList } from '../course/lesson/key-points';
-import { Prose } from '../course/lesson/prose';
-import { StopPicture } from '../course/picture/stop-picture';
-import { hasActed, progressIn } from '../course/picture/stretch-player';
-import { useStopPage } from '../course/picture/use-stop-page';
-import { useCourse } from '../course/use-course';
+import { type Course, CourseContext } from '../course/use-course';
+import type { Loaded } from '../late/use-loaded';
 import { useStoryMeasures } from '../story/use-story';
-import { AsidePictures } from './aside-pictures';
-import { readParcel, stopOfParcel } from './lecture-parcel';
-import { faultText } from './topic-at';
+import { faultText } from './fault-text';
+import type { Shown } from './phone-pictures';
+import { usePhoneStop } from './use-phone-stop';
 import './class-return.css';
 
 interface SceneProps {
   readonly session: PhoneSession;
   readonly scene: Scene;
   readonly place: Place;
-}
-
-interface Shown {
-  readonly stop: PerformedStop;
-  readonly isTurned: boolean;
+  readonly course: Loaded<Course>;
 }
 
 /** What the projector shows. While the student acts in the picture, it stays, and one tap returns to the class. */
-export function PhoneScene({ session, scene, place }: SceneProps): JSX.Element {
+export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.Element {
   const t = useWords();
-  const { library } = useCourse();
+  const language = usePage((page) => page.language);
   const { kind } = useStoryMeasures();
   const text = useStore(session.store, ({ lecture }) =>
     lecture?.isWhole && lecture.id === place.lecture ? lecture.text : null,
   );
-  const lesson = useMemo(() => (text === null ? null : readParcel(text)), [text]);
-  const stop = useMemo(() => lesson && stopOfParcel(lesson, place.stop, library), [lesson, place.stop, library]);
+  const { pictures, stop, isLoading } = usePhoneStop(text, place.stop, course);
   const [own, setOwn] = useState<Shown | null>(null);
   const [visit, setVisit] = useState(0);
   const { isTurned, aside } = place;
@@ -54,89 +42,43 @@ export function PhoneScene({ session, scene, place }: SceneProps): JSX.Element {
     setOwn(null);
     setVisit(visit + 1);
   };
+  const { poll } = scene;
+  // A picture that arrives late goes below the ballot. Otherwise the options would move under the student's finger.
+  const [earlyPoll, setEarlyPoll] = useState<unknown>(null);
+  if (stop === null && poll !== null && earlyPoll !== poll.id) setEarlyPoll(poll.id);
+  const isBallotFirst = hasBallot && (stop === null || (earlyPoll === poll?.id && poll?.split === null));
   const ballot = (isRevealed: boolean): JSX.Element | false =>
-    hasBallot && <Ballot {...{ session, scene, stop, isRevealed }} />;
+    hasBallot && !isBallotFirst && <Ballot {...{ session, scene, stop, isRevealed }} />;
   return (
-    <>
-      {shown !== null ? (
-        <LiveStop key={visit} {...shown} leave={() => setOwn(shown)} ballot={ballot} />
-      ) : stop !== null && aside !== null ? (
+    <CourseContext value={course.data}>
+      {isBallotFirst && (
         <>
-          <AsidePictures key={aside.type} {...{ stop, isTurned, aside, kind }} />
+          <h2>
+            {aside !== null ? t('class.break') : stop === null ? poll?.question : textOf(stop, language).headline}
+          </h2>
+          <Ballot {...{ session, scene, stop }} isRevealed={isTurned} />
+        </>
+      )}
+      {pictures !== null && shown !== null ? (
+        <pictures.LiveStop key={visit} {...shown} leave={() => setOwn(shown)} ballot={ballot} />
+      ) : pictures !== null && stop !== null && aside !== null ? (
+        <>
+          <pictures.AsidePictures key={aside.type} {...{ stop, isTurned, aside, kind }} />
           {ballot(false)}
         </>
       ) : (
-        <>
-          {hasBallot && <h2>{scene.poll?.question}</h2>}
-          {ballot(isTurned)}
-          <p>{t(text === null ? 'class.loading' : 'class.noPicture')}</p>
-        </>
+        <p>{t(isLoading ? 'class.loading' : 'class.noPicture')}</p>
       )}
       {own !== null && (
         <Button className="primary class-return" data-testid="class-return" onClick={comeBack}>
           {t(scene.poll?.split === null ? 'class.return.asking' : 'class.return')}
         </Button>
       )}
-    </>
+    </CourseContext>
   );
 }
 
-interface LiveStopProps extends Shown {
-  leave(): void;
-  ballot(isRevealed: boolean): JSX.Element | false;
-}
-
-function LiveStop({ stop, isTurned, leave, ballot }: LiveStopProps): JSX.Element {
-  const t = useWords();
-  const { main, library } = useCourse();
-  const { kind } = useStoryMeasures();
-  const { headline, blocks, afterwards, keyPoints } = textOf(
-    stop,
-    usePage(({ language }) => language),
-  );
-  const { page, reset } = useStopPage(stop, isTurned);
-  const { first: player } = page.getState();
-  const stretch = stretchOf(stop, isTurned);
-  const hasArrived = useStore(player, (state) => progressIn(stretch, state) === 'arrived');
-  useEffect(
-    () => player.subscribe((state, before) => hasActed(state) && !hasActed(before) && leave()),
-    [player, leave],
-  );
-  if (stop.kind === 'remember')
-    return (
-      <>
-        <h2>{headline}</h2>
-        {keyPoints && <KeyPointList keyPoints={{ ...keyPoints, followUp: null, notes: null }} />}
-        <Prose blocks={blocks} />
-      </>
-    );
-  const { trace } = stretch;
-  return (
-    <>
-      <div
-        className={stop.kind === 'predict' ? 'class-run' : undefined}
-        data-asking={isAsking(stop, isTurned) || undefined}
-      >
-        {stop.kind === 'predict' && <h2>{headline}</h2>}
-        <PageProvider page={page}>
-          <StopPicture {...{ stop, isTurned, kind, reset }} />
-        </PageProvider>
-      </div>
-      {ballot(isTurned && hasArrived)}
-      {(hasArrived || isTurned) && <Prose blocks={isTurned && hasArrived ? [...blocks, ...afterwards] : blocks} />}
-      {!isAsking(stop, isTurned) && (
-        <Button
-          data-testid="class-try"
-          onClick={() => showAlone(main, library, { trace, step: lastStep(trace) }, headline)}
-        >
-          {t('class.try')}
-        </Button>
-      )}
-    </>
-  );
-}
-
-interface BallotProps extends Omit<SceneProps, 'place'> {
+interface BallotProps extends Omit<SceneProps, 'place' | 'course'> {
   readonly stop: PerformedStop | null;
   readonly isRevealed: boolean;
 }

@@ -36,8 +36,3 @@ function practiceFor({ stops, deeper }: PerformedLesson, at: number): readonly s
   const listed = deeper.flatMap(({ kind, id }) => (kind === 'question' && !id.endsWith('*') ? id : []));
   return [...nearest, ...listed].slice(0, 1);
 }
-
-export function faultText(command: string, t: Translate): string {
-  const [verb = '', name = ''] = command.split(' ');
-  return t(`class.fault.${verb}`, { name });
-}

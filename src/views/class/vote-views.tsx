@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { shownCode } from '../../class/keys';
 import { answeredIn, type Poll, ranking, shownPoll, splitOf } from '../../class/lecturer';
 import { useWords } from '../../i18n/use-words';
+import { faultText } from './fault-text';
 import { JoinCode, type OfSession, Trouble } from './join-code';
-import { faultText } from './topic-at';
 
 /** How many are there, or have answered. Only this changes with each answer. */
 export function Attendance({ session }: OfSession): JSX.Element {

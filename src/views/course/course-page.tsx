@@ -1,8 +1,9 @@
-import { type JSX, type ReactNode, Suspense, useEffect, useLayoutEffect } from 'react';
+import { type JSX, type ReactNode, useEffect, useLayoutEffect } from 'react';
 import type { LessonHead } from '../../course/lesson';
 import { factsOf } from '../../page/routes';
 import { presenting, usePresenting } from '../../page/talk/presenting';
-import { usePage } from '../../page/use-page';
+import { usePage, usePageStore } from '../../page/use-page';
+import { Awaited } from '../late/awaited';
 import { useHeading } from '../screen/use-heading';
 import { WaitingTitle } from '../screen/waiting-screen';
 import { useMeasures } from '../story/measures';
@@ -13,13 +14,14 @@ import { CourseStyles } from './course-styles';
 import { type Course, CourseContext } from './use-course';
 
 interface CoursePageProps {
-  readonly course: Course;
+  /** Null on a phone in a class, which loads the course after its ballot. */
+  readonly course: Course | null;
   readonly children: ReactNode;
 }
 
 /** The frame around one place of the course. */
 export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
-  const { main, lessons } = course;
+  const main = usePageStore();
   const measures = useMeasures(false);
   const route = usePage(({ where }) => where.route);
   useEffect(
@@ -34,14 +36,14 @@ export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
   useEffect(() => (isInVain ? presenting.leave() : undefined), [isInVain]);
   const scrollsToStop = route.screen === 'lesson' || route.screen === 'lecture';
   useLayoutEffect(() => (scrollsToStop ? undefined : void window.scrollTo(0, 0)), [scrollsToStop]);
-  const lesson = route.screen === 'lesson' ? lessons.find(({ id }) => id === route.id) : undefined;
+  const lesson = route.screen === 'lesson' ? course?.lessons.find(({ id }) => id === route.id) : undefined;
   return (
     <CourseContext value={course}>
       <CourseStyles />
       <MeasuresContext value={measures}>
         <div className="story course" data-kind={measures.kind} data-testid="course">
           <StoryHead section={factsOf(route).section} />
-          <Suspense fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Suspense>
+          <Awaited fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Awaited>
         </div>
       </MeasuresContext>
     </CourseContext>

@@ -2,13 +2,19 @@ import { type ComponentType, createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, Link, ListedLesson } from '../../course/lesson';
 import type { PerformedLesson } from '../../course/perform-lesson';
-import type { Library } from '../../course/staging';
+import type { LanguageTag } from '../../i18n/languages';
 import { assert } from '../../kernel/assert';
+import type { Workshop } from '../../page/compare/second-run';
 import type { PageStore } from '../../page/contract';
-import { openLink } from '../../page/open-link';
+import { openLink, openPlace } from '../../page/open-link';
 import type { Clock } from '../../player/playback';
+import type { Registry } from '../../runs/registry';
 import type { Background } from '../../study/background';
 import type { Progress } from '../../study/progress';
+import type { Question } from '../../study/question';
+import type { Fields } from '../../study/study-file';
+import { useWhenLoaded } from '../late/use-when-loaded';
+import type { Strip } from '../story/find/strip';
 import type { StudyStore } from '../study/study-store';
 
 /** A button at the end of a lesson, which leads out of the course. */
@@ -21,17 +27,51 @@ export interface LessonOffer {
 /** One question, or those of a lesson. Null means those that are due, of all lessons. */
 export type Practised = { readonly question: string } | { readonly lesson: string | null };
 
+export interface LinkText {
+  readonly id: string;
+  readonly title: string;
+  readonly remark: string;
+}
+
+export interface LinkGroup {
+  readonly kind: Exclude<Link['kind'], 'lesson'>;
+  readonly links: readonly LinkText[];
+}
+
+export interface OpenedLesson extends PerformedLesson {
+  /** What it lists under “Go deeper”, by language. */
+  readonly links: Readonly<Record<string, readonly LinkGroup[]>>;
+}
+
+export interface StudyFiles {
+  readonly questions: readonly Question[];
+  readonly pages: readonly Background[];
+}
+
 /** What the course needs from the app. */
 export interface Course {
   /** In their order. */
   readonly lessons: readonly ListedLesson[];
-  readonly library: Library;
-  readonly pages: readonly Background[];
+  /** What the progress needs to know of each shipped question. */
+  readonly questions: readonly Pick<Question, 'id' | 'edition'>[];
+  /** The picture of each part. */
+  readonly strips: Readonly<Record<string, Strip | null>>;
   readonly offers: readonly LessonOffer[];
   /** It has the progress, which the study mode shares. */
   readonly store: StudyStore;
   /** Loads and performs one of `lessons`. See `lateData`. */
-  lateLesson(id: string): Promise<PerformedLesson>;
+  lateLesson(id: string): Promise<OpenedLesson>;
+  /** Loads all questions and background pages, and no protocol. */
+  loadStudyFiles(): Promise<StudyFiles>;
+  lateStudyFiles(): Promise<StudyFiles>;
+  lateRuns(language: LanguageTag): Promise<readonly LinkText[]>;
+  /** Loads the protocols of a background page. */
+  latePageProtocols(id: string): Promise<Registry>;
+  /** Loads the protocols of these shipped scenarios and setups. */
+  loadOpenings(openings: readonly (string | Fields)[]): Promise<Registry>;
+  loadRun(id: string): Promise<Workshop>;
+  /** The protocols that have loaded so far. */
+  loadedRegistry(): Registry;
   /** Loads all lessons, and does not perform them. */
   lateTexts(): Promise<readonly Lesson[]>;
   /** The list of the user's own lectures. It loads on demand. */
@@ -51,10 +91,16 @@ export function useCourse(): Course {
   return course;
 }
 
+export const useStudyFiles = (): StudyFiles => use(useCourse().lateStudyFiles());
+
 export const useProgress = (): Progress => useStore(useCourse().store, ({ progress }) => progress);
 
 /** Opens a link, with a way back to the present place. */
 export function useFollow(): (link: Link) => void {
-  const { main, library, clock } = useCourse();
-  return (link) => openLink(main, link, { registry: library, clock });
+  const { main, loadRun } = useCourse();
+  const { whenLoaded } = useWhenLoaded();
+  return ({ kind, id }) =>
+    kind === 'run'
+      ? whenLoaded(loadRun(id), (workshop) => openLink(main, { kind, id }, workshop))
+      : openPlace(main, kind, id);
 }

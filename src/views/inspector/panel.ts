@@ -30,10 +30,5 @@ export interface ProtocolPanel {
 
 /** A table or a dialog that a protocol adds. It compares many runs, or is a tool for the current one. */
 export interface Overview extends Tool {
-  /** The text of what it is a part of. Null puts it among the tables and tools. */
-  readonly group: string | null;
-  /** Its place among the first questions of the page, as for a scenario. */
-  readonly entrance?: number;
-  /** The checker and the real logs have none, because they are screens of their own. */
-  readonly component?: (props: { readonly registry: Registry }) => JSX.Element;
+  readonly component: (props: { readonly registry: Registry }) => JSX.Element;
 }

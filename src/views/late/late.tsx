@@ -1,7 +1,8 @@
-import { type ComponentType, type JSX, type ReactNode, Suspense, use } from 'react';
+import { type ComponentType, type JSX, type ReactNode, use } from 'react';
 import { loadTexts } from '../../i18n/load-texts';
 import type { PageStore } from '../../page/contract';
 import { usePageStore } from '../../page/use-page';
+import { Awaited, arrivalListeners } from './awaited';
 import { notFetched } from './failed-downloads';
 import { LateBoundary } from './late-boundary';
 
@@ -50,9 +51,9 @@ export function late<Props extends object>(
   }
   const Late = (props: Props & { readonly children?: ReactNode }): JSX.Element => (
     <LateBoundary forget={forgetFailures} frame={frame}>
-      <Suspense fallback={Waiting ? <Waiting /> : props.children}>
+      <Awaited fallback={Waiting ? <Waiting /> : props.children}>
         <Here {...props} />
-      </Suspense>
+      </Awaited>
     </LateBoundary>
   );
   return Object.assign(Late, { prefetch });
@@ -68,9 +69,12 @@ export function lateData<Data>(load: (key: string) => Promise<Data>): (key: stri
   };
 }
 
-/** Loads the parts that are still missing, except most dialogs. */
-export async function fetchLateParts(page: PageStore): Promise<void> {
-  for (const each of fetchers) await Promise.all(each.map((fetch) => fetch(page)));
+/** Loads the parts that are still missing, except most dialogs. Each list first waits for its `turn`. */
+export async function fetchLateParts(page: PageStore, turn: () => Promise<void>): Promise<void> {
+  for (const each of fetchers) {
+    await turn();
+    await Promise.all(each.map((fetch) => fetch(page)));
+  }
 }
 
 /** Each of these clears a failed download. */
@@ -88,6 +92,7 @@ function attempt<Part>(download: Promise<Part>, forget: () => void): Promise<Par
       // With these fields, `use` reads a prefetched part at once. Otherwise it would show the fallback for a moment.
       Object.assign(marked, { status: 'fulfilled', value });
       failures.delete(forget);
+      for (const listener of arrivalListeners) listener();
       return value;
     },
     (error: unknown) => {

@@ -24,7 +24,9 @@ export function LessonChoice({ label, take }: LessonChoiceProps): JSX.Element {
       aria-label={label}
       data-testid="lecture-lessons"
       value=""
-      onChange={({ target }) => void lateLesson(target.value).then((lesson) => take(lectureOf(lesson)), fail)}
+      onChange={({ target }) =>
+        void lateLesson(target.value).then(({ links: _, ...lesson }) => take(lectureOf(lesson)), fail)
+      }
     >
       <option value="" disabled>
         {label}

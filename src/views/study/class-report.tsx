@@ -5,9 +5,10 @@ import type { Exercise } from '../../study/exercise';
 import { type Grades, mistakesIn, tableOf, tasksIn } from '../../study/grades';
 import { csvOf } from '../export/csv-of';
 import { saveFile } from '../export/save-file';
-import { fileName, gradesIn } from './files';
+import { gradesIn } from './files';
 import { useLibraryFor } from './library-for';
 import { OpenFiles } from './open-files';
+import { fileName } from './save-data';
 import { deleteClass, show } from './study-store';
 import { useSay, useSpeech, useStudy } from './use-study';
 

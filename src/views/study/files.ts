@@ -7,29 +7,14 @@ import { studyLimits } from '../../study/limits';
 import { joined, type Progress, progressSchema, type Reading, readingOf } from '../../study/progress';
 import { readExport } from '../../study/read-export';
 import { readData } from '../../study/read-json';
-import type { Round } from '../../study/round';
 import { hasCodes } from '../../study/scan-codes';
 import { isKnown, type Library, nameIn, seenIn, type Task } from '../../study/task';
 import { readBlob } from '../../text/read-blob';
-import { saveFile } from '../export/save-file';
 import { libraryFor } from './library-for';
 import { openCodes } from './open-codes';
-import { answersOf, beginAssignment } from './study-actions';
+import { beginAssignment } from './study-actions';
 import { show, shownClass } from './study-store';
 import type { Study } from './use-study';
-
-/** The words of `about`, such as a title and a name, keep the files of a class apart. */
-export const fileName = (kind: string, about: string): string =>
-  ['ensemble', kind, ...(about.match(/[\p{L}\d]+/gu) ?? [])].join('-');
-
-export const saveData = (kind: keyof typeof schemas | 'homework', data: object, about = ''): void =>
-  saveFile(
-    `${fileName(kind, about)}.json`,
-    new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }),
-  );
-
-export const saveAnswers = (round: Round): void =>
-  saveData('answers', answersOf(round), `${round.assignment?.title} ${round.assignment?.student}`);
 
 /** In bytes. Ten years of daily practice take less. */
 const largestFile = 10_000_000;

@@ -5,9 +5,9 @@ import { day, nextDue, type Standing, standingOf } from '../../study/progress';
 import { type Question, textsOf } from '../../study/question';
 import { questionOf } from '../../study/round';
 import { useLessonName } from '../use-lesson-name';
-import { saveData } from './files';
 import { Interview } from './interview';
 import { OpenFiles } from './open-files';
+import { saveData } from './save-data';
 import { EvictionNote, UnreadableNote } from './storage-notes';
 import {
   beginPractice,

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../i18n/use-words';
-import { saveAnswers, saveData } from './files';
+import { saveAnswers, saveData } from './save-data';
 import type { StudyStore } from './study-store';
 import { useStudyState } from './use-study';
 

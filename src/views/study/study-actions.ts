@@ -7,7 +7,7 @@ import { showAlone } from '../../page/show-alone';
 import type { AnyTrace } from '../../runs/any-trace';
 import { foresee } from '../../runs/foresee';
 import { currentTrace } from '../../runs/selectors';
-import { type Answers, poseTask } from '../../study/assignment';
+import { poseTask } from '../../study/assignment';
 import { asideKey, asideOf, assignmentKey, homeworkKey, keyWithoutNumber } from '../../study/desk';
 import type { Exercise } from '../../study/exercise';
 import type { Handout } from '../../study/homework';
@@ -26,7 +26,7 @@ import {
   verdictsOf,
   withRepeat,
 } from '../../study/round';
-import { namedRevision, type Task, taskFor, todaysTask } from '../../study/task';
+import { type Task, taskFor, todaysTask } from '../../study/task';
 import { libraryFor } from './library-for';
 import { changeRound, practice, type StudyState, show } from './study-store';
 import type { Study } from './use-study';
@@ -165,17 +165,6 @@ export function beginAs(store: Study['store'], key: string, round: Round): void 
   if (earlier === undefined) changeRound(store, key, { ...round, position: 0 });
   else show(store, { type: 'round', key: earlier });
 }
-
-export const answersOf = ({ assignment, items }: Round): Answers => ({
-  ...{ format: 'ensemble-answers', title: assignment?.title ?? '', name: assignment?.student ?? '' },
-  answers: items.map(({ given, ...task }) => ({
-    id: task.id,
-    edition: task.edition,
-    ownSeed: task.ownSeed,
-    revision: namedRevision(task, {}),
-    answer: (given[0] ?? null) === null ? null : given.map((each) => each ?? ''),
-  })),
-});
 
 /** Takes the answer to the next prompt. The last one counts at once, so that a reload cannot take it back. */
 export function answer(study: Study, key: string, exercise: Exercise, text: string | null): void {

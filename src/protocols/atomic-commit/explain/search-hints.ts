@@ -7,6 +7,7 @@ export const comparison: Tool = {
   aboutId: 'atomic-commit.panel.compare.about',
   nameIds: ['atomic-commit.name.two-phase-commit', 'atomic-commit.name.three-phase-commit'],
   phrases: ['2PC or 3PC'],
+  entrance: 7,
 };
 
 export const searchHints: SearchHints = {

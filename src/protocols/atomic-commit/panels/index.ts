@@ -7,8 +7,6 @@ import { CountersPanel } from './counters-panel';
 
 export const overview: Overview = {
   ...comparison,
-  group: null,
-  entrance: 7,
   component: Comparison,
 };
 export const panels: readonly ProtocolPanel[] = [

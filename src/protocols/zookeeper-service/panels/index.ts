@@ -15,7 +15,6 @@ import { ZooCfgDialog } from './zoo-cfg/zoo-cfg-dialog';
 
 const tool = (name: string, component: NonNullable<Overview['component']>): Overview => ({
   ...toolOf(name),
-  group: null,
   component,
 });
 

@@ -1,4 +1,4 @@
-import { type JSX, useMemo } from 'react';
+import { type JSX, use, useMemo } from 'react';
 import { lessonOf } from '../../../course/contents';
 import { useWords } from '../../../i18n/use-words';
 import { assert } from '../../../kernel/assert';
@@ -6,16 +6,18 @@ import { type Background, type Block, blocksOf } from '../../../study/background
 import { textsOf } from '../../../study/question';
 import { watch } from '../../study/study-actions';
 import { useSay } from '../../study/use-study';
-import { useCourse } from '../use-course';
+import { useCourse, useStudyFiles } from '../use-course';
 import { Contents } from './contents';
-import { LinkList, useLinkTexts } from './link-list';
+import { LinkList } from './link-list';
 import { Lead, Sheet } from './links';
 
 /** The background pages about other systems. */
 export function Systems(): JSX.Element {
   const t = useWords();
-  const { pages } = useCourse();
-  const links = useLinkTexts().background.all.filter(({ id }) => pages.some((page) => page.id === id && page.isSystem));
+  const say = useSay();
+  const links = useStudyFiles()
+    .pages.filter(({ isSystem }) => isSystem)
+    .map((page) => ({ id: page.id, title: say(textsOf(page, 'title') ?? []), remark: '' }));
   return (
     <Sheet title={t('course.systems.title')}>
       <p>{t('course.systems.about')}</p>
@@ -25,14 +27,15 @@ export function Systems(): JSX.Element {
 }
 
 export function BackgroundPage({ id }: { readonly id: string }): JSX.Element {
-  const page = useCourse().pages.find((each) => each.id === id);
+  const page = useStudyFiles().pages.find((each) => each.id === id);
   return page ? <Performed page={page} /> : <Contents missing={{ screen: 'background', id }} />;
 }
 
 /** The page performs the runs now, so that no figure is typed. */
 function Performed({ page }: { readonly page: Background }): JSX.Element {
   const say = useSay();
-  const { library, lessons } = useCourse();
+  const { latePageProtocols, lessons } = useCourse();
+  const library = use(latePageProtocols(page.id));
   const groups = useMemo(() => {
     const blocks = blocksOf(page, library.entries);
     assert(blocks.ok, 'a shipped page can be performed');
@@ -99,14 +102,14 @@ function Part({ block, rows }: { readonly block: Block; readonly rows: readonly 
 
 function Watch({ block: { run }, text }: { readonly block: Block; readonly text?: string }): JSX.Element | null {
   const t = useWords();
-  const { main, library } = useCourse();
+  const { main, loadedRegistry } = useCourse();
   const title = text ?? t('study.background.run');
   return (
     run && (
       <Lead
         className="study-link"
         onClick={() =>
-          watch({ ...library, main }, run.trace, Math.max(run.since, run.trace.setup.processes.length), title)
+          watch({ ...loadedRegistry(), main }, run.trace, Math.max(run.since, run.trace.setup.processes.length), title)
         }
       >
         {text ?? t('study.background.watch')}

@@ -1,13 +1,11 @@
-import { type JSX, useMemo } from 'react';
-import { listedIn } from '../../../course/contents';
+import type { JSX } from 'react';
 import { type ListedLesson, type Part, parts } from '../../../course/lesson';
 import { lessonToRead, stopToRead } from '../../../course/reading-on';
 import { useWords } from '../../../i18n/use-words';
-import type { ScenarioSource } from '../../../runs/registry';
 import { readingOf, standingOf } from '../../../study/progress';
 import { useHeading } from '../../screen/use-heading';
+import type { Strip } from '../../story/find/strip';
 import { StripPicture } from '../../story/find/strip-picture';
-import { useDrawnStrips, useStrip } from '../../story/find/strips';
 import { Chevron } from '../../story/talk/chevron';
 import { useStoryMeasures } from '../../story/use-story';
 import { UnsavedBar } from '../../study/storage-notes';
@@ -23,13 +21,9 @@ interface ContentsProps {
 export function Contents({ missing }: ContentsProps): JSX.Element {
   const t = useWords();
   const course = useCourse();
-  const { lessons, library, main, store } = course;
+  const { lessons, main, store } = course;
   const isPhone = useStoryMeasures().kind === 'phone';
-  const shown = useMemo(() => partsOf(course), [course]);
-  useDrawnStrips(
-    useMemo(() => (isPhone ? [] : shown.flatMap(({ run }) => run ?? [])), [shown, isPhone]),
-    library,
-  );
+  const shown = partsOf(course);
   useHeading(t('course.title'));
   return (
     <main className="contents" data-testid="contents">
@@ -41,7 +35,7 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
         <Onward />
       </header>
       {shown.map((each) => (
-        <PartList key={each.part} {...each} />
+        <PartList key={each.part} {...each} strip={isPhone ? null : each.strip} />
       ))}
       <footer className="course-row">
         <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: null }} data-testid="course-revise">
@@ -63,27 +57,23 @@ const longestId = 60;
 interface ShownPart {
   readonly part: Part;
   readonly lessons: readonly ListedLesson[];
-  /** Its picture: of its runs, the one that the entrance offers first. */
-  readonly run: ScenarioSource | undefined;
+  readonly strip: Strip | null;
 }
 
-function partsOf({ lessons: all, library }: Course): readonly ShownPart[] {
-  const placeOf = ({ parts }: ScenarioSource): number => Number(parts.fields.entrance ?? 99);
-  return parts.flatMap((part) => {
+const partsOf = ({ lessons: all, strips }: Course): readonly ShownPart[] =>
+  parts.flatMap((part) => {
     const lessons = all.filter((lesson) => lesson.part === part);
-    const runs = lessons.flatMap((lesson) => listedIn(lesson, 'run', library.scenarios, all));
-    return lessons.length === 0 ? [] : { part, lessons, run: runs.toSorted((a, b) => placeOf(a) - placeOf(b))[0] };
+    return lessons.length === 0 ? [] : { part, lessons, strip: strips[part] ?? null };
   });
-}
 
 function Onward(): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, library, practise } = useCourse();
+  const { lessons, questions, practise } = useCourse();
   const progress = useProgress();
   const next = lessonToRead(progress, lessons);
   const now = Date.now();
-  const due = library.questions.filter(({ id }) => (standingOf(progress, id).dueAt ?? Number.NaN) <= now).length;
+  const due = questions.filter(({ id }) => (standingOf(progress, id).dueAt ?? Number.NaN) <= now).length;
   return (
     <div className="course-row">
       <PlaceLink to={{ screen: 'revise', filter: 'frequent', lesson: null }} className="contents-revise">
@@ -112,13 +102,13 @@ function Onward(): JSX.Element {
   );
 }
 
-function PartList({ part, lessons, run }: ShownPart): JSX.Element {
+function PartList({ part, lessons, strip }: ShownPart): JSX.Element {
   const t = useWords();
   const named = useNamed();
   const progress = useProgress();
   return (
     <section>
-      {run && <Picture run={run} />}
+      <StripPicture strip={strip} />
       <h2>{t(`course.part.${part}`)}</h2>
       {lessons.map((lesson) => {
         const { number, title } = named(lesson);
@@ -139,5 +129,3 @@ function PartList({ part, lessons, run }: ShownPart): JSX.Element {
     </section>
   );
 }
-
-const Picture = ({ run }: { readonly run: ScenarioSource }): JSX.Element => <StripPicture strip={useStrip(run)} />;

@@ -1,16 +1,18 @@
-import type { JSX } from 'react';
+import { type JSX, use } from 'react';
 import { byLesson } from '../../../course/contents';
 import { useWords } from '../../../i18n/use-words';
+import { usePage } from '../../../page/use-page';
 import { Chevron } from '../../story/talk/chevron';
 import { useCourse } from '../use-course';
-import { LinkList, useLinkTexts } from './link-list';
+import { LinkList } from './link-list';
 import { Lead, PlaceLink, Sheet, useNamed } from './links';
 
 /** The shipped runs, by lesson. */
 export function EveryRun(): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, main } = useCourse();
+  const { lessons, main, lateRuns } = useCourse();
+  const runs = use(lateRuns(usePage(({ language }) => language)));
   return (
     <Sheet title={t('course.runs.title')}>
       <p className="course-row">
@@ -21,7 +23,7 @@ export function EveryRun(): JSX.Element {
         ))}
       </p>
       <div className="course-columns">
-        {byLesson('run', useLinkTexts().run.all, lessons).map(({ lesson, members }) => (
+        {byLesson('run', runs, lessons).map(({ lesson, members }) => (
           <div key={lesson?.id ?? ''}>
             <h2>
               {lesson === null ? (

@@ -1,20 +1,18 @@
 import type { JSX } from 'react';
-import { listedIn, numberOf } from '../../../course/contents';
-import type { LessonHead } from '../../../course/lesson';
+import { numberOf } from '../../../course/contents';
 import { useWords } from '../../../i18n/use-words';
-import { useCourse } from '../use-course';
-import { LinkList, useLinkTexts } from './link-list';
+import { usePage } from '../../../page/use-page';
+import { type OpenedLesson, useCourse } from '../use-course';
+import { LinkList } from './link-list';
 import { PlaceLink, useNamed } from './links';
 
 /** What follows the last stop: the next lesson, practice, and all that belongs to the lesson. */
-export function LessonEnd({ lesson }: { readonly lesson: LessonHead }): JSX.Element {
+export function LessonEnd({ lesson }: { readonly lesson: OpenedLesson }): JSX.Element {
   const t = useWords();
   const named = useNamed();
   const { lessons, main, offers, practise } = useCourse();
   const next = lessons[numberOf(lesson, lessons)];
-  const deeper = Object.values(useLinkTexts())
-    .map(({ kind, all }) => ({ kind, links: listedIn(lesson, kind, all, lessons) }))
-    .filter(({ links }) => links.length > 0);
+  const deeper = lesson.links[usePage(({ language }) => language)] ?? [];
   const offered = offers.filter((offer) => offer.lesson === lesson.id);
   return (
     <div className="lesson-end">

@@ -6,15 +6,17 @@ import { keyPointsOf } from '../../../course/stop-text';
 import { useWords } from '../../../i18n/use-words';
 import { type ReviseFilter, reviseFilters } from '../../../page/route';
 import { usePage } from '../../../page/use-page';
+import type { Registry } from '../../../runs/registry';
 import { poseTask } from '../../../study/assignment';
 import { isMissed } from '../../../study/progress';
-import type { Question } from '../../../study/question';
+import { type Question, setupsOf } from '../../../study/question';
 import { todaysTask } from '../../../study/task';
+import { useWhenLoaded } from '../../late/use-when-loaded';
 import { watch } from '../../study/study-actions';
 import { usePrint } from '../../use-print';
 import { KeyPointList } from '../lesson/key-points';
 import { Prose } from '../lesson/prose';
-import { useCourse, useProgress } from '../use-course';
+import { useCourse, useProgress, useStudyFiles } from '../use-course';
 import { Contents } from './contents';
 import { Lead, PlaceLink, Sheet, useNamed } from './links';
 
@@ -27,14 +29,14 @@ interface ReviseProps {
 export function Revise({ filter, lesson: id }: ReviseProps): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, library, lateTexts, main } = useCourse();
+  const { lessons, lateTexts, main } = useCourse();
+  const { questions } = useStudyFiles();
   const progress = useProgress();
   const language = usePage((page) => page.language);
   const [isPrinting, setPrinting] = useState(false);
   const done = useCallback(() => setPrinting(false), []);
   const lesson = lessons.find((each) => each.id === id);
   if (id !== null && lesson === undefined) return <Contents missing={{ screen: 'lesson', id }} />;
-  const { questions } = library;
   const chosen = {
     frequent: frequentOf(questions, lessons),
     missed: questions.filter((each) => isMissed(progress, each.id)),
@@ -130,9 +132,9 @@ function Group(props: Revised & { readonly isNamed: boolean; readonly isLive: bo
 
 /** The answer to one question. */
 export function OneQuestion({ id }: { readonly id: string }): JSX.Element {
-  const { lessons, library } = useCourse();
+  const { lessons } = useCourse();
   const language = usePage((page) => page.language);
-  const question = library.questions.find((each) => each.id === id);
+  const question = useStudyFiles().questions.find((each) => each.id === id);
   if (question === undefined) return <Contents missing={{ screen: 'question', id }} />;
   const keyPoints = keyPointsOf(question, language);
   return (
@@ -146,17 +148,20 @@ export function OneQuestion({ id }: { readonly id: string }): JSX.Element {
 }
 
 /** The run of a question, to watch or to predict. */
-function Further({ question: { id }, title }: { readonly question: Question; readonly title: string }): JSX.Element {
+function Further({ question, title }: { readonly question: Question; readonly title: string }): JSX.Element {
   const t = useWords();
-  const { main, library, practise } = useCourse();
-  const show = (): void => {
+  const { main, loadOpenings, practise } = useCourse();
+  const { whenLoaded } = useWhenLoaded();
+  const { id } = question;
+  const show = ({ entries }: Registry): void => {
+    const library = { entries, questions: [question] };
     const posed = poseTask(todaysTask(library.questions, id, 1), library, '');
     if (posed.ok) watch({ ...library, main }, posed.value.whole, posed.value.prompts[0].past.steps.length, title);
   };
   const ask = (): void => practise({ question: id });
   return (
     <p className="course-row">
-      <Lead onClick={show}>{t('course.revise.watch')}</Lead>
+      <Lead onClick={() => whenLoaded(loadOpenings(setupsOf(question)), show)}>{t('course.revise.watch')}</Lead>
       <Lead onClick={ask}>{t('find.quiz')}</Lead>
     </p>
   );

@@ -1,13 +1,12 @@
 import { type JSX, use, useEffect, useMemo, useState } from 'react';
 import type { StopName } from '../../../course/lesson';
-import type { PerformedLesson } from '../../../course/perform-lesson';
 import { withStopRead } from '../../../course/reading-on';
 import { stopIndex, stopNameAt } from '../../../course/stop-names';
 import { useWords } from '../../../i18n/use-words';
 import { moveToStop } from '../../../page/open-link';
 import { useHeading } from '../../screen/use-heading';
 import { LessonView } from '../lesson-view';
-import { useCourse, useFollow } from '../use-course';
+import { type OpenedLesson, useCourse, useFollow } from '../use-course';
 import { Contents } from './contents';
 import { LessonEnd } from './lesson-end';
 import { PlaceLink, useNamed, WayBack } from './links';
@@ -19,7 +18,7 @@ export function ShippedLesson({ id, stop }: { readonly id: string; readonly stop
   return lesson?.stops.length ? <Opened {...{ lesson, stop }} /> : <Contents missing={{ screen: 'lesson', id }} />;
 }
 
-function Opened({ lesson, stop }: { readonly lesson: PerformedLesson; readonly stop: StopName }): JSX.Element {
+function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop: StopName }): JSX.Element {
   const t = useWords();
   const { lessons, main, store } = useCourse();
   const follow = useFollow();

@@ -46,8 +46,8 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   );
   const last = inSight.length - 1;
   const isWaiting = inSight[last] !== undefined && isAsking(inSight[last], choices[last] !== undefined);
-  // The text must scroll on while the next picture is computed.
-  const shown = useDeferredValue(stop);
+  // The text must scroll on while the next picture is computed. It also shows first, unless the picture would move it.
+  const shown = useDeferredValue(stop, stop === 0 && kind !== 'phone' ? -1 : stop);
   const present = lesson.stops[shown];
   const choose = (at: number, choice: Choice | undefined): void => {
     setChoices({ ...choices, [at]: choice });

@@ -1,12 +1,9 @@
 import { type JSX, type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '../../../i18n/use-words';
-import { usePage } from '../../../page/use-page';
-import { headingIn } from '../../../player/heading';
-import { protocolOf } from '../../../runs/opening';
-import type { Registry, ScenarioSource } from '../../../runs/registry';
 import type { Result } from '../../../search/findable';
 import { questionKey } from '../../why/question-key';
 import { Chevron } from '../talk/chevron';
+import type { ListedRun } from './listing';
 import { StripPicture } from './strip-picture';
 import { useStrip } from './strips';
 import { type Choice, type Find, isInCourse, isRun } from './use-find';
@@ -14,13 +11,9 @@ import { type Choice, type Find, isInCourse, isRun } from './use-find';
 export const choicesId = 'find-choices';
 export const choiceId = (place: number): string => `find-choice-${place}`;
 
-interface Props extends Find {
-  readonly registry: Registry;
-}
-
 /** The list under the field. The field keeps the focus, and its arrow keys move the active choice. */
-export function Choices(props: Props): JSX.Element {
-  const { group, choices, weak, missing, registry, kind, isAnswered, active, activate, choose } = props;
+export function Choices(props: Find): JSX.Element {
+  const { group, choices, weak, missing, isOpening, kind, isAnswered, active, activate, choose } = props;
   const t = useWords();
   const list = useRef<HTMLDivElement>(null);
   const block = useRef<ScrollLogicalPosition>('center');
@@ -29,9 +22,10 @@ export function Choices(props: Props): JSX.Element {
       list.current?.children[active]?.scrollIntoView({ block: block.current });
     block.current = 'nearest';
   }, [active]);
-  const remark = missing === 'waiting' || isAnswered ? null : choices.length === 0 ? 'nothing' : 'nearest';
+  const remark = missing !== null || isAnswered ? null : choices.length === 0 ? 'nothing' : 'nearest';
   const status = (
     <div role="status">
+      {isOpening && <p className="find-about">{t('app.late.loading')}</p>}
       {[missing === 'waiting' && choices.length > 0 ? null : missing, remark].map((each) =>
         each === null ? null : (
           <p key={each} className="find-about">
@@ -63,7 +57,7 @@ export function Choices(props: Props): JSX.Element {
             onClick={() => choose(choice)}
           >
             {isRun(choice) ? (
-              <Run source={choice} registry={registry} kind={kind} isFirst={place === 0} />
+              <Run run={choice} kind={kind} isFirst={place === 0} />
             ) : isInCourse(choice) ? (
               <InCourse result={choice} />
             ) : (
@@ -108,7 +102,7 @@ function Other({
   choice,
   isShort,
 }: {
-  readonly choice: Exclude<Choice, ScenarioSource | Result>;
+  readonly choice: Exclude<Choice, ListedRun | Result>;
   readonly isShort: boolean;
 }): JSX.Element {
   const t = useWords();
@@ -121,38 +115,32 @@ function Other({
     </>
   );
   if (typeof choice === 'string') return lines(t('find.do', { what: choice }));
-  if ('labelId' in choice) {
-    // Several protocols can have the same rule.
-    const danger = [...(choice.nameIds ?? []).map((id) => t(id)), t('check.danger', { danger: t(choice.aboutId) })];
-    return lines(t(choice.labelId), <Chevron />, choice.rule === undefined ? t(choice.aboutId) : danger.join(' · '));
-  }
+  if ('labelId' in choice) return lines(choice.label, <Chevron />, choice.about);
   if ('action' in choice)
     return lines(t('find.do', { what: t(`find.action.${choice.action}`) }), choice.cap && <kbd>{choice.cap}</kbd>);
   const because = 'because' in choice && choice.because !== null ? t(choice.because) : '';
   return lines(t('find.about', { question: t(choice.asked) }), null, because);
 }
 
-interface RunProps extends Pick<Props, 'registry' | 'kind'> {
-  readonly source: ScenarioSource;
+interface RunProps extends Pick<Find, 'kind'> {
+  readonly run: ListedRun;
   readonly isFirst: boolean;
 }
 
-function Run({ source, registry, kind, isFirst }: RunProps): JSX.Element {
+function Run({ run, kind, isFirst }: RunProps): JSX.Element {
   const t = useWords();
-  const language = usePage((state) => state.language);
-  const { title, summary } = headingIn(source, language);
-  const protocol = protocolOf(source, registry);
-  const strip = useStrip(source);
+  const { title, summary, protocol, variant } = run;
+  const strip = useStrip(run.id) ?? run.strip;
   return (
     <>
       <span className="find-text">{title}</span>
       {kind !== 'question' ? <span className="find-summary">{summary}</span> : null}
       {kind === 'question' && isFirst ? (
         <strong className="find-start">{t('find.start')}</strong>
-      ) : protocol === null ? null : (
+      ) : (
         <span className="find-protocol">
-          {t(protocol.variant?.name ?? protocol.name.id)}
-          {protocol.variant === null ? null : <small>{t(protocol.variant)}</small>}
+          {protocol}
+          {variant === '' ? null : <small>{variant}</small>}
         </span>
       )}
       <StripPicture strip={strip} />

@@ -1,14 +1,15 @@
 import type { JSX } from 'react';
+import type { LanguageTag } from '../../../i18n/languages';
 import { useWords } from '../../../i18n/use-words';
 import type { Workshop } from '../../../page/compare/second-run';
 import { usePageStore } from '../../../page/use-page';
-import type { LoadedLibrary } from '../../../search/library';
+import type { PackedIndex, PackedTerms } from '../../../search/packed-index';
 import { verbatim } from '../../controls';
-import type { Overview } from '../../inspector/panel';
 import { Chevron } from '../talk/chevron';
 import { Choices, choiceId, choicesId } from './choices';
 import { EarlierRunList, type EarlierRuns } from './earlier-runs';
 import { FindDialog } from './find-dialog';
+import type { Listing } from './listing';
 import { take } from './page-actions';
 import { Refusal } from './refusal';
 import { useDrawnStrips } from './strips';
@@ -18,21 +19,21 @@ import './find.css';
 export interface FindPageProps {
   /** Returns what the user has typed before the page could appear, with Enter as a line break. Null without a key. */
   readonly typed: () => string | null;
-  readonly workshop: Workshop;
   readonly earlier: EarlierRuns;
-  readonly overviews: readonly Overview[];
-  readonly loadLibrary: () => Promise<LoadedLibrary>;
+  readonly listing: Listing;
+  loadIndexFiles(language: LanguageTag, isQueryChinese: boolean): Promise<readonly [PackedIndex, ...PackedTerms[]]>;
+  /** Loads what a shipped run needs. */
+  loadRun(id: string): Promise<Workshop>;
 }
 
 /** The entrance: questions in plain words, and one search over everything. */
 export function FindPage(props: FindPageProps): JSX.Element {
   const { earlier } = props;
-  const { registry } = props.workshop;
   const t = useWords();
   const page = usePageStore();
   const find = useFind(props);
   const { query, group, choices, active, openGroup } = find;
-  useDrawnStrips(find.runs, registry);
+  useDrawnStrips(find.undrawn, props.loadRun);
   return (
     <FindDialog id="picker" title={t('find.ask')}>
       <input
@@ -54,10 +55,10 @@ export function FindPage(props: FindPageProps): JSX.Element {
       {find.isRefused ? <Refusal /> : null}
       {/* A new element, because the old one may be scrolled. */}
       <div key={group} className="find-body">
-        {group === 'own' ? <EarlierRunList earlier={earlier} /> : <Choices registry={registry} {...find} />}
+        {group === 'own' ? <EarlierRunList earlier={earlier} /> : <Choices {...find} />}
       </div>
       <footer className="find-foot">
-        <button type="button" data-testid="all-runs" onClick={() => page.getState().navigate({ view: 'runs' })}>
+        <button type="button" data-testid="all-runs" onClick={() => page.getState().navigate({ screen: 'runs' })}>
           {t('course.runs.title')} <Chevron />
         </button>
         {(['tools', 'own'] as const).map((list) => (

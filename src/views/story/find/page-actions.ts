@@ -2,7 +2,7 @@ import type { PageStore } from '../../../page/contract';
 import { currentState } from '../../../page/current-run';
 import { playRoute } from '../../../page/route';
 import { presenting } from '../../../page/talk/presenting';
-import { type ActionName, actionNames } from '../../../search/findables';
+import { type ActionName, actionNames } from '../../../search/command-findables';
 import { capsOf } from '../../keys-sheet/caps-of';
 import { keyBindings } from '../../keys-sheet/keys';
 import { turnLanguage, turnTheme } from '../../preferences';

@@ -1,7 +1,14 @@
+import { createTranslator } from '../../../i18n/translator';
 import { isDown, type Place } from '../../../kernel/story';
 import { at, slice } from '../../../kernel/vector';
+import type { Language } from '../../../player/contract';
+import { readingAloud, saidIn } from '../../../player/told-run';
+import { openScenario } from '../../../runs/opening';
+import type { Registry, ScenarioSource } from '../../../runs/registry';
+import { withNotes } from '../../../story/notes';
 import { lengthOf, type Reading, secondAt } from '../../../story/reading';
 import type { Telling } from '../../../story/telling';
+import { tellInParts } from '../../../story/telling';
 import { eraClass } from '../stage/mark';
 
 /** A small picture of a run: a path for each colour. Lanes are lines, so that a path can contain many of them. */
@@ -15,6 +22,20 @@ export const stripSize = { width: 400, height: 40 };
 const widestPitch = 9;
 /** Between a bar and the next. */
 const gap = 0.8;
+
+/** Runs a scenario in parts, and draws it. Null if it does not open. */
+export function* drawStrip(
+  source: ScenarioSource,
+  registry: Registry,
+  language: Language,
+): Generator<void, Strip | null> {
+  const opened = openScenario(source, registry);
+  yield;
+  if (!opened.ok) return null;
+  const { trace, entry, notes } = opened;
+  const telling = withNotes(yield* tellInParts(trace, entry.story), saidIn(language, notes));
+  return stripOf(telling, readingAloud(trace, telling, createTranslator(language)));
+}
 
 /** Draws the lanes of a run over the time of its reader, so that the strip looks like the time line of the run. */
 export function stripOf({ lanes, scenes }: Pick<Telling, 'lanes' | 'scenes'>, reading: Reading): Strip {

@@ -1,46 +1,48 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { createTranslator } from '../../../i18n/translator';
 import { usePage } from '../../../page/use-page';
-import type { Language } from '../../../player/contract';
-import { readingAloud, saidIn } from '../../../player/told-run';
-import { openScenario } from '../../../runs/opening';
-import type { Registry, ScenarioSource } from '../../../runs/registry';
-import { withNotes } from '../../../story/notes';
-import { tellInParts } from '../../../story/telling';
-import { startInParts } from '../../in-parts';
-import { type Strip, stripOf } from './strip';
+import type { Registry } from '../../../runs/registry';
+import { inParts } from '../../in-parts';
+import { drawStrip, type Strip } from './strip';
 
 /** Runs are deterministic, so a strip stays valid for the whole visit. */
-const known = createStore<ReadonlyMap<ScenarioSource, Strip | null>>()(() => new Map());
+const known = createStore<ReadonlyMap<string, Strip | null>>()(() => new Map());
 
-/** The picture of a run, or null until it is drawn. */
-export const useStrip = (source: ScenarioSource): Strip | null =>
-  useStore(known, (strips) => strips.get(source) ?? null);
+/** The picture of a shipped run, or null until it is drawn. */
+export const useStrip = (id: string): Strip | null => useStore(known, (strips) => strips.get(id) ?? null);
 
 /** After a key press, the page first waits for the next one. */
 const patienceMs = 300;
 
-/** Draws the missing strips, one after another. */
-export function useDrawnStrips(sources: readonly ScenarioSource[], registry: Registry): void {
+/** Loads and draws the missing strips, one after another. A run that does not load has none. */
+export function useDrawnStrips(
+  ids: readonly string[],
+  loadRun: (id: string) => Promise<{ readonly registry: Registry }>,
+): void {
   const language = usePage((state) => state.language);
-  useEffect(() => startInParts(drawAll(sources, registry, language), patienceMs), [sources, registry, language]);
-}
-
-function* drawAll(sources: readonly ScenarioSource[], registry: Registry, language: Language): Generator<void> {
-  for (const source of sources.filter((each) => !known.getState().has(each))) {
-    const strip = yield* draw(source, registry, language);
-    known.setState((strips) => new Map(strips).set(source, strip), true);
-    yield;
-  }
-}
-
-function* draw(source: ScenarioSource, registry: Registry, language: Language): Generator<void, Strip | null> {
-  const opened = openScenario(source, registry);
-  yield;
-  if (!opened.ok) return null;
-  const { trace, entry, notes } = opened;
-  const telling = withNotes(yield* tellInParts(trace, entry.story), saidIn(language, notes));
-  return stripOf(telling, readingAloud(trace, telling, createTranslator(language)));
+  useEffect(() => {
+    const stop = new AbortController();
+    const drawAll = async (): Promise<void> => {
+      for (const id of ids.filter((each) => !known.getState().has(each))) {
+        const loaded = await loadRun(id).catch(() => null);
+        if (loaded === null) continue;
+        const { scenarios } = loaded.registry;
+        const source = scenarios.find((each) => each.id === id);
+        if (source === undefined) continue;
+        const strip = await inParts(drawStrip(source, loaded.registry, language), stop.signal);
+        known.setState((strips) => new Map(strips).set(id, strip), true);
+        // A short run needs only one part, and several of those must not block a key.
+        await new Promise((resolve) => setTimeout(resolve));
+      }
+    };
+    const timer = setTimeout(
+      () => drawAll().catch((error: unknown) => stop.signal.aborted || reportError(error)),
+      patienceMs,
+    );
+    return () => {
+      clearTimeout(timer);
+      stop.abort();
+    };
+  }, [ids, loadRun, language]);
 }

@@ -6,15 +6,15 @@ import { usePageStore } from '../../../page/use-page';
 import type { PlayerState } from '../../../player/contract';
 import { usePlayer, usePlayerStore } from '../../../player/use-player';
 import { isDeed, isMistaken } from '../../../runs/command-line';
-import type { Registry, ScenarioSource } from '../../../runs/registry';
 import { currentTrace } from '../../../runs/selectors';
 import type { Result } from '../../../search/findable';
 import { isAboutRun, isQuestion } from '../../../search/intent';
 import type { Said } from '../../../story/said';
-import type { Overview } from '../../inspector/panel';
+import { useWhenLoaded } from '../../late/use-when-loaded';
 import { ask } from '../talk/asking';
 import { chooseFile } from './earlier-runs';
 import type { FindPageProps } from './find-page';
+import type { ListedRun, ListedTool, Listing } from './listing';
 import { clusterSize, take } from './page-actions';
 import { besideHits, useAskThere, useOffered, useRunQuestions } from './run-questions';
 import { type Hit, useSearch } from './use-search';
@@ -34,7 +34,10 @@ export interface Find {
   readonly choices: readonly Choice[];
   /** The choices that are probably no answer. */
   readonly weak: readonly Choice[];
-  readonly runs: readonly ScenarioSource[];
+  /** The ids of the listed runs that bring no picture. */
+  readonly undrawn: readonly string[];
+  /** Whether the chosen run is loading. */
+  readonly isOpening: boolean;
   /** The position of the choice that Enter takes, or -1. */
   readonly active: number;
   /** Whether the last command was not possible. */
@@ -51,8 +54,7 @@ let last: Pick<Find, 'query' | 'group'> & { readonly key: string | null } = { qu
 
 /** What the entrance lists: the questions, the tools, or what fits the typed words. */
 export function useFind(props: FindPageProps): Find {
-  const { workshop, overviews, typed, earlier } = props;
-  const { registry } = workshop;
+  const { listing, loadRun, typed, earlier } = props;
   const player = usePlayerStore();
   const page = usePageStore();
   const { list, search = last } = page.getState().where.dialog ?? {};
@@ -71,7 +73,7 @@ export function useFind(props: FindPageProps): Find {
     setQuery(text.replace(/\n$/, ''));
     setEntered(text.endsWith('\n'));
   }, [typed]);
-  const questions = useMemo(() => questionsIn(registry, overviews), [registry, overviews]);
+  const questions = useMemo(() => questionsIn(listing), [listing]);
   const found = useSearch(props, query);
   const missing = found === null || found.state === 'whole' ? null : found.state;
   const about = useRunQuestions(query);
@@ -86,11 +88,12 @@ export function useFind(props: FindPageProps): Find {
   // An answer about this run needs no other runs that only have the same words.
   const hitsBeside = about.length + offered.length > 0 && found?.isAnswer === false ? none : found?.hits;
   const ofGroup = useMemo(
-    (): readonly Listed[] => (group === 'tools' ? overviews.filter((each) => each.group === null) : none),
-    [group, overviews],
+    (): readonly Listed[] => (group === 'tools' ? listing.tools.filter(({ isOnlyFound }) => !isOnlyFound) : none),
+    [group, listing],
   );
   const hits = hitsBeside ?? (group === null ? questions : ofGroup);
-  const runs = useMemo(() => hits.filter(isRun), [hits]);
+  const undrawn = useMemo(() => hits.flatMap((hit) => (isRun(hit) && hit.strip === null ? hit.id : [])), [hits]);
+  const { whenLoaded, isLoading: isOpening } = useWhenLoaded();
   const commands = new Set([...(isCommand ? [query.trim()] : []), ...offered]);
   const choices = [...commands, ...besideHits<Choice>(query, about, hits, isChosen)];
   const isAnswered = isFound || isCommand;
@@ -116,7 +119,8 @@ export function useFind(props: FindPageProps): Find {
     const left = { query, group, key: keyOf(choice) };
     if (left.key !== null) openDialog('picker', { search: left });
     if (isRun(choice) || isInCourse(choice)) last = left;
-    if (isRun(choice)) return openLink(page, { kind: 'run', id: choice.id }, workshop);
+    if (isRun(choice))
+      return whenLoaded(loadRun(choice.id), (workshop) => openLink(page, { kind: 'run', id: choice.id }, workshop));
     if (isInCourse(choice)) return followTo(page, placeInCourse(choice));
     if (typeof choice === 'string') return command(choice) ? navigate(playRoute) : setRefused(true);
     if ('labelId' in choice) return openTool(page, choice);
@@ -150,9 +154,10 @@ export function useFind(props: FindPageProps): Find {
     event.preventDefault();
   };
   return {
-    ...{ query, group, kind, isAnswered, choices, runs, active, isRefused },
+    ...{ query, group, kind, isAnswered, choices, undrawn, active, isRefused },
     ...{ write, openGroup, activate, choose, onKeyDown },
     missing,
+    isOpening,
     weak: found?.weak ?? none,
   };
 }
@@ -165,7 +170,7 @@ export function isMeantAsCommand(text: string, isFound: boolean, state: PlayerSt
   return isDeed(text, state.entry, trace) || (!isFound && !isQuestion(text) && isMistaken(text, state.entry, trace));
 }
 
-export const isRun = (choice: Choice): choice is ScenarioSource => typeof choice === 'object' && 'parts' in choice;
+export const isRun = (choice: Choice): choice is ListedRun => typeof choice === 'object' && 'strip' in choice;
 
 export const isInCourse = (choice: Choice): choice is Result => typeof choice === 'object' && 'isWeak' in choice;
 
@@ -182,10 +187,10 @@ const placeInCourse = ({ kind, id, stopId }: Result): Route =>
     : { screen: kind === 'background' ? kind : 'question', id };
 
 /** The user's own runs have another list. */
-const none: readonly ScenarioSource[] = [];
+const none: readonly ListedRun[] = [];
 
-type Listed = ScenarioSource | Overview;
-const placeOf = (each: Listed): number => Number((isRun(each) ? each.parts.fields : each).entrance ?? 0);
+type Listed = ListedRun | ListedTool;
+const placeOf = (each: Listed): number => each.entrance ?? 0;
 
-const questionsIn = ({ scenarios }: Registry, overviews: readonly Overview[]): readonly Listed[] =>
-  [...scenarios, ...overviews].filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));
+const questionsIn = ({ runs, tools }: Listing): readonly Listed[] =>
+  [...runs, ...tools].filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { packages } from '../protocols/packages';
-import { packagesFor } from './load-entries';
+import { packages } from './packages';
+import { packagesFor } from './packages-for';
 
 describe('the command loads', () => {
   it('only the first package if a scenario names no protocol', () => expect(packagesFor([{}])).toEqual([packages[0]]));

@@ -1,0 +1,94 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { Worker } from 'node:worker_threads';
+import { build } from 'vite';
+import { lessonFolder } from './offline.mjs';
+import { withoutPageParts } from './vite-without-page-parts.mjs';
+
+const list = 'virtual:built';
+const prefix = `\0${list}/`;
+const maker = fileURLToPath(new URL('../src/app/built/make-files.ts', import.meta.url));
+
+/**
+ * Makes the data that `src/app/built/built-files.ts` describes. Each file is a module `virtual:built/NAME`, and `virtual:built` has
+ * a loader for each. `lessons.json` lists the files of the lessons for offline use.
+ * @type {() => import('vite').Plugin}
+ */
+export function builtData() {
+  /** @type {ReturnType<typeof makeFiles> | null} */
+  let making = null;
+  const files = () => (making ??= makeFiles());
+  return {
+    name: 'built-data',
+    enforce: 'pre',
+    buildStart() {
+      // Another thread works while Vite reads the sources. `load` reports a failure.
+      if (this.environment.mode === 'build') files().catch(() => undefined);
+    },
+    resolveId: { filter: { id: /^virtual:built/ }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: /virtual:built/ },
+      async handler(id) {
+        const made = await files();
+        if (id.startsWith(prefix))
+          return `export default JSON.parse(${JSON.stringify(made[id.slice(prefix.length)])});`;
+        return `export default {${Object.keys(made).map((name) => `'${name}': () => import('${list}/${name}')`)}};`;
+      },
+    },
+    hotUpdate({ file }) {
+      if (!/\/src\/.*\.(?:md|txt|json|ts)$/.test(file)) return;
+      making = null;
+      const { moduleGraph, hot } = this.environment;
+      for (const [id, module] of moduleGraph.idToModuleMap) if (id.includes(list)) moduleGraph.invalidateModule(module);
+      if (/\.(?:md|txt)$/.test(file)) hot.send({ type: 'full-reload' });
+    },
+    generateBundle(_, bundle) {
+      const lessons = Object.keys(bundle).filter((file) => file.startsWith(lessonFolder));
+      this.emitFile({ type: 'asset', fileName: 'lessons.json', source: JSON.stringify(lessons) });
+    },
+  };
+}
+
+/** @type {(module: string | null) => boolean} */
+export const isLessonModule = (module) => module?.startsWith(`${prefix}lessons/`) === true;
+
+/**
+ * The JSON of each file, by its name. A bundle loads and runs several times as fast as Vite's module runner.
+ * @type {() => Promise<Readonly<Record<string, string>>>}
+ */
+async function makeFiles() {
+  const outDir = mkdtempSync(join(tmpdir(), 'ensemble-data-'));
+  try {
+    await build({
+      configFile: false,
+      logLevel: 'error',
+      publicDir: false,
+      plugins: [sourceAddresses, withoutPageParts()],
+      ssr: { noExternal: true },
+      build: {
+        ssr: maker,
+        outDir,
+        rolldownOptions: { output: { entryFileNames: 'make.mjs', chunkFileNames: '[name]-[hash].mjs' } },
+      },
+    });
+    const [files] = await once(new Worker(join(outDir, 'make.mjs'), { execArgv: [] }), 'message');
+    return files;
+  } finally {
+    rmSync(outDir, { recursive: true, force: true });
+  }
+}
+
+/**
+ * The bundle reads its data from the folders of the sources.
+ * @type {import('vite').Plugin}
+ */
+const sourceAddresses = {
+  name: 'source-addresses',
+  transform: {
+    filter: { id: /\.ts$/, code: 'import.meta.url' },
+    handler: (code, id) => code.replaceAll('import.meta.url', () => JSON.stringify(pathToFileURL(id).href)),
+  },
+};

@@ -1,0 +1,33 @@
+// `scripts/vite-built.mjs` runs this in Node. It reads what is shipped as the command does.
+import '../../cli/provide-texts';
+import { parentPort } from 'node:worker_threads';
+import { loadSearchLibrary } from '../../cli/search-library';
+import { scenarioHomes } from '../../cli/shipped';
+import { inCourse } from '../../player/in-course';
+import { packages } from '../../protocols/packages';
+import type { ScenarioSource } from '../../runs/registry';
+import type { BuiltFiles } from './built-files';
+import { courseFiles } from './course-files';
+import { searchFiles } from './search-files';
+
+const groups = import.meta.glob<readonly string[]>('../../protocols/*/scenarios/groups.ts', {
+  import: 'groups',
+  eager: true,
+});
+const homes = scenarioHomes();
+
+/** The command lists scenarios by id, and the page by group. */
+const asOnPage = (scenarios: readonly ScenarioSource[]): readonly ScenarioSource[] =>
+  packages.flatMap(({ name }) =>
+    scenarios
+      .filter(({ id }) => homes.get(id) === name)
+      .toSorted(inCourse(groups[`../../protocols/${name}/scenarios/groups.ts`] ?? [])),
+  );
+
+void loadSearchLibrary('en').then((read) => {
+  const library = { ...read, scenarios: asOnPage(read.scenarios) };
+  const files: BuiltFiles = { ...courseFiles(library, homes), ...searchFiles(library) };
+  parentPort?.postMessage(
+    Object.fromEntries(Object.entries(files).map(([name, data]) => [name, JSON.stringify(data)])),
+  );
+});

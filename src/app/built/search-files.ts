@@ -1,0 +1,54 @@
+import type { LanguageTag } from '../../i18n/languages';
+import { createTranslator } from '../../i18n/translator';
+import { headingIn } from '../../player/heading';
+import { protocolOf } from '../../runs/opening';
+import { findablesOf } from '../../search/findables';
+import type { Library } from '../../search/library';
+import { packIndexes } from '../../search/packed-index';
+import { indexOf, type WholeIndex } from '../../search/search-index';
+import type { ListedRun, ListedTool, Listing } from '../../views/story/find/listing';
+import type { SearchFiles } from './built-files';
+import { builtStrip } from './built-strip';
+
+export function searchFiles(library: Library): SearchFiles {
+  const indexIn = (language: LanguageTag): WholeIndex =>
+    indexOf(findablesOf(library, { language, t: createTranslator(language) }));
+  const listingIn = (language: LanguageTag): Listing => ({
+    runs: listedRuns(library, language),
+    tools: listedTools(library, language),
+  });
+  const { latin, han, own } = packIndexes(indexIn('en'), indexIn('zh-CN'));
+  return {
+    'listing-en': listingIn('en'),
+    'listing-zh-CN': listingIn('zh-CN'),
+    'search-en': own[0],
+    'search-zh-CN': own[1],
+    'terms-latin': latin,
+    'terms-han': han,
+  };
+}
+
+export function listedRuns(library: Library, language: LanguageTag): readonly ListedRun[] {
+  const t = createTranslator(language);
+  return library.scenarios.map((source) => {
+    const protocol = protocolOf(source, library);
+    const entrance = Number(source.parts.fields.entrance ?? 0);
+    return {
+      id: source.id,
+      ...headingIn(source, language),
+      protocol: protocol === null ? '' : t(protocol.variant?.name ?? protocol.name.id),
+      variant: protocol?.variant ? t(protocol.variant) : '',
+      entrance,
+      strip: entrance > 0 ? builtStrip(source, library) : null,
+    };
+  });
+}
+
+function listedTools({ tools }: Library, language: LanguageTag): readonly ListedTool[] {
+  const t = createTranslator(language);
+  return tools.map(({ phrases: _, nameIds = [], ...tool }) => {
+    // Several protocols can have the same rule.
+    const danger = [...nameIds.map((id) => t(id)), t('check.danger', { danger: t(tool.aboutId) })];
+    return { ...tool, label: t(tool.labelId), about: tool.rule === undefined ? t(tool.aboutId) : danger.join(' · ') };
+  });
+}

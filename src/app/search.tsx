@@ -1,0 +1,26 @@
+import { type JSX, use, useDeferredValue } from 'react';
+import type { PageStore } from '../page/contract';
+import { usePage } from '../page/use-page';
+import { usePlayer } from '../player/use-player';
+import { FindPage, type FindPageProps } from '../views/story/find/find-page';
+import { ExplainerContext } from '../views/why/explainer-context';
+import { loadIndexFiles } from './index-files';
+import { lateExplainer } from './late-explainer';
+import { lateListing } from './late-listing';
+import { loadRun } from './load-run';
+import { takeText } from './typed-ahead';
+
+/** The search, also for the questions about the current run. */
+export function searchOver(page: PageStore, earlier: FindPageProps['earlier']): () => JSX.Element {
+  const ports = { earlier, loadIndexFiles, typed: takeText, loadRun: (id: string) => loadRun(page, id) };
+  return function Search() {
+    // The list stays until that of another language has loaded.
+    const listing = use(lateListing(useDeferredValue(usePage(({ language }) => language))));
+    const explainer = use(lateExplainer(useDeferredValue(usePlayer(({ entry }) => entry.protocol.id))));
+    return (
+      <ExplainerContext value={explainer}>
+        <FindPage {...ports} listing={listing} />
+      </ExplainerContext>
+    );
+  };
+}

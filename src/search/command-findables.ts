@@ -1,0 +1,24 @@
+import type { Findable } from './findable';
+import type { Reader } from './library';
+import english from './synonyms/en.json' with { type: 'json' };
+import chinese from './synonyms/zh-CN.json' with { type: 'json' };
+
+export type ActionName = keyof typeof english.actions;
+
+/** What the page can do with any run. The text of each is `find.action.<name>`. */
+export const actionNames = Object.keys(english.actions) as readonly ActionName[];
+
+export const commandFindables = (reader: Reader): readonly Findable[] =>
+  actionNames.map((name) => actionFindable(name, reader));
+
+function actionFindable(name: ActionName, { t }: Reader): Findable {
+  const what = t(`find.action.${name}`);
+  return {
+    kind: 'command',
+    id: name,
+    title: what,
+    answer: '',
+    texts: { terms: [english.actions[name], chinese.actions[name]] },
+    names: [what],
+  };
+}
