@@ -12,6 +12,7 @@ export const usualGroups = [
   'frames',
   'keys',
   'open',
+  'loading',
   'animation',
   'size',
   'play',

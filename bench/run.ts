@@ -17,6 +17,7 @@ import { engineFigures } from './groups/engine';
 import { frameFigures } from './groups/frames';
 import { keyFigures } from './groups/keys';
 import { lighthouseFigures } from './groups/lighthouse';
+import { loadingFigures } from './groups/loading';
 import { logFigures } from './groups/logs';
 import { memoryFigures } from './groups/memory';
 import { openFigures } from './groups/open';
@@ -41,6 +42,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   frames: frameFigures,
   keys: keyFigures,
   open: openFigures,
+  loading: loadingFigures,
   animation: animationFigures,
   size: sizeFigures,
   play: playFigures,

@@ -46,7 +46,8 @@ export function inOneLanguage(sizes) {
 }
 
 /** @type {(path: string) => string | null} */
-const languageOf = (path) => textChunk.exec(path)?.[2] ?? /\/(?:search|listing)-(en|zh-CN)-[\w-]{8}\.js$/.exec(path)?.[1] ?? null;
+const languageOf = (path) =>
+  textChunk.exec(path)?.[2] ?? /\/(?:search|listing)-(en|zh-CN)-[\w-]{8}\.js$/.exec(path)?.[1] ?? null;
 
 /**
  * The files that a browser loads before the page can be used: the page, its scripts with their imports, its styles with

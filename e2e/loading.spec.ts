@@ -1,0 +1,50 @@
+import { expect, test } from '@playwright/test';
+import { beyondFirst, firstVisit, wishes, withPoll, withRelay } from '../bench/page/first-visit';
+
+/** The packages whose texts a visit has loaded. The first download has ZooKeeper. */
+const protocolsIn = ({ files }) => files.flatMap((file) => /([\w-]+?)-(?:en|zh-CN)-all-/.exec(file)?.[1] ?? []).sort();
+const textsIn = ({ files }) => files.filter((file) => /\/lessons\/|study-files/.test(file));
+const kilobytesMore = (visit) => beyondFirst(visit, 'dist');
+
+test('the contents, a lesson and the search load only what they show', ({ browser }) =>
+  withRelay('dist', async (address) => {
+    test.slow();
+    const contents = await firstVisit(browser, address, wishes.contents);
+    expect([protocolsIn(contents), textsIn(contents)]).toEqual([['zookeeper'], []]);
+    expect(kilobytesMore(contents)).toBeLessThan(150);
+    expect(contents.files.length).toBeLessThan(25);
+
+    const lesson = await firstVisit(browser, address, wishes.lesson('figure-8'));
+    expect([protocolsIn(lesson), textsIn(lesson)]).toEqual([
+      ['raft', 'zookeeper'],
+      [expect.stringContaining('figure-8')],
+    ]);
+    expect(kilobytesMore(lesson)).toBeLessThan(280);
+
+    const search = await firstVisit(browser, address, wishes.search('why a majority'), { isNeverIdle: true });
+    expect([protocolsIn(search), textsIn(search)]).toEqual([['zookeeper'], []]);
+    expect(kilobytesMore(search)).toBeLessThan(400);
+  }));
+
+test('a phone can vote with the first download and 100 kB more', ({ browser }) =>
+  withRelay('dist', (address) =>
+    withPoll(browser, address, async (hash) => {
+      test.slow();
+      const vote = await firstVisit(browser, address, wishes.vote(hash), { locale: 'zh-CN' });
+      expect([protocolsIn(vote), textsIn(vote)]).toEqual([['zookeeper'], []]);
+      expect(kilobytesMore(vote)).toBeLessThan(100);
+
+      const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' });
+      const pictures = new Promise((resolve) => void phone.route(/\/phone-pictures-/, resolve));
+      await phone.goto(address + hash);
+      const option = phone.getByTestId('class-option').first();
+      await option.click();
+      await phone.locator('[data-standing=counted]').waitFor();
+      const before = await option.boundingBox();
+      await (await pictures).continue();
+      await phone.getByTestId('stop-picture').waitFor();
+      // The late picture does not move the ballot.
+      expect(await option.boundingBox()).toEqual(before);
+      await phone.close();
+    }),
+  ));
