@@ -26,7 +26,10 @@ export function writeMermaid<P extends ProtocolTypes>(
 ): string {
   const { from, to } = clipped(trace, range);
   const rulesOff = rulesOffText({ portrait: describer.portrait, setup: trace.setup }, words);
-  const heads = [...(rulesOff === '' ? [] : [`title ${escaped(rulesOff)}`]), ...participants(trace)];
+  const heads = [
+    ...participants(trace),
+    ...(rulesOff === '' ? [] : [`Note over ${over(trace, null)}: ${escaped(rulesOff)}`]),
+  ];
   const lines: string[] = [];
   let [drawn, all, room] = [0, 0, mostCharacters - lengthOf(heads)];
   for (const step of slice(trace.steps, from, to + 1)) {
