@@ -39,7 +39,8 @@ export function builtData() {
       },
     },
     hotUpdate({ file }) {
-      if (!/\/src\/.*\.(?:md|txt|json|ts)$/.test(file)) return;
+      // It takes seconds, so a change to other code, such as a model, shows in this data only after a restart.
+      if (!/\/src\/.*(?:\.(?:md|txt|json)$|search|built\/)/.test(file)) return;
       making = null;
       const { moduleGraph, hot } = this.environment;
       for (const [id, module] of moduleGraph.idToModuleMap) if (id.includes(list)) moduleGraph.invalidateModule(module);

@@ -25,11 +25,12 @@ const offers: Course['offers'] = [
 
 /** All screens share it, so that a lesson is performed only once. */
 let only: Course | null = null;
-let keeping: Promise<void> | null = null;
+let keepsLessons = false;
 
 export function courseFrame(main: PageStore): ComponentType<FrameProps> {
   const course = courseOf(main);
-  keeping ??= keepLessons(window, 'from now on');
+  if (!keepsLessons) void keepLessons(window, 'from now on');
+  keepsLessons = true;
   return ({ children }) => <CoursePage course={course}>{children}</CoursePage>;
 }
 
