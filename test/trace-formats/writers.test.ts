@@ -99,7 +99,7 @@ describe('ITF', () => {
 
 describe('a Mermaid diagram', () => {
   const line =
-    /^(?:sequenceDiagram| {4}(?:%% [^%]+|participant p\d+ as \w+|p\d+(?:->>|--x)p\d+: (?:[^#;:%<>&"$`{}\\]|#\d+;)+|(?:title|Note over p\d+(?:,p\d+)?:) (?:[^#;:%<>&"$`{}\\]|#\d+;)+))$/;
+    /^(?:sequenceDiagram| {4}(?:%% [^%]+|participant p\d+ as \w+|p\d+(?:->>|--x)p\d+: (?:[^#;:%<>&"$`{}\\]|#\d+;)+|Note over p\d+(?:,p\d+)?: (?:[^#;:%<>&"$`{}\\]|#\d+;)+))$/;
 
   it.each(all)('contains only valid lines and every message: %s', (_, trace) => {
     const lines = write('mermaid', trace).trimEnd().split('\n');
