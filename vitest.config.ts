@@ -22,7 +22,7 @@ const long = [
   'src/views/checker/{written-run,comparison,causes}.test.tsx',
   // Every shipped question, lecture and panel.
   'test/{study/questions,course/lectures,search/shipped}.test.ts',
-  'src/protocols/atomic-commit/panels/**/{views,comparison}.test.tsx',
+  'src/protocols/*/panels/**/{views,comparison}.test.tsx',
   // They start many processes, or build the project.
   'test/{study,checker}/cli.test.ts',
   'test/protocols/one-folder.test.ts',
