@@ -64,12 +64,12 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByText('Inside ZooKeeper').waitFor();
   },
   async lesson(page) {
-    await page.goto('/#lesson=figure-8&stop=4');
+    await page.goto('/#lesson=figure-8&stop=can-s5-win');
     await page.getByTestId('lesson-present').waitFor();
     await page.locator('[data-process=S1]:visible').first().waitFor();
   },
   async practice(page) {
-    await page.goto('/#study');
+    await page.goto('/#practise');
     await page.getByTestId('study-begin').click();
     await page.getByText('Question 1 of').waitFor();
   },

@@ -1,10 +1,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { scenes } from '../../scripts/screenshots/scenes';
+import { keyBindings } from '../../src/views/keys-sheet/keys';
 
 const pages = readdirSync('docs', { recursive: true })
   .filter((name) => name.endsWith('.md'))
   .map((name) => `docs/${name}`);
+
+const featurePages = readdirSync('src/features').map((name) => `src/features/${name}/README.md`);
 
 const withoutCode = (page) => readFileSync(page, 'utf8').replace(/`[^`\n]*`/g, '');
 const linksIn = (page) => [...withoutCode(page).matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, to]) => to);
@@ -32,7 +36,20 @@ describe('the manual', () => {
     expect(pages.filter((page) => !table.some((row) => row.includes(`](${page})`)))).toEqual([]);
   });
 
-  it.each(['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', ...pages])('has no dead link in %s', (page) => {
-    expect(linksIn(page).filter((link) => !leadsSomewhere(page, link))).toEqual([]);
+  it('shows exactly the pictures that `npm run screenshots` takes', () => {
+    const shown = ['README.md', ...pages].flatMap(linksIn).filter((link) => link.endsWith('.png'));
+    expect(new Set(shown.map((link) => basename(link, '.png')))).toEqual(new Set(Object.keys(scenes)));
   });
+
+  it('lists every character that is a key of the page', () => {
+    const [, tables] = readFileSync('docs/guide/workbench.md', 'utf8').split('## Keys');
+    expect(Object.keys(keyBindings).filter((key) => /^\S$/.test(key) && !tables.includes(`\`${key}\``))).toEqual([]);
+  });
+
+  it.each(['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', ...pages, ...featurePages])(
+    'has no dead link in %s',
+    (page) => {
+      expect(linksIn(page).filter((link) => !leadsSomewhere(page, link))).toEqual([]);
+    },
+  );
 });
