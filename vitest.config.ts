@@ -19,7 +19,7 @@ const long = [
   'test/*/archive.test.ts',
   // Searches of the checker, and a view of each finding.
   'test/checker/{trials,counts,models,slow-writes}.test.ts',
-  'src/views/checker/{written-run,comparison,causes}.test.tsx',
+  'src/features/check/ui/{written-run,comparison,causes}.test.tsx',
   // Every shipped question, lecture and panel.
   'test/{study/questions,course/lectures,search/shipped}.test.ts',
   'src/protocols/*/panels/**/{views,comparison}.test.tsx',

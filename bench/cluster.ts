@@ -1,7 +1,7 @@
-import { duration, type Instant, instant } from '../src/kernel/ids';
-import { advanceTo, begin, intervene } from '../src/kernel/run';
-import type { Trace } from '../src/kernel/trace';
-import type { Setup } from '../src/kernel/world';
+import { duration, type Instant, instant } from '../src/engine/kernel/ids';
+import { advanceTo, begin, intervene } from '../src/engine/kernel/run';
+import type { Trace } from '../src/engine/kernel/trace';
+import type { Setup } from '../src/engine/kernel/world';
 import { dialect } from '../src/protocols/zookeeper/explain/dialect/dialect';
 import { zookeeper } from '../src/protocols/zookeeper/model/protocol';
 import type { ZooKeeper, ZooKeeperRequest } from '../src/protocols/zookeeper/model/state';

@@ -3,8 +3,8 @@ import { type FunctionTime, partOf, selfTimes, sharesBy } from './self-times';
 
 const nodes = [
   { id: 1, name: '(idle)', file: '' },
-  { id: 2, name: 'push', file: 'src/kernel/vector.mjs' },
-  { id: 3, name: 'push', file: 'src/kernel/vector.mjs' },
+  { id: 2, name: 'push', file: 'src/engine/kernel/vector.mjs' },
+  { id: 3, name: 'push', file: 'src/engine/kernel/vector.mjs' },
   { id: 4, name: '(garbage collector)', file: '' },
 ];
 
@@ -13,7 +13,7 @@ describe('self times', () => {
     const samples = [2, 1, 3, 4, 2];
     const timeDeltas = [999, 10, 500, 20, 10];
     expect(selfTimes({ nodes, samples, timeDeltas })).toEqual([
-      { name: 'push', file: 'src/kernel/vector.mjs', share: 0.75 },
+      { name: 'push', file: 'src/engine/kernel/vector.mjs', share: 0.75 },
       { name: '(garbage collector)', file: '', share: 0.25 },
     ]);
   });
@@ -37,7 +37,7 @@ describe('the part of the program', () => {
   it.each([
     ['(garbage collector)', '', 'garbage collection'],
     ['memo', 'node_modules/xstate/dist/StateMachine.esm.mjs', 'XState'],
-    ['push', 'src/kernel/vector.mjs', 'kernel'],
+    ['push', 'src/engine/kernel/vector.mjs', 'kernel'],
     ['step', 'src/protocols/shared/machine.mjs', 'bridge to XState'],
     ['audit', 'src/protocols/zookeeper/model/invariants.mjs', 'invariants'],
     ['know', 'src/protocols/zookeeper/model/turn.mjs', 'ZooKeeper'],

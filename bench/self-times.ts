@@ -52,7 +52,7 @@ export function sharesBy(
 export function partOf({ name, file }: FunctionTime): string {
   if (name === '(garbage collector)') return 'garbage collection';
   if (file.includes('node_modules/xstate/')) return 'XState';
-  if (file.startsWith('src/kernel/')) return 'kernel';
+  if (file.startsWith('src/engine/kernel/')) return 'kernel';
   if (file.startsWith('src/protocols/shared/machine')) return 'bridge to XState';
   if (/^src\/protocols\/[^/]+\/model\/invariants\b/.test(file)) return 'invariants';
   if (file.startsWith('src/protocols/')) return 'ZooKeeper';

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { stepIndex } from '../src/kernel/ids';
-import type { PlayerStore } from '../src/player/contract';
-import { createPlayer } from '../src/player/create-player';
-import { entry, stillClock } from '../src/player/player-fixture';
-import { sourceOf } from '../src/player/source-fixture';
-import type { Registry } from '../src/runs/registry';
-import { linkOf } from '../src/sharing/link';
-import { savedRunOf } from '../src/sharing/save-run';
-import type { SavedRun } from '../src/sharing/saved-run';
+import { stepIndex } from '../src/engine/kernel/ids';
+import type { Registry } from '../src/engine/runs/registry';
+import { linkOf } from '../src/engine/sharing/link';
+import { savedRunOf } from '../src/engine/sharing/save-run';
+import type { SavedRun } from '../src/engine/sharing/saved-run';
+import type { PlayerStore } from '../src/state/player/contract';
+import { createPlayer } from '../src/state/player/create-player';
+import { entry, stillClock } from '../src/state/player/player-fixture';
+import { sourceOf } from '../src/state/player/source-fixture';
 
 const scenario = 'main-job';
 

@@ -1,12 +1,12 @@
-import { instant } from '../src/kernel/ids';
-import { entry } from '../src/player/player-fixture';
-import type { MadeRun } from '../src/runs/made-run';
-import { madeRunOf } from '../src/runs/made-run';
-import { endOf, stepAt } from '../src/runs/timeline';
-import { perform } from '../src/scenario/play';
-import { readScript } from '../src/scenario/read-script';
-import { linkOf } from '../src/sharing/link';
-import { savedRunOf } from '../src/sharing/save-run';
+import { instant } from '../src/engine/kernel/ids';
+import type { MadeRun } from '../src/engine/runs/made-run';
+import { madeRunOf } from '../src/engine/runs/made-run';
+import { endOf, stepAt } from '../src/engine/runs/timeline';
+import { perform } from '../src/engine/scenario/play';
+import { readScript } from '../src/engine/scenario/read-script';
+import { linkOf } from '../src/engine/sharing/link';
+import { savedRunOf } from '../src/engine/sharing/save-run';
+import { entry } from '../src/state/player/player-fixture';
 
 /** A cluster with so many writes that about `messages` messages are always in flight. */
 export interface Traffic {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { createPageServer } from '../src/cli/page-server';
-import { attachRelay } from '../src/relay/relay';
+import { attachRelay } from '../src/features/class/relay/relay';
 import { violationsIn } from './accessibility';
 
 const slowly = expect.configure({ timeout: 60_000 });

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { gradeRows } from '../scripts/release/page';
-import { linkTo } from '../src/study/assignment-link';
-import { homeworkOf } from '../src/study/homework';
+import { linkTo } from '../src/features/practice/model/assignment-link';
+import { homeworkOf } from '../src/features/practice/model/homework';
 import { sheetOf, workbookOf } from '../test/study/workbook';
 import { violationsIn } from './accessibility';
 import { server, toEnd } from './ensemble-page';

@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Page, test } from '@playwright/test';
-import { linkTo } from '../src/study/assignment-link';
+import { linkTo } from '../src/features/practice/model/assignment-link';
 import { claim, command, leaders, openPage, pick, server, stage, toEnd } from './ensemble-page';
 
 test.use({ serviceWorkers: 'allow' });

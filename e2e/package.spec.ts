@@ -110,7 +110,7 @@ test('the lessons, the search and the reader of real logs find their data', () =
   expect(ensemble(['lesson'])).toContain('`figure-8`');
   expect(ensemble(['lesson', 'five-servers'])).toContain('five servers');
   expect(ensemble(['find', 'figure', '8'])).toContain('figure-8');
-  const example = resolve('src/protocols/zookeeper-logs/example');
+  const example = resolve('src/features/real-logs/zookeeper/example');
   const logs = filesIn(example).map((file) => join(example, file));
   expect(ensemble(['logs', ...logs, '--language', 'zh-CN'])).toMatch(/\p{Script=Han}/u);
 });

@@ -5,7 +5,7 @@ import { command, inWorkbench, openPage, pick, stage, toEnd } from './ensemble-p
 
 test.use(inWorkbench);
 
-const namespaces = readdirSync('src/i18n/en').map((name) => name.replace(/\.json$/, ''));
+const namespaces = readdirSync('src/engine/i18n/en').map((name) => name.replace(/\.json$/, ''));
 /** The id of a text that the page shows instead of the text: in a known namespace, or alone on its line. */
 const rawIds = [
   new RegExp(`\\b(?:${namespaces.join('|')})\\.[a-zA-Z][\\w-]*(?:\\.[\\w-]+)*`),

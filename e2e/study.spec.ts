@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import type { Assignment } from '../src/study/assignment';
-import { linkTo } from '../src/study/assignment-link';
+import type { Assignment } from '../src/features/practice/model/assignment';
+import { linkTo } from '../src/features/practice/model/assignment-link';
 import { violationsIn } from './accessibility';
 import { claim, leaders, openHomework, openPage, server, stepNumber, toEnd } from './ensemble-page';
 

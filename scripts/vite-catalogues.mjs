@@ -1,6 +1,6 @@
 import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 
-const textFile = /[/\\]src[/\\](?:i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json$/;
+const textFile = /[/\\]src[/\\](?:engine[/\\]i18n[/\\][^/\\]+|.*[/\\]words)[/\\][^/\\]+\.json$/;
 
 /**
  * Compiles all texts, so that the page does not need a parser for ICU MessageFormat.
@@ -19,8 +19,9 @@ export function compiledCatalogues() {
  * @type {(module: string | null) => string | null}
  */
 export function textChunkName(module) {
-  const [, protocol, language] = /([^/\\]+)[/\\]words[/\\]([\w-]+)\.json$/.exec(module ?? '') ?? [];
-  if (protocol !== undefined) return `${protocol}-${language}-all`;
+  const [, logs, folder, language] =
+    /(real-logs[/\\])?([^/\\]+)[/\\]words[/\\]([\w-]+)\.json$/.exec(module ?? '') ?? [];
+  if (folder !== undefined) return `${folder}${logs === undefined ? '' : '-logs'}-${language}-all`;
   const [, page, later] = /[/\\]i18n[/\\](english|chinese)(-later)?\.ts$/.exec(module ?? '') ?? [];
   return page === undefined
     ? null

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cutScenario } from '../src/scenario/front-matter';
+import { cutScenario } from '../src/engine/scenario/front-matter';
 import { compiled } from './vite-catalogues.mjs';
 import { moduleOf, studyModule } from './vite-scenarios.mjs';
 

@@ -3,7 +3,7 @@ import { basename, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { normalizePath, runnerImport } from 'vite';
 
-/** @typedef {typeof import('../src/scenario/front-matter')} FrontMatter */
+/** @typedef {typeof import('../src/engine/scenario/front-matter')} FrontMatter */
 
 const scenario = /^(.*\.txt)\?parts$/;
 const studyFiles = 'virtual:study-files';
@@ -26,7 +26,7 @@ export function scenarioParts() {
     async load(id) {
       const cut = async (/** @type {string} */ path) => {
         this.addWatchFile(path);
-        reader ??= load('../src/scenario/front-matter.ts');
+        reader ??= load('../src/engine/scenario/front-matter.ts');
         return (await reader).cutScenario({ file: basename(path), text: readFileSync(path, 'utf8') });
       };
       if (id === `\0${firstProtocol}`) return firstModule();
@@ -81,18 +81,18 @@ export async function load(path) {
 
 /**
  * The code of the module. The build fails if the front matter has a mistake.
- * @type {(cut: import('../src/scenario/cut').Cut) => string}
+ * @type {(cut: import('../src/engine/scenario/cut').Cut) => string}
  */
 export const moduleOf = (cut) => `export default ${JSON.stringify(shownOf(cut))};`;
 
 /**
  * The code of a module with the parts of these files, by their paths.
- * @type {(files: readonly string[], cuts: readonly import('../src/scenario/cut').Cut[]) => string}
+ * @type {(files: readonly string[], cuts: readonly import('../src/engine/scenario/cut').Cut[]) => string}
  */
 export const studyModule = (files, cuts) =>
   `export default ${JSON.stringify(Object.fromEntries(cuts.map((cut, i) => [files[i], shownOf(cut)])))};`;
 
-/** @type {(cut: import('../src/scenario/cut').Cut) => import('../src/scenario/parts').Parts} */
+/** @type {(cut: import('../src/engine/scenario/cut').Cut) => import('../src/engine/scenario/parts').Parts} */
 function shownOf(cut) {
   const { fields, lines, ...parts } = partsOf(cut);
   // What a scenario covers is for tests, and a comment is for authors. An empty line keeps the numbers of the others.
@@ -100,7 +100,7 @@ function shownOf(cut) {
   return { fields: shown, ...parts, lines: lines.map((line) => line.replace(/^#.*/, '')) };
 }
 
-/** @type {(cut: import('../src/scenario/cut').Cut) => import('../src/scenario/parts').Parts} */
+/** @type {(cut: import('../src/engine/scenario/cut').Cut) => import('../src/engine/scenario/parts').Parts} */
 function partsOf(cut) {
   if (cut.ok) return cut.parts;
   throw new Error(cut.problems.map(({ file, line, found }) => `${file}:${line}: cannot read ${found}`).join('\n'));

@@ -1,6 +1,6 @@
 /** A scenario, cut by `scripts/vite-scenarios.mjs`. */
 declare module '*.txt?parts' {
-  const parts: import('./scenario/parts').Parts;
+  const parts: import('./engine/scenario/parts').Parts;
   export default parts;
 }
 
@@ -18,9 +18,9 @@ declare module 'virtual:scenario-homes' {
 
 /** The first protocol of the course, and its first scenario. They are in the page's first file (`scripts/vite-scenarios.mjs`). */
 declare module 'virtual:first-protocol' {
-  export const entries: readonly import('./kernel/entry').ProtocolEntry[];
+  export const entries: readonly import('./engine/kernel/entry').ProtocolEntry[];
   export const files: import('./protocols/package').ProtocolFiles;
-  export const parts: import('./scenario/parts').Parts;
+  export const parts: import('./engine/scenario/parts').Parts;
 }
 
 /** A loader for each file that the build makes (`scripts/vite-built.mjs`). */

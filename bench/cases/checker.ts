@@ -1,9 +1,9 @@
-import { check } from '../../src/checker/check';
-import { questionFor, smallSetup } from '../../src/checker/question';
-import { finished } from '../../src/checker/search';
-import { assert } from '../../src/kernel/assert';
-import type { Plan } from '../../src/kernel/model';
-import type { ProtocolTypes } from '../../src/kernel/protocol';
+import { check } from '../../src/engine/checker/check';
+import { questionFor, smallSetup } from '../../src/engine/checker/question';
+import { finished } from '../../src/engine/checker/search';
+import { assert } from '../../src/engine/kernel/assert';
+import type { Plan } from '../../src/engine/kernel/model';
+import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { packages } from '../../src/protocols/packages';
 import { counts, noLimits } from '../../test/checker/labs/counts';
 import { stopwatch } from '../stopwatch';

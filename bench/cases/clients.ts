@@ -1,8 +1,8 @@
 import { entries } from '../../src/cli/entries';
-import { instant } from '../../src/kernel/ids';
-import { advanceTo, begin, intervene } from '../../src/kernel/run';
-import { last, slice } from '../../src/kernel/vector';
-import type { AnyTrace } from '../../src/runs/any-trace';
+import { instant } from '../../src/engine/kernel/ids';
+import { advanceTo, begin, intervene } from '../../src/engine/kernel/run';
+import { last, slice } from '../../src/engine/kernel/vector';
+import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { collectGarbage } from '../gc-pauses';
 import { stopwatch } from '../stopwatch';
 

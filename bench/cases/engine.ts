@@ -1,4 +1,4 @@
-import { changes } from '../../src/trace-formats/moments';
+import { changes } from '../../src/engine/trace-formats/moments';
 import { clusterOf, driven, elected } from '../cluster';
 import { collectGarbage, watchGarbageCollector } from '../gc-pauses';
 import { type Lap, stopwatch } from '../stopwatch';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
+import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { zookeeperEntry } from '../../src/protocols/zookeeper/entries';
 import { dialect } from '../../src/protocols/zookeeper/explain/dialect/dialect';
-import { perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
-import { writeTrace } from '../../src/trace-formats/write-trace';
 import { type ClusterTrace, clusterOf, driven, elected } from '../cluster';
 
 interface ExportSizeInput {

@@ -1,5 +1,5 @@
-import { readLink } from '../../src/sharing/link';
-import { openLinked } from '../../src/sharing/open-link';
+import { readLink } from '../../src/engine/sharing/link';
+import { openLinked } from '../../src/engine/sharing/open-link';
 import { registryOf } from '../shared-run';
 import { median } from '../statistics';
 import { stopwatch } from '../stopwatch';

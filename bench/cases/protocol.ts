@@ -1,7 +1,7 @@
 import { entries } from '../../src/cli/entries';
-import { instant } from '../../src/kernel/ids';
-import { advanceTo, begin, intervene } from '../../src/kernel/run';
-import type { AnyTrace } from '../../src/runs/any-trace';
+import { instant } from '../../src/engine/kernel/ids';
+import { advanceTo, begin, intervene } from '../../src/engine/kernel/run';
+import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { collectGarbage } from '../gc-pauses';
 import { type Lap, stopwatch } from '../stopwatch';
 

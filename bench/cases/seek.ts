@@ -1,4 +1,4 @@
-import { worldAt } from '../../src/kernel/run';
+import { worldAt } from '../../src/engine/kernel/run';
 import { type ClusterTrace, clusterOf, driven, elected } from '../cluster';
 import { collectGarbage } from '../gc-pauses';
 import { quantile } from '../statistics';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { assert } from '../../src/kernel/assert';
+import { assert } from '../../src/engine/kernel/assert';
 import { atMost, detail, type Figure } from '../figures';
 import type { Bench } from './context';
 
@@ -14,7 +14,7 @@ export async function logFigures(bench: Bench): Promise<readonly Figure[]> {
   bench.say('logs');
   const { root, folder } = bench;
   await build({ root, configFile: join(root, 'vite.command.config.ts') });
-  const incident = readFileSync(join(root, 'src/protocols/zookeeper-logs/example/zk-a.log'), 'utf8');
+  const incident = readFileSync(join(root, 'src/features/real-logs/zookeeper/example/zk-a.log'), 'utf8');
   const measure = (megabytes: number, sessions: number) => {
     const file = join(folder, 'large.log');
     writeLog(file, incident, { megabytes, sessions });

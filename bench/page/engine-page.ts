@@ -1,8 +1,8 @@
-import { runTo } from '../../src/kernel/run';
+import { runTo } from '../../src/engine/kernel/run';
+import { perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
 import { zookeeperEntry } from '../../src/protocols/zookeeper/entries';
 import text from '../../src/protocols/zookeeper/scenarios/main-job.txt?raw';
-import { perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
 
 // Runs the engine in an empty page, to measure the memory of a run without the page.
 const read = readScript({ file: 'main-job', text }, [zookeeperEntry]);

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from '@playwright/test';
 import { firstOf, sizesOf, totalOf } from '../../scripts/check-dist.mjs';
 import { createPageServer } from '../../src/cli/page-server';
-import { attachRelay } from '../../src/relay/relay';
+import { attachRelay } from '../../src/features/class/relay/relay';
 
 /** What a new visitor opens, and the element that they wait for. */
 export interface Wish {

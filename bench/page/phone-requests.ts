@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { lecturerAddress } from '../../src/class/addresses';
-import { newKey } from '../../src/class/keys';
 import { createPageServer } from '../../src/cli/page-server';
-import { attachRelay } from '../../src/relay/relay';
+import { lecturerAddress } from '../../src/features/class/model/addresses';
+import { newKey } from '../../src/features/class/model/keys';
+import { attachRelay } from '../../src/features/class/relay/relay';
 import { startBrowser } from './served';
 
 /** What a new phone requests of the built page until it shows a question with its picture, and the network is quiet. */

@@ -4,12 +4,12 @@ import { entries } from '../../src/cli/entries';
 import { listedIn, readQuestionArchive } from '../../src/cli/question-archive';
 import { type Shipped, shippedIn } from '../../src/cli/shipped';
 import { readStudyFile, shippedQuestions } from '../../src/cli/study-files';
-import { currentRevision } from '../../src/kernel/revision';
-import { fingerprint } from '../../src/sharing/fingerprint';
-import { poseNear } from '../../src/study/pose';
-import { type Question, readQuestion } from '../../src/study/question';
-import type { ListedEdition } from '../../src/study/question-archive';
-import { crc32 } from '../../src/trace-formats/crc32';
+import { currentRevision } from '../../src/engine/kernel/revision';
+import { type Question, readQuestion } from '../../src/engine/questions/question';
+import { fingerprint } from '../../src/engine/sharing/fingerprint';
+import { crc32 } from '../../src/engine/trace-formats/crc32';
+import { poseNear } from '../../src/features/practice/model/pose';
+import type { ListedEdition } from '../../src/features/practice/model/question-archive';
 import { committedTexts } from './history';
 import { writeList } from './list';
 

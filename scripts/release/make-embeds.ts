@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { assert } from '../../src/kernel/assert';
-import { embedPanels } from '../../src/sharing/embed-query';
+import { assert } from '../../src/engine/kernel/assert';
+import { embedPanels } from '../../src/engine/sharing/embed-query';
 import { openFrame, reportsOf, sendToFrame } from './page';
 import type { Message, Samples } from './samples';
 import type { Visit } from './with-page';

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { assert } from '../../src/kernel/assert';
-import { at, toArray } from '../../src/kernel/vector';
-import { createPlayer } from '../../src/player/create-player';
-import { stillClock } from '../../src/player/player-fixture';
-import type { AnyTrace } from '../../src/runs/any-trace';
-import type { MadeRun } from '../../src/runs/made-run';
-import { currentTrace } from '../../src/runs/selectors';
-import type { Known } from '../../src/sharing/archive';
-import { openLink } from '../../src/sharing/open-link';
-import type { OpenedRuns } from '../../src/sharing/reopen';
+import { assert } from '../../src/engine/kernel/assert';
+import { at, toArray } from '../../src/engine/kernel/vector';
+import type { AnyTrace } from '../../src/engine/runs/any-trace';
+import type { MadeRun } from '../../src/engine/runs/made-run';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import type { Known } from '../../src/engine/sharing/archive';
+import { openLink } from '../../src/engine/sharing/open-link';
+import type { OpenedRuns } from '../../src/engine/sharing/reopen';
+import { createPlayer } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
 import { partsOf, readScenarioArchive } from '../archive/scenarios';
 import type { Course, Shows } from './samples';
 

@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import type { Server } from 'node:http';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
-import { attachRelay } from '../../src/relay/relay';
+import { attachRelay } from '../../src/features/class/relay/relay';
 import { findBrowser } from '../find-browser.mjs';
 
 /** Gives `use` a page with empty storage. */

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../src/cli/provide-texts';
-import { engineVersion } from '../../src/trace-formats/version';
+import { engineVersion } from '../../src/engine/trace-formats/version';
 import { makeHosting } from './hosting';
 import { makeCalls, makeLogCalls, makeOutputCalls } from './make-calls';
 import { makeCourse } from './make-course';

@@ -1,8 +1,8 @@
 import { type JSX, useEffect } from 'react';
-import type { PageStore } from '../page/contract';
-import { hasRun } from '../page/routes';
-import { usePresenting } from '../page/talk/presenting';
-import { useDialogId, usePage } from '../page/use-page';
+import type { PageStore } from '../state/page/contract';
+import { hasRun } from '../state/page/routes';
+import { usePresenting } from '../state/page/talk/presenting';
+import { useDialogId, usePage } from '../state/page/use-page';
 import {
   AddToLecture,
   Answer,

@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
-import { useWords } from '../i18n/use-words';
-import { attending } from '../page/talk/attending';
-import { useNavigate, usePage } from '../page/use-page';
-import { Button } from '../views/controls';
-import '../views/class/class-return.css';
+import { useWords } from '../engine/i18n/use-words';
+import { attending } from '../state/page/talk/attending';
+import { useNavigate, usePage } from '../state/page/use-page';
+import { Button } from '../ui/controls';
+import '../features/class/ui/class-return.css';
 
 /** A student who has left the class to try something returns with one tap. */
 export function BackToClass(): JSX.Element | null {

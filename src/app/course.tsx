@@ -1,13 +1,14 @@
 import outline from 'virtual:built/outline';
 import type { ComponentType } from 'react';
-import { openLogs } from '../add-ons/logs/page/log-files';
-import type { LanguageTag } from '../i18n/languages';
-import type { PageStore } from '../page/contract';
-import { CoursePage } from '../views/course/course-page';
-import type { Course, StudyFiles } from '../views/course/use-course';
-import type { FrameProps } from '../views/late/framed';
-import { lateData } from '../views/late/late';
-import { browserClock } from './browser-clock';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { CoursePage } from '../features/course/ui/course-page';
+import type { Course, StudyFiles } from '../features/course/ui/use-course';
+import { browserStudyStore } from '../features/practice/ui/study-storage';
+import { openLogs } from '../features/real-logs/ui/log-files';
+import type { PageStore } from '../state/page/contract';
+import { browserClock } from '../ui/browser-clock';
+import type { FrameProps } from '../ui/late/framed';
+import { lateData } from '../ui/late/late';
 import { lateListing } from './late-listing';
 import { LectureList } from './late-parts';
 import { shippedLessons as lessons } from './lessons';
@@ -16,7 +17,6 @@ import { loadOpenings, loadRun } from './load-run';
 import { keepLessons } from './offline/keep-lessons';
 import { loadedRegistry } from './registry';
 import { startRound } from './start-round';
-import { browserStudyStore } from './study-storage';
 
 /** The recorded logs that ship with the page show what this lesson teaches. */
 const offers: Course['offers'] = [

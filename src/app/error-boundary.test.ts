@@ -1,9 +1,9 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { createPlayer } from '../player/create-player';
-import { entry, stillClock } from '../player/player-fixture';
-import { sourceOf } from '../player/source-fixture';
+import { createPlayer } from '../state/player/create-player';
+import { entry, stillClock } from '../state/player/player-fixture';
+import { sourceOf } from '../state/player/source-fixture';
 import { Collapsed, ErrorBoundary } from './error-boundary';
 
 it('shows seed and scenario, so that somebody else can see the same failure', () => {

@@ -1,10 +1,10 @@
 import { Component, type ErrorInfo, type JSX, type ReactNode } from 'react';
-import { createTranslator } from '../i18n/translator';
-import type { PageStore } from '../page/contract';
-import { currentState } from '../page/current-run';
-import type { PlayerState } from '../player/contract';
-import { scenarioText } from '../runs/scenario-text';
-import { currentTrace } from '../runs/selectors';
+import { createTranslator } from '../engine/i18n/translator';
+import { scenarioText } from '../engine/runs/scenario-text';
+import { currentTrace } from '../engine/runs/selectors';
+import type { PageStore } from '../state/page/contract';
+import { currentState } from '../state/page/current-run';
+import type { PlayerState } from '../state/player/contract';
 
 interface State {
   readonly error: Error | null;

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { processId } from '../kernel/ids';
-import { beginLockStep } from '../page/compare/lock-step';
-import { pairOf } from '../page/compare/pair';
-import type { PageStore } from '../page/contract';
-import { createPage } from '../page/create-page';
-import { presenting } from '../page/talk/presenting';
-import { playerOf, stillClock } from '../player/player-fixture';
-import { ask, askedNow } from '../views/story/talk/asking';
+import { processId } from '../engine/kernel/ids';
+import { beginLockStep } from '../state/page/compare/lock-step';
+import { pairOf } from '../state/page/compare/pair';
+import type { PageStore } from '../state/page/contract';
+import { createPage } from '../state/page/create-page';
+import { presenting } from '../state/page/talk/presenting';
+import { playerOf, stillClock } from '../state/player/player-fixture';
+import { ask, askedNow } from '../ui/story/talk/asking';
 import { closeInnermost } from './escape';
 
 let page: PageStore;

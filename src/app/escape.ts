@@ -1,12 +1,12 @@
-import { endPair } from '../page/compare/pair';
-import type { PageStore } from '../page/contract';
-import { currentState } from '../page/current-run';
-import { playRoute } from '../page/route';
-import { factsOf } from '../page/routes';
-import { presenting } from '../page/talk/presenting';
-import { leaveCover } from '../page/way-back';
-import { askedNow, stopAsking } from '../views/story/talk/asking';
-import { closeNotice, isNoticed } from '../views/story/talk/notice-line';
+import { endPair } from '../state/page/compare/pair';
+import type { PageStore } from '../state/page/contract';
+import { currentState } from '../state/page/current-run';
+import { playRoute } from '../state/page/route';
+import { factsOf } from '../state/page/routes';
+import { presenting } from '../state/page/talk/presenting';
+import { leaveCover } from '../state/page/way-back';
+import { askedNow, stopAsking } from '../ui/story/talk/asking';
+import { closeNotice, isNoticed } from '../ui/story/talk/notice-line';
 
 /** Closes only the innermost thing. The browser itself closes dialogs and menus. */
 export function closeInnermost(page: PageStore): void {

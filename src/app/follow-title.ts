@@ -1,7 +1,7 @@
-import { createTranslator } from '../i18n/translator';
-import type { PageStore } from '../page/contract';
-import { currentState, followCurrentRun } from '../page/current-run';
-import { factsOf } from '../page/routes';
+import { createTranslator } from '../engine/i18n/translator';
+import type { PageStore } from '../state/page/contract';
+import { currentState, followCurrentRun } from '../state/page/current-run';
+import { factsOf } from '../state/page/routes';
 
 /** Shows the screen, or the current run, in the title of the window. */
 export function followTitle(page: PageStore, document: Document): void {

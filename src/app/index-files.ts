@@ -1,5 +1,5 @@
-import type { LanguageTag } from '../i18n/languages';
-import type { PackedIndex, PackedTerms } from '../search/packed-index';
+import type { LanguageTag } from '../engine/i18n/languages';
+import type { PackedIndex, PackedTerms } from '../features/search/model/packed-index';
 import { loadBuilt } from './built/load-built';
 
 /** The files of the index. The Chinese page always needs the Chinese terms, because the names of its protocols can have them. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { languages } from '../i18n/languages';
-import { createTranslator, hasText } from '../i18n/translator';
-import { keyBindings } from '../views/keys-sheet/keys';
+import { languages } from '../engine/i18n/languages';
+import { createTranslator, hasText } from '../engine/i18n/translator';
+import { keyBindings } from '../ui/keys-sheet/keys';
 import { actionOf, type Focused } from './keyboard';
 
 const press = (key: string, modifiers: Partial<Parameters<typeof actionOf>[0]> = {}) => ({

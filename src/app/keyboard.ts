@@ -1,15 +1,15 @@
-import { turnToOther } from '../page/compare/pair';
-import type { PageStore } from '../page/contract';
-import { currentRun, currentState, isRunInFront } from '../page/current-run';
-import { presenting } from '../page/talk/presenting';
-import type { Player } from '../player/contract';
-import { bindKeys } from '../views/keys/key-scopes';
-import { textFields } from '../views/keys/text-fields';
-import type { KeyPress } from '../views/keys-sheet/key-press';
-import { inEnglish } from '../views/keys-sheet/key-press';
-import { type KeyAction, keyBindings } from '../views/keys-sheet/keys';
-import { toggleLogs } from '../views/story/logs/shown-logs';
-import { ask, askedNow, openQuestion, stopAsking } from '../views/story/talk/asking';
+import { turnToOther } from '../state/page/compare/pair';
+import type { PageStore } from '../state/page/contract';
+import { currentRun, currentState, isRunInFront } from '../state/page/current-run';
+import { presenting } from '../state/page/talk/presenting';
+import type { Player } from '../state/player/contract';
+import { bindKeys } from '../ui/keys/key-scopes';
+import { textFields } from '../ui/keys/text-fields';
+import type { KeyPress } from '../ui/keys-sheet/key-press';
+import { inEnglish } from '../ui/keys-sheet/key-press';
+import { type KeyAction, keyBindings } from '../ui/keys-sheet/keys';
+import { toggleLogs } from '../ui/story/logs/shown-logs';
+import { ask, askedNow, openQuestion, stopAsking } from '../ui/story/talk/asking';
 import { closeInnermost } from './escape';
 
 /** The only method that we need of the focused element, so that tests work without a page. */

@@ -1,6 +1,6 @@
 import type { Explanation } from '../protocols/package';
 import { packages } from '../protocols/packages';
-import { lateData } from '../views/late/late';
+import { lateData } from '../ui/late/late';
 
 /** The answers of a protocol to "Why?", without its panels. */
 export const lateExplainer = lateData(async (protocol): Promise<Explanation['explainer'] | null> => {

@@ -1,6 +1,6 @@
-import type { LanguageTag } from '../i18n/languages';
-import { lateData } from '../views/late/late';
-import type { Listing } from '../views/story/find/listing';
+import type { LanguageTag } from '../engine/i18n/languages';
+import type { Listing } from '../features/search/ui/listing';
+import { lateData } from '../ui/late/late';
 import { loadBuilt } from './built/load-built';
 
 export const lateListing: (language: LanguageTag) => Promise<Listing> = lateData((language) =>

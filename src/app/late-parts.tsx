@@ -1,18 +1,18 @@
 import { type ComponentType, Fragment, type JSX, useEffect } from 'react';
-import type { Workshop } from '../page/compare/second-run';
-import type { OverviewId, PageStore } from '../page/contract';
-import { currentState } from '../page/current-run';
-import { usePair } from '../page/use-page';
-import type { Registry } from '../runs/registry';
-import { framed, type Load } from '../views/late/framed';
-import { late } from '../views/late/late';
-import { StoryPage } from '../views/story/story-page';
-import { AfterRunContext } from '../views/story/talk/onward';
-import { browserClock } from './browser-clock';
+import type { Registry } from '../engine/runs/registry';
+import type { Workshop } from '../state/page/compare/second-run';
+import type { OverviewId, PageStore } from '../state/page/contract';
+import { currentState } from '../state/page/current-run';
+import { usePair } from '../state/page/use-page';
+import { browserClock } from '../ui/browser-clock';
+import { framed, type Load } from '../ui/late/framed';
+import { late } from '../ui/late/late';
+import { MissingDialog, MissingPresenter, MissingWorkbench } from '../ui/late/missing-dialog';
+import { StoryPage } from '../ui/story/story-page';
+import { AfterRunContext } from '../ui/story/talk/onward';
 import { lateExplainer } from './late-explainer';
 import { lateListing } from './late-listing';
 import { loadVisit } from './load-visit';
-import { MissingDialog, MissingPresenter, MissingWorkbench } from './missing-dialog';
 import { loadedRegistry, loadProtocols } from './registry';
 import { WaitingSearch } from './waiting-search';
 
@@ -20,9 +20,9 @@ const views = () => import('./protocol-views');
 const protocolParts = () => import('./protocol-parts');
 
 export const Answer = late(async () => (await views()).ProtocolAnswer);
-export const EventList = late(async () => (await import('../views/events/event-list')).EventList);
+export const EventList = late(async () => (await import('../features/workbench/ui/events/event-list')).EventList);
 export const Inspector = late(async () => (await views()).ProtocolInspector);
-export const PairPage = late(async () => (await import('../views/lock-step/pair-page')).PairPage);
+export const PairPage = late(async () => (await import('../features/compare/ui/pair-page')).PairPage);
 export const Presenter = late(async () => withWorkshop((await views()).ProtocolPresenter), MissingPresenter, Story);
 /** Nobody misses it, so a failed download shows no error. */
 export const PageBars = late(pageBars, () => null);
@@ -39,25 +39,28 @@ export const WhyPanel = late(async () => (await views()).ProtocolWhy);
 
 export const BesideDialog = late(besideOfAll, MissingDialog);
 export const BranchesDialog = late(
-  async () => withWorkshop((await import('../views/branches/branches-dialog')).BranchesDialog),
+  async () => withWorkshop((await import('../features/workbench/ui/branches/branches-dialog')).BranchesDialog),
   MissingDialog,
 );
 export const Builder = late(builderOfAll, MissingDialog);
 export const ExportDialog = late(exporting, MissingDialog);
-export const KeysSheet = late(async () => (await import('../views/keys-sheet/keys-sheet')).KeysSheet, MissingDialog);
+export const KeysSheet = late(async () => (await import('../ui/keys-sheet/keys-sheet')).KeysSheet, MissingDialog);
 export const PartitionDialog = late(
-  async () => (await import('../views/story/menu/partition-dialog')).PartitionDialog,
+  async () => (await import('../ui/story/menu/partition-dialog')).PartitionDialog,
   MissingDialog,
 );
 export const ShareDialog = late(sharing, MissingDialog);
-export const StopsDialog = late(async () => (await import('../views/stops/stops-dialog')).StopsDialog, MissingDialog);
+export const StopsDialog = late(
+  async () => (await import('../features/workbench/ui/stops/stops-dialog')).StopsDialog,
+  MissingDialog,
+);
 export const ToolDialog = late(toolOfAll, MissingDialog);
 export const AddToLecture = late(
-  atDesk(async () => (await import('../views/lecture/add-dialog')).AddDialog),
+  atDesk(async () => (await import('../features/lecture/ui/add-dialog')).AddDialog),
   MissingDialog,
 );
 export const LectureList = late(
-  atDesk(async () => (await import('../views/lecture/lecture-list')).LectureList),
+  atDesk(async () => (await import('../features/lecture/ui/lecture-list')).LectureList),
   Fragment,
 );
 export const FindPage = late(searching, MissingDialog, WaitingSearch);
@@ -109,7 +112,7 @@ async function toolOfAll(page: PageStore) {
 
 async function builderOfAll(page: PageStore) {
   const [{ Builder }, { loadOffers }, registry] = await Promise.all([
-    import('../views/builder/builder'),
+    import('../ui/builder/builder'),
     protocolParts(),
     loadProtocols(page),
   ]);
@@ -119,7 +122,7 @@ async function builderOfAll(page: PageStore) {
 
 async function besideOfAll(page: PageStore) {
   const [{ BesideDialog }, { shippedLessons }, { loadOffers }, registry] = await Promise.all([
-    import('../views/lock-step/beside-dialog'),
+    import('../features/compare/ui/beside-dialog'),
     import('./lessons'),
     protocolParts(),
     loadProtocols(page),
@@ -137,13 +140,19 @@ const withWorkshop =
 const workshopOf = (registry: Registry): Workshop => ({ registry, clock: browserClock(window) });
 
 async function exporting(page: PageStore) {
-  const [{ ExportDialog }, { sharePorts }] = await Promise.all([import('../views/export/export-dialog'), loadVisit()]);
+  const [{ ExportDialog }, { sharePorts }] = await Promise.all([
+    import('../features/share/ui/export/export-dialog'),
+    loadVisit(),
+  ]);
   const ports = sharePorts(page, window.location);
   return () => <ExportDialog ports={ports} />;
 }
 
 async function sharing(page: PageStore) {
-  const [{ ShareDialog }, { sharePorts }] = await Promise.all([import('../views/share/share-dialog'), loadVisit()]);
+  const [{ ShareDialog }, { sharePorts }] = await Promise.all([
+    import('../features/share/ui/share-dialog'),
+    loadVisit(),
+  ]);
   const ports = sharePorts(page, window.location);
   return () => <ShareDialog ports={ports} />;
 }

@@ -1,10 +1,10 @@
 import type { ComponentType } from 'react';
-import type { PageStore } from '../page/contract';
-import { CourseStyles } from '../views/course/course-styles';
-import type { FrameProps } from '../views/late/framed';
-import styles from '../views/lecture/lecture.css?url';
-import { type Desk, DeskContext } from '../views/lecture/use-desk';
-import { browserLectureStore } from './lecture-storage';
+import { CourseStyles } from '../features/course/ui/course-styles';
+import styles from '../features/lecture/ui/lecture.css?url';
+import { browserLectureStore } from '../features/lecture/ui/lecture-storage';
+import { type Desk, DeskContext } from '../features/lecture/ui/use-desk';
+import type { PageStore } from '../state/page/contract';
+import type { FrameProps } from '../ui/late/framed';
 import { loadExplainers } from './protocol-parts';
 import { loadProtocols } from './registry';
 import { shippedQuestions } from './study-files';

@@ -1,5 +1,5 @@
 import outline from 'virtual:built/outline';
-import type { ListedLesson } from '../course/lesson';
+import type { ListedLesson } from '../engine/lessons/lesson';
 import { loadBuilt } from './built/load-built';
 
 /** Their heads. The stops of each load on demand. */

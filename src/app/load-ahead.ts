@@ -1,6 +1,6 @@
-import type { PageStore } from '../page/contract';
 import { packages } from '../protocols/packages';
-import { fetchLateParts } from '../views/late/late';
+import type { PageStore } from '../state/page/contract';
+import { fetchLateParts } from '../ui/late/late';
 import { loadProtocols } from './registry';
 import { whenWhere } from './when-where';
 

@@ -1,6 +1,6 @@
-import type { PageStore } from '../page/contract';
-import type { Registry } from '../runs/registry';
-import type { OpenedLesson } from '../views/course/use-course';
+import type { Registry } from '../engine/runs/registry';
+import type { OpenedLesson } from '../features/course/ui/use-course';
+import type { PageStore } from '../state/page/contract';
 import type { LessonFile } from './built/built-files';
 import { loadBuilt } from './built/load-built';
 import { loadProtocols } from './registry';
@@ -8,7 +8,7 @@ import { loadProtocols } from './registry';
 /** Loads a shipped lesson with its own protocols, and performs it. */
 export async function loadLesson(page: PageStore, id: string): Promise<OpenedLesson> {
   const [{ performShipped }, [{ lesson, questions, links }, registry]] = await Promise.all([
-    import('../course/perform-lesson'),
+    import('../engine/lessons/perform-lesson'),
     fetchLesson(page, id),
   ]);
   return { ...performShipped(lesson, { ...registry, questions }), links };

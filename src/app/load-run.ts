@@ -1,9 +1,9 @@
 import homes from 'virtual:scenario-homes';
-import type { Workshop } from '../page/compare/second-run';
-import type { PageStore } from '../page/contract';
+import type { Registry } from '../engine/runs/registry';
 import type { Naming } from '../protocols/packages-for';
-import type { Registry } from '../runs/registry';
-import { browserClock } from './browser-clock';
+import type { Workshop } from '../state/page/compare/second-run';
+import type { PageStore } from '../state/page/contract';
+import { browserClock } from '../ui/browser-clock';
 import { protocolsOf } from './protocols-of';
 import { loadProtocols } from './registry';
 

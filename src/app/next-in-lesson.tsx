@@ -1,12 +1,12 @@
 import type { JSX } from 'react';
-import type { PageStore } from '../page/contract';
-import { NextInLesson } from '../views/course/around/next-in-lesson';
-import { lateData } from '../views/late/late';
-import { browserClock } from './browser-clock';
+import { NextInLesson } from '../features/course/ui/around/next-in-lesson';
+import { browserStudyStore } from '../features/practice/ui/study-storage';
+import type { PageStore } from '../state/page/contract';
+import { browserClock } from '../ui/browser-clock';
+import { lateData } from '../ui/late/late';
 import { shippedLessons } from './lessons';
 import { loadProtocols } from './registry';
 import { startRound } from './start-round';
-import { browserStudyStore } from './study-storage';
 
 export function nextInLessonOver(page: PageStore): () => JSX.Element {
   const store = browserStudyStore(page);

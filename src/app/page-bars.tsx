@@ -1,14 +1,14 @@
 import type { JSX } from 'react';
-import { useWords } from '../i18n/use-words';
-import { usePresenting } from '../page/talk/presenting';
-import { useNavigate, usePage } from '../page/use-page';
-import { usePlayer } from '../player/use-player';
-import { RunLine } from '../views/checker/run-line';
-import { useMeasures } from '../views/story/measures';
-import { isNoticed } from '../views/story/talk/notice-line';
-import { useWayBack } from '../views/use-way-back';
+import { useWords } from '../engine/i18n/use-words';
+import { startJob } from '../features/check/client';
+import { RunLine } from '../features/check/ui/run-line';
+import { usePresenting } from '../state/page/talk/presenting';
+import { useNavigate, usePage } from '../state/page/use-page';
+import { usePlayer } from '../state/player/use-player';
+import { useMeasures } from '../ui/story/measures';
+import { isNoticed } from '../ui/story/talk/notice-line';
+import { useWayBack } from '../ui/use-way-back';
 import { BackToClass } from './back-to-class';
-import { startJob } from './checker/client';
 import { MendedBar } from './mended-bar';
 import { UpdateBar } from './offline/update-bar';
 

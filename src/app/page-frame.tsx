@@ -1,9 +1,9 @@
 import type { JSX, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useWordsOf, WordsContext } from '../i18n/use-words';
-import type { PageStore } from '../page/contract';
-import { PageProvider } from '../page/use-page';
-import { useFieldLimits } from '../views/use-field-limits';
+import { useWordsOf, WordsContext } from '../engine/i18n/use-words';
+import type { PageStore } from '../state/page/contract';
+import { PageProvider } from '../state/page/use-page';
+import { useFieldLimits } from '../ui/use-field-limits';
 import { ErrorBoundary } from './error-boundary';
 
 /** Gives the views their stores and their texts, and shows an error in their place. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { catalogues } from '../cli/catalogues';
 import { entries } from '../cli/entries';
-import { languages } from '../i18n/languages';
-import { valuesNamedIn } from '../i18n/values-named-in';
-import { defaultDraft, fieldsOf } from '../player/cluster-draft';
+import { languages } from '../engine/i18n/languages';
+import { valuesNamedIn } from '../engine/i18n/values-named-in';
+import { defaultDraft, fieldsOf } from '../state/player/cluster-draft';
 import { loadOffers } from './protocol-parts';
 
 const offers = await loadOffers({ entries });

@@ -1,11 +1,11 @@
-import type { Model } from '../kernel/model';
-import { explaining } from '../page/talk/speaker-notes';
-import type { BuildOffer } from '../player/cluster-draft';
+import type { Model } from '../engine/kernel/model';
+import type { Measured } from '../engine/runs/counted-write';
+import type { Registry } from '../engine/runs/registry';
 import type { Explanation, ProtocolViews } from '../protocols/package';
 import { packages } from '../protocols/packages';
-import type { Measured } from '../runs/counted-write';
-import type { Registry } from '../runs/registry';
-import type { Overview } from '../views/inspector/panel';
+import { explaining } from '../state/page/talk/speaker-notes';
+import type { BuildOffer } from '../state/player/cluster-draft';
+import type { Overview } from '../ui/panels/panel';
 import { costsOverviews } from './costs/overview';
 
 export type ProtocolParts = Partial<Explanation> & ProtocolViews;

@@ -1,13 +1,13 @@
 import { type ComponentProps, type JSX, use, useEffect } from 'react';
-import type { Question } from '../kernel/describe';
-import { usePair } from '../page/use-page';
-import { usePlayer, usePlayerStore } from '../player/use-player';
-import { Inspector } from '../views/inspector/inspector';
-import { lateData } from '../views/late/late';
-import { Presenter } from '../views/presenter/presenter';
-import { Answer } from '../views/story/talk/answer';
-import { ExplainerContext } from '../views/why/explainer-context';
-import { WhyPanel } from '../views/why/why-panel';
+import type { Question } from '../engine/kernel/describe';
+import { Presenter } from '../features/present/ui/presenter';
+import { Answer } from '../features/search/ui/answer';
+import { Inspector } from '../features/workbench/ui/inspector/inspector';
+import { WhyPanel } from '../features/workbench/ui/why/why-panel';
+import { usePair } from '../state/page/use-page';
+import { usePlayer, usePlayerStore } from '../state/player/use-player';
+import { lateData } from '../ui/late/late';
+import { ExplainerContext } from '../ui/story/talk/explainer-context';
 import { type ProtocolParts, partsOf } from './protocol-parts';
 
 const lateParts = lateData(partsOf);

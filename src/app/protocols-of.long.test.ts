@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { library } from '../search/shipped-fixture';
-import { blocksOf } from '../study/background';
+import { blocksOf } from '../engine/questions/background';
+import { library } from '../features/search/model/shipped-fixture';
 import { protocolsOf } from './protocols-of';
 
 describe('the protocols of its setups', () => {

@@ -1,5 +1,9 @@
-import type { Parts } from '../scenario/parts';
-import { archivedQuestion, type ListedEdition, type QuestionArchive } from '../study/question-archive';
+import type { Parts } from '../engine/scenario/parts';
+import {
+  archivedQuestion,
+  type ListedEdition,
+  type QuestionArchive,
+} from '../features/practice/model/question-archive';
 
 const lists = import.meta.glob<readonly ListedEdition[]>('../protocols/*/archive/questions.json', {
   import: 'default',

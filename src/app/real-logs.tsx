@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
-import { LogsDialog } from '../add-ons/logs/page/logs-dialog';
-import { loadLogTexts } from '../add-ons/logs/page/texts';
-import type { PageStore } from '../page/contract';
+import { LogsDialog } from '../features/real-logs/ui/logs-dialog';
+import { loadLogTexts } from '../features/real-logs/ui/texts';
+import type { PageStore } from '../state/page/contract';
 import { loadProtocols } from './registry';
 
 export async function realLogsOver(page: PageStore): Promise<() => JSX.Element> {

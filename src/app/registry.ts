@@ -1,13 +1,13 @@
 import * as firstProtocol from 'virtual:first-protocol';
-import type { LanguageTag } from '../i18n/languages';
-import { addTextSource, loadTexts, textSourceOf } from '../i18n/load-texts';
-import type { PageStore } from '../page/contract';
-import { runsOf } from '../page/current-run';
-import { inCourse } from '../player/in-course';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { addTextSource, loadTexts, textSourceOf } from '../engine/i18n/load-texts';
+import type { Registry } from '../engine/runs/registry';
 import type { ProtocolFiles, ProtocolPackage } from '../protocols/package';
 import { packages } from '../protocols/packages';
-import type { Registry } from '../runs/registry';
-import { sceneries } from '../views/story/stage/scenery';
+import type { PageStore } from '../state/page/contract';
+import { runsOf } from '../state/page/current-run';
+import { inCourse } from '../state/player/in-course';
+import { sceneries } from '../ui/story/stage/scenery';
 
 /** The parts of each package that have loaded. */
 const loaded = new Map<ProtocolPackage, Registry>();

@@ -1,4 +1,4 @@
-import type { PageStore } from '../page/contract';
+import type { PageStore } from '../state/page/contract';
 import { followTitle } from './follow-title';
 import { themeSeen } from './theme-seen';
 

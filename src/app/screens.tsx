@@ -1,39 +1,39 @@
 import type { JSX } from 'react';
 import { preload } from 'react-dom';
-import type { PageStore } from '../page/contract';
-import type { Route, RouteTo, ScreenName } from '../page/route';
-import { factsOf, placeOf } from '../page/routes';
-import courseStyles from '../views/course/sheets.css?url';
-import { framed, type Load } from '../views/late/framed';
-import { type LatePart, late } from '../views/late/late';
-import { WaitingScreen } from '../views/screen/waiting-screen';
+import courseStyles from '../features/course/ui/sheets.css?url';
+import type { PageStore } from '../state/page/contract';
+import type { Route, RouteTo, ScreenName } from '../state/page/route';
+import { factsOf, placeOf } from '../state/page/routes';
+import { framed, type Load } from '../ui/late/framed';
+import { type LatePart, late } from '../ui/late/late';
+import { WaitingScreen } from '../ui/screen/waiting-screen';
 import { atDesk } from './late-parts';
 import { fetchLesson } from './load-lesson';
 
 /** The component of each screen. It loads on demand, and gets the fields of its route. Play is in the first download. */
 const screens: { readonly [Name in Exclude<ScreenName, 'play'>]: LatePart<RouteTo<Name>> } = {
   table: screen(async (page) => (await import('./table')).tableOver(page)),
-  contents: inCourse<object>(async () => (await import('../views/course/around/contents')).Contents),
-  runs: inCourse(async () => (await import('../views/course/around/every-run')).EveryRun),
-  systems: inCourse(async () => (await import('../views/course/around/background-page')).Systems),
-  lesson: withTalk(async () => (await import('../views/course/around/shipped-lesson')).ShippedLesson),
-  revise: inCourse(async () => (await import('../views/course/around/revise')).Revise),
-  question: inCourse(async () => (await import('../views/course/around/revise')).OneQuestion),
-  background: inCourse(async () => (await import('../views/course/around/background-page')).BackgroundPage),
-  teach: inCourse(async () => (await import('../views/course/around/teach')).Teach),
-  edit: withTalk(atDesk(async () => (await import('../views/lecture/lecture-editor')).LectureEditor)),
-  lecture: withTalk(atDesk(async () => (await import('../views/lecture/linked-lecture')).LinkedLecture)),
-  class: inClass(async () => (await import('../views/class/class-desk')).ClassDesk),
+  contents: inCourse<object>(async () => (await import('../features/course/ui/around/contents')).Contents),
+  runs: inCourse(async () => (await import('../features/course/ui/around/every-run')).EveryRun),
+  systems: inCourse(async () => (await import('../features/course/ui/around/background-page')).Systems),
+  lesson: withTalk(async () => (await import('../features/course/ui/around/shipped-lesson')).ShippedLesson),
+  revise: inCourse(async () => (await import('../features/course/ui/around/revise')).Revise),
+  question: inCourse(async () => (await import('../features/course/ui/around/revise')).OneQuestion),
+  background: inCourse(async () => (await import('../features/course/ui/around/background-page')).BackgroundPage),
+  teach: inCourse(async () => (await import('../features/course/ui/around/teach')).Teach),
+  edit: withTalk(atDesk(async () => (await import('../features/lecture/ui/lecture-editor')).LectureEditor)),
+  lecture: withTalk(atDesk(async () => (await import('../features/lecture/ui/linked-lecture')).LinkedLecture)),
+  class: inClass(async () => (await import('../features/class/ui/class-desk')).ClassDesk),
   join: screen(async (page) => (await import('./phone')).phoneOver(page)),
-  misses: inClass(async () => (await import('../views/class/misses-page')).MissesPage),
+  misses: inClass(async () => (await import('../features/class/ui/misses-page')).MissesPage),
   resume: screen(async (page) => (await import('./study-entrances')).resumeOver(page)),
   assignment: screen(async (page) => (await import('./study-entrances')).assignmentOver(page)),
   starting: screen(async () => () => <WaitingScreen />),
-  questions: inStudy(async () => (await import('../views/study/questions-screen')).QuestionsScreen),
-  round: inStudy(async () => (await import('../views/study/round-screen')).RoundScreen),
-  quiz: inStudy(async () => (await import('../views/study/quiz-screen')).QuizScreen),
-  homework: inStudy(async () => (await import('../views/study/teacher')).Teacher),
-  grades: inStudy(async () => (await import('../views/study/grades-screen')).GradesScreen),
+  questions: inStudy(async () => (await import('../features/practice/ui/questions-screen')).QuestionsScreen),
+  round: inStudy(async () => (await import('../features/practice/ui/round-screen')).RoundScreen),
+  quiz: inStudy(async () => (await import('../features/practice/ui/quiz-screen')).QuizScreen),
+  homework: inStudy(async () => (await import('../features/practice/ui/teacher')).Teacher),
+  grades: inStudy(async () => (await import('../features/practice/ui/grades-screen')).GradesScreen),
   check: screen(async (page) => (await import('./checker/check')).checkOver(page)),
   logs: screen(async (page) => (await import('./real-logs')).realLogsOver(page)),
 };
@@ -75,7 +75,7 @@ function inStudy<Props extends object>(load: Load<Props>): LatePart<Props> {
 }
 
 function inClass<Props extends object>(load: Load<Props>): LatePart<Props> {
-  return inCourse(framed(load, async () => (await import('../views/class/class-styles')).ClassStyles));
+  return inCourse(framed(load, async () => (await import('../features/class/ui/class-styles')).ClassStyles));
 }
 
 /** A screen that can be presented. */

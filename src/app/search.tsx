@@ -1,9 +1,9 @@
 import { type JSX, use, useDeferredValue } from 'react';
-import type { PageStore } from '../page/contract';
-import { usePage } from '../page/use-page';
-import { usePlayer } from '../player/use-player';
-import { FindPage, type FindPageProps } from '../views/story/find/find-page';
-import { ExplainerContext } from '../views/why/explainer-context';
+import { FindPage, type FindPageProps } from '../features/search/ui/find-page';
+import type { PageStore } from '../state/page/contract';
+import { usePage } from '../state/page/use-page';
+import { usePlayer } from '../state/player/use-player';
+import { ExplainerContext } from '../ui/story/talk/explainer-context';
 import { loadIndexFiles } from './index-files';
 import { lateExplainer } from './late-explainer';
 import { lateListing } from './late-listing';

@@ -1,8 +1,8 @@
-import type { PageStore } from '../page/contract';
-import { currentState } from '../page/current-run';
-import type { Route } from '../page/route';
-import type { Practised } from '../views/course/use-course';
-import { missingNotice } from '../views/late/failed-downloads';
+import type { Practised } from '../features/course/ui/use-course';
+import type { PageStore } from '../state/page/contract';
+import { currentState } from '../state/page/current-run';
+import type { Route } from '../state/page/route';
+import { missingNotice } from '../ui/late/failed-downloads';
 
 /** Loads the questions, makes a round of them, and shows it. If they do not load, the user is back where they were. */
 export async function startRound(page: PageStore, practised: Practised): Promise<void> {
@@ -11,7 +11,7 @@ export async function startRound(page: PageStore, practised: Practised): Promise
   navigate(starting);
   const loaded = await Promise.all([
     import('./study').then(({ loadStudy }) => loadStudy(page)),
-    import('../views/study/study-actions'),
+    import('../features/practice/ui/study-actions'),
   ]).catch(() => null);
   // The user has not waited.
   if (page.getState().where.route !== starting) return;

@@ -1,9 +1,9 @@
 import { type ComponentType, useEffect } from 'react';
-import type { PageStore } from '../page/contract';
-import type { RouteTo } from '../page/route';
-import { WaitingScreen } from '../views/screen/waiting-screen';
-import { resume } from '../views/study/study-store';
-import { browserStudyStore } from './study-storage';
+import { browserStudyStore } from '../features/practice/ui/study-storage';
+import { resume } from '../features/practice/ui/study-store';
+import type { PageStore } from '../state/page/contract';
+import type { RouteTo } from '../state/page/route';
+import { WaitingScreen } from '../ui/screen/waiting-screen';
 
 export function resumeOver(page: PageStore): ComponentType<RouteTo<'resume'>> {
   return function Resume({ last }) {
@@ -15,7 +15,7 @@ export function resumeOver(page: PageStore): ComponentType<RouteTo<'resume'>> {
 export async function assignmentOver(page: PageStore): Promise<ComponentType<RouteTo<'assignment'>>> {
   const [study, { openLinkedAssignment }] = await Promise.all([
     import('./study').then(({ loadStudy }) => loadStudy(page)),
-    import('../views/study/linked-assignment'),
+    import('../features/practice/ui/linked-assignment'),
   ]);
   return function Assignment({ link }) {
     useEffect(() => void openLinkedAssignment(study, link), [link]);

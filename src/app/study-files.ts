@@ -1,10 +1,10 @@
 import files from 'virtual:study-files';
-import { assert } from '../kernel/assert';
+import { assert } from '../engine/kernel/assert';
+import { type Background, readBackground } from '../engine/questions/background';
+import type { Tried } from '../engine/questions/mistake';
+import { type Question, readQuestion } from '../engine/questions/question';
+import type { CutSource } from '../engine/scenario/script';
 import { packages } from '../protocols/packages';
-import type { CutSource } from '../scenario/script';
-import { type Background, readBackground } from '../study/background';
-import type { Tried } from '../study/mistake';
-import { type Question, readQuestion } from '../study/question';
 
 /** In the order of the course. */
 const readAll = <T>(folder: string, read: (source: CutSource) => Tried<T>): readonly T[] =>

@@ -1,16 +1,16 @@
 import type { ComponentType } from 'react';
-import type { PageStore } from '../page/contract';
-import type { QuestionArchive } from '../study/question-archive';
-import type { FrameProps } from '../views/late/framed';
-import { lateData } from '../views/late/late';
-import { StudyPage } from '../views/study/study-page';
-import type { Study } from '../views/study/use-study';
-import { browserClock } from './browser-clock';
+import type { QuestionArchive } from '../features/practice/model/question-archive';
+import { StudyPage } from '../features/practice/ui/study-page';
+import { browserStudyStore } from '../features/practice/ui/study-storage';
+import type { Study } from '../features/practice/ui/use-study';
+import type { PageStore } from '../state/page/contract';
+import { browserClock } from '../ui/browser-clock';
+import type { FrameProps } from '../ui/late/framed';
+import { lateData } from '../ui/late/late';
 import { shippedLessons } from './lessons';
 import { loadExplainers } from './protocol-parts';
 import { loadProtocols } from './registry';
 import { shippedQuestions } from './study-files';
-import { browserStudyStore } from './study-storage';
 
 const loadArchive = async (): Promise<QuestionArchive> => (await import('./question-archive')).archive;
 const lateArchive = lateData(loadArchive);

@@ -1,10 +1,10 @@
 import type { ComponentType } from 'react';
-import { useWords } from '../i18n/use-words';
-import type { PageStore } from '../page/contract';
-import type { RouteTo } from '../page/route';
-import { addressOf } from '../page/routes';
-import { useHeading } from '../views/screen/use-heading';
-import { WaitingScreen } from '../views/screen/waiting-screen';
+import { useWords } from '../engine/i18n/use-words';
+import type { PageStore } from '../state/page/contract';
+import type { RouteTo } from '../state/page/route';
+import { addressOf } from '../state/page/routes';
+import { useHeading } from '../ui/screen/use-heading';
+import { WaitingScreen } from '../ui/screen/waiting-screen';
 import { loadOverviews } from './protocol-parts';
 import { loadProtocols } from './registry';
 

@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
-import { wasOnAir } from '../views/class/giving';
-import { Talk } from '../views/class/talk';
-import { type Talking, TalkingContext } from '../views/course/lesson-view';
-import type { FrameProps } from '../views/late/framed';
+import { wasOnAir } from '../features/class/ui/giving';
+import { Talk } from '../features/class/ui/talk';
+import { type Talking, TalkingContext } from '../features/course/ui/lesson-view';
+import type { FrameProps } from '../ui/late/framed';
 
 const talking: Talking = { Talk, wasOnAir };
 

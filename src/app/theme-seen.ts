@@ -1,4 +1,4 @@
-import type { Theme } from '../page/contract';
+import type { Theme } from '../state/page/contract';
 
 /** The chosen theme, or the system's. */
 export function themeSeen(theme: Theme, prefersDark: Pick<MediaQueryList, 'matches'>): 'light' | 'dark' {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ownKeyboard } from '../views/keys/key-scopes';
+import { ownKeyboard } from '../ui/keys/key-scopes';
 import { collectText, takeText } from './typed-ahead';
 
 it('keeps what the user types between opening the search and its first picture', () => {

@@ -1,4 +1,4 @@
-import { bindKeys } from '../views/keys/key-scopes';
+import { bindKeys } from '../ui/keys/key-scopes';
 
 /** Null until the user has begun to type. */
 let text: string | null = null;

@@ -1,7 +1,7 @@
 import { type JSX, useEffect, useLayoutEffect, useRef } from 'react';
-import { useWords } from '../i18n/use-words';
-import { usePage } from '../page/use-page';
-import { FindDialog } from '../views/story/find/find-dialog';
+import { useWords } from '../engine/i18n/use-words';
+import { usePage } from '../state/page/use-page';
+import { FindDialog } from '../ui/modal/find-dialog';
 import { loadIndexFiles } from './index-files';
 import { enter, keepText, takeText } from './typed-ahead';
 

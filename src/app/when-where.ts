@@ -1,4 +1,4 @@
-import type { PageStore, Whereabouts } from '../page/contract';
+import type { PageStore, Whereabouts } from '../state/page/contract';
 
 /** Resolves as soon as the user is at such a place, which can be at once. */
 export const whenWhere = (page: PageStore, fits: (where: Whereabouts) => boolean): Promise<void> =>

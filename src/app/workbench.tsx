@@ -1,17 +1,17 @@
 import type { JSX } from 'react';
-import { CommandLine } from '../views/command-box/command-line';
-import { InvariantsLine } from '../views/invariants/invariants-line';
-import { compactMeasures, useMeasures } from '../views/story/measures';
-import { StoryPage } from '../views/story/story-page';
-import { StoryPart } from '../views/story/story-part';
-import { NoticeLine, useIsNoticed } from '../views/story/talk/notice-line';
-import { ShowToOthers, StoryHead } from '../views/story/talk/story-head';
-import { BenchBar } from '../views/workbench/bench-bar';
-import { NearTime } from '../views/workbench/near-time';
-import { Tools } from '../views/workbench/tools';
+import { BenchBar } from '../features/workbench/ui/bench-bar';
+import { CommandLine } from '../features/workbench/ui/command-box/command-line';
+import { InvariantsLine } from '../features/workbench/ui/invariants/invariants-line';
+import { NearTime } from '../features/workbench/ui/near-time';
+import { Tools } from '../features/workbench/ui/tools';
+import { compactMeasures, useMeasures } from '../ui/story/measures';
+import { StoryPage } from '../ui/story/story-page';
+import { StoryPart } from '../ui/story/story-part';
+import { NoticeLine, useIsNoticed } from '../ui/story/talk/notice-line';
+import { ShowToOthers, StoryHead } from '../ui/story/talk/story-head';
 import { Answer, EventList, Inspector, WhyPanel } from './late-parts';
 import './workbench.css';
-import '../views/story/compact.css';
+import '../ui/story/compact.css';
 
 /** The widths of the inspector and of the events, and the height of the stage, in units of the page. Also in workbench.css. */
 const [columns, stageHeight] = [300 + 340, 558];

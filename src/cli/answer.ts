@@ -1,7 +1,7 @@
 import type { Readable, Writable } from 'node:stream';
-import { createTranslator } from '../i18n/translator';
-import { printable, printableLine } from '../text/printable';
-import { engineVersion } from '../trace-formats/version';
+import { createTranslator } from '../engine/i18n/translator';
+import { printable, printableLine } from '../engine/text/printable';
+import { engineVersion } from '../engine/trace-formats/version';
 import type { Request } from './arguments';
 import { loadTexts } from './load-texts';
 import { withOutputFile } from './output-file';

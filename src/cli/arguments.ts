@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
-import { type LanguageTag, languages } from '../i18n/languages';
-import { mostTasks } from '../study/most-tasks';
-import { type Topic, topics } from '../study/topics';
-import { type StepRange, wholeRun } from '../trace-formats/step-range';
-import type { RunFormat } from '../trace-formats/write-run';
+import { type LanguageTag, languages } from '../engine/i18n/languages';
+import { mostTasks } from '../engine/questions/most-tasks';
+import { type Topic, topics } from '../engine/questions/topics';
+import { type StepRange, wholeRun } from '../engine/trace-formats/step-range';
+import type { RunFormat } from '../engine/trace-formats/write-run';
 import { type CheckRequest, checkOptions, readCheck } from './check-arguments';
 import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 

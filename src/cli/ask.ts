@@ -1,9 +1,9 @@
-import type { LanguageTag } from '../i18n/languages';
-import { createTranslator } from '../i18n/translator';
-import type { Speech } from '../study/exercise';
-import { succeed } from '../study/mistake';
-import { readQuestion } from '../study/question';
-import { drawExercises, fitsOnPaper, sheetMarkdown, standingAlone } from '../study/sheet';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { createTranslator } from '../engine/i18n/translator';
+import { succeed } from '../engine/questions/mistake';
+import { readQuestion } from '../engine/questions/question';
+import type { Speech } from '../features/practice/model/exercise';
+import { drawExercises, fitsOnPaper, sheetMarkdown, standingAlone } from '../features/practice/model/sheet';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { loadEntries } from './load-entries';

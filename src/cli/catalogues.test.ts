@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CompiledMessage, compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 import { describe, expect, it } from 'vitest';
-import { languages } from '../i18n/languages';
-import { valuesNamedIn } from '../i18n/values-named-in';
+import { languages } from '../engine/i18n/languages';
+import { valuesNamedIn } from '../engine/i18n/values-named-in';
 import { packages } from '../protocols/packages';
 import { catalogues } from './catalogues';
 
@@ -11,7 +11,7 @@ const [reference, ...others] = languages;
 
 describe('catalogues', () => {
   it.each(languages)('lists every file of %s', (language) => {
-    const files = readdirSync(join(import.meta.dirname, '../i18n', language)).map((name) =>
+    const files = readdirSync(join(import.meta.dirname, '../engine/i18n', language)).map((name) =>
       name.replace(/\.json$/, ''),
     );
     expect(files.length).toBeGreaterThan(10);

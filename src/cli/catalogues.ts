@@ -1,6 +1,6 @@
-import { catalogues as pageTexts } from '../i18n/catalogues';
-import { type LanguageTag, languages } from '../i18n/languages';
-import type { Catalogue } from '../i18n/translator';
+import { catalogues as pageTexts } from '../engine/i18n/catalogues';
+import { type LanguageTag, languages } from '../engine/i18n/languages';
+import type { Catalogue } from '../engine/i18n/translator';
 import { packages } from '../protocols/packages';
 import { protocolTexts } from './load-texts';
 

@@ -1,5 +1,5 @@
-import type { LanguageTag } from '../i18n/languages';
-import type { Bounds } from '../kernel/model';
+import type { LanguageTag } from '../engine/i18n/languages';
+import type { Bounds } from '../engine/kernel/model';
 
 export interface CheckRequest {
   readonly type: 'check';

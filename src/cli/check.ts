@@ -1,8 +1,8 @@
-import type { Finding, Question } from '../checker/check';
-import { checkBoth, diskSearchPlan, growthForSlowWrites } from '../checker/disk-search';
-import { mostOfEach } from '../checker/moves';
-import { questionFor, smallSetup, trialFor, trialsOf, widened } from '../checker/question';
-import type { Searching } from '../checker/search';
+import type { Finding, Question } from '../engine/checker/check';
+import { checkBoth, diskSearchPlan, growthForSlowWrites } from '../engine/checker/disk-search';
+import { mostOfEach } from '../engine/checker/moves';
+import { questionFor, smallSetup, trialFor, trialsOf, widened } from '../engine/checker/question';
+import type { Searching } from '../engine/checker/search';
 import {
   askSentence,
   checkedSentences,
@@ -17,17 +17,17 @@ import {
   scopeSentences,
   uncheckedSentences,
   verdictSentences,
-} from '../findings/check-words';
-import { foundText } from '../findings/found-text';
-import { createTranslator, type Translate } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import type { Asked, Model, Plan } from '../kernel/model';
-import type { ProtocolTypes } from '../kernel/protocol';
-import { onTodaysEngine } from '../kernel/revision';
-import { repeat } from '../kernel/run';
+} from '../engine/findings/check-words';
+import { foundText } from '../engine/findings/found-text';
+import { createTranslator, type Translate } from '../engine/i18n/translator';
+import type { Sentence } from '../engine/kernel/describe';
+import type { Asked, Model, Plan } from '../engine/kernel/model';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import { onTodaysEngine } from '../engine/kernel/revision';
+import { repeat } from '../engine/kernel/run';
+import type { Script } from '../engine/scenario/script';
 import type { ProtocolPackage } from '../protocols/package';
 import { packages } from '../protocols/packages';
-import type { Script } from '../scenario/script';
 import type { Answer } from './answer';
 import type { CheckRequest } from './check-arguments';
 import { type Hint, hintIn } from './counterexample';

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { mostOfEach } from '../checker/moves';
-import { smallSetup, trialFor } from '../checker/question';
-import { faultsOf } from '../findings/check-words';
-import type { Model, Plan } from '../kernel/model';
-import type { ProtocolTypes } from '../kernel/protocol';
-import { cutScenario } from '../scenario/front-matter';
-import type { Script } from '../scenario/script';
+import { mostOfEach } from '../engine/checker/moves';
+import { smallSetup, trialFor } from '../engine/checker/question';
+import { faultsOf } from '../engine/findings/check-words';
+import type { Model, Plan } from '../engine/kernel/model';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import { cutScenario } from '../engine/scenario/front-matter';
+import type { Script } from '../engine/scenario/script';
 import type { CheckRequest } from './check-arguments';
 
 type Source = Parameters<typeof cutScenario>[0];

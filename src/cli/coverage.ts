@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import type { LanguageTag } from '../i18n/languages';
-import { createTranslator } from '../i18n/translator';
-import { cutScenario } from '../scenario/front-matter';
-import { coversIn } from '../study/study-file';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { createTranslator } from '../engine/i18n/translator';
+import { coversIn } from '../engine/questions/study-file';
+import { cutScenario } from '../engine/scenario/front-matter';
 import { shippedIn } from './shipped';
 import { sourceOf } from './study-files';
 

@@ -1,4 +1,4 @@
-import { decodeText, wideEncodingOf } from '../text/decode-text';
+import { decodeText, wideEncodingOf } from '../engine/text/decode-text';
 
 /** Called with the line at which the input stops being a text in a known encoding. */
 type Refuse = (problem: { readonly reason: 'binary' | 'unclear'; readonly line: number }) => void;

@@ -1,8 +1,8 @@
-import { createTranslator, type Translate } from '../i18n/translator';
-import type { Result } from '../search/findable';
-import { findablesOf } from '../search/findables';
-import { search } from '../search/search';
-import { indexOf } from '../search/search-index';
+import { createTranslator, type Translate } from '../engine/i18n/translator';
+import type { Result } from '../features/search/model/findable';
+import { findablesOf } from '../features/search/model/findables';
+import { search } from '../features/search/model/search';
+import { indexOf } from '../features/search/model/search-index';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { loadSearchLibrary } from './search-library';

@@ -1,16 +1,22 @@
 import * as v from 'valibot';
-import { languages } from '../i18n/languages';
-import { createTranslator } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import { currentRevision } from '../kernel/revision';
-import { cutScenario } from '../scenario/front-matter';
-import { type Answers, type Assignment, answerListSchema, answersSchema, sheetSchema } from '../study/assignment';
-import { assignmentInLink, linkKey } from '../study/assignment-link';
-import { gradesOf } from '../study/grades';
-import { type Homework, handoutSchema } from '../study/homework';
-import { type ReadData, readData } from '../study/read-json';
-import { hasCodes } from '../study/scan-codes';
-import { namedRevision, type Task } from '../study/task';
+import { languages } from '../engine/i18n/languages';
+import { createTranslator } from '../engine/i18n/translator';
+import type { Sentence } from '../engine/kernel/describe';
+import { currentRevision } from '../engine/kernel/revision';
+import { cutScenario } from '../engine/scenario/front-matter';
+import {
+  type Answers,
+  type Assignment,
+  answerListSchema,
+  answersSchema,
+  sheetSchema,
+} from '../features/practice/model/assignment';
+import { assignmentInLink, linkKey } from '../features/practice/model/assignment-link';
+import { gradesOf } from '../features/practice/model/grades';
+import { type Homework, handoutSchema } from '../features/practice/model/homework';
+import { type ReadData, readData } from '../features/practice/model/read-json';
+import { hasCodes } from '../features/practice/model/scan-codes';
+import { namedRevision, type Task } from '../features/practice/model/task';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { speechIn } from './ask';

@@ -1,9 +1,9 @@
-import { type LanguageTag, languages } from '../i18n/languages';
-import { cutScenario } from '../scenario/front-matter';
-import { type Grades, reportOf, type Sitting, tasksIn } from '../study/grades';
-import type { Question } from '../study/question';
-import { type Library, needsArchive, type Task } from '../study/task';
-import { printableLine } from '../text/printable';
+import { type LanguageTag, languages } from '../engine/i18n/languages';
+import type { Question } from '../engine/questions/question';
+import { cutScenario } from '../engine/scenario/front-matter';
+import { printableLine } from '../engine/text/printable';
+import { type Grades, reportOf, type Sitting, tasksIn } from '../features/practice/model/grades';
+import { type Library, needsArchive, type Task } from '../features/practice/model/task';
 import type { Answer } from './answer';
 import { speechIn } from './ask';
 import { loadEntries, type Naming } from './load-entries';

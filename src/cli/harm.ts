@@ -1,9 +1,9 @@
-import type { Translate } from '../i18n/translator';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { ProtocolTypes } from '../kernel/protocol';
-import { rewind } from '../kernel/run';
-import type { Trace } from '../kernel/trace';
-import { at } from '../kernel/vector';
+import type { Translate } from '../engine/i18n/translator';
+import type { ProtocolEntry } from '../engine/kernel/entry';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import { rewind } from '../engine/kernel/run';
+import type { Trace } from '../engine/kernel/trace';
+import { at } from '../engine/kernel/vector';
 
 /** What has gone wrong first, in the words of the page. The name of an invariant says too little. */
 export function harmIn<P extends ProtocolTypes>(

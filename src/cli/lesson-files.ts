@@ -1,15 +1,15 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { inOrder } from '../course/contents';
-import { courseHome } from '../course/home';
-import type { Lesson } from '../course/lesson';
-import { readLesson } from '../course/read-lesson';
-import type { Library } from '../course/staging';
-import { assert } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
+import { assert } from '../engine/kernel/assert';
+import type { ProtocolEntry } from '../engine/kernel/entry';
+import { inOrder } from '../engine/lessons/contents';
+import { courseHome } from '../engine/lessons/home';
+import type { Lesson } from '../engine/lessons/lesson';
+import { readLesson } from '../engine/lessons/read-lesson';
+import type { Library } from '../engine/lessons/staging';
+import { cutScenario } from '../engine/scenario/front-matter';
 import { packages } from '../protocols/packages';
-import { cutScenario } from '../scenario/front-matter';
 import { type Shipped, shippedScenarios } from './shipped';
 import { shippedQuestions, sourceOf } from './study-files';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createTranslator } from '../i18n/translator';
+import { createTranslator } from '../engine/i18n/translator';
 import { answer } from './answer';
 import { readArguments } from './arguments';
 import { folderWith } from './folder-fixture';

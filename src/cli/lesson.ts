@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { lessonMarkdown, paragraphsOf, titleOf } from '../course/lesson-text';
-import { performLesson, performShipped } from '../course/perform-lesson';
-import { readLesson } from '../course/read-lesson';
-import type { LanguageTag } from '../i18n/languages';
-import { createTranslator } from '../i18n/translator';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { createTranslator } from '../engine/i18n/translator';
+import { lessonMarkdown, paragraphsOf, titleOf } from '../engine/lessons/lesson-text';
+import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
+import { readLesson } from '../engine/lessons/read-lesson';
+import { succeed } from '../engine/questions/mistake';
 import { packages } from '../protocols/packages';
-import { succeed } from '../study/mistake';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { shippedLessonFiles, shippedLessons, shippedLibrary } from './lesson-files';

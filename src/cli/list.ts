@@ -1,8 +1,8 @@
-import type { LanguageTag } from '../i18n/languages';
-import { createTranslator } from '../i18n/translator';
-import { cutScenario } from '../scenario/front-matter';
-import { readHeader } from '../scenario/script';
-import { nameOf } from '../scenario/transcript';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { createTranslator } from '../engine/i18n/translator';
+import { cutScenario } from '../engine/scenario/front-matter';
+import { readHeader } from '../engine/scenario/script';
+import { nameOf } from '../engine/scenario/transcript';
 import { readSource } from './read-source';
 import { shippedScenarios } from './shipped';
 

@@ -1,8 +1,8 @@
-import type { LanguageTag } from '../i18n/languages';
-import type { ProtocolTypes } from '../kernel/protocol';
-import type { Source } from '../scenario/cut';
-import { cutScenario } from '../scenario/front-matter';
-import { type ReadScript, readParts } from '../scenario/script';
+import type { LanguageTag } from '../engine/i18n/languages';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import type { Source } from '../engine/scenario/cut';
+import { cutScenario } from '../engine/scenario/front-matter';
+import { type ReadScript, readParts } from '../engine/scenario/script';
 import { loadEntries } from './load-entries';
 
 /** Reads a scenario, and loads only the protocol that it needs. */

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { type CompiledMessage, compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
-import type { LanguageTag } from '../i18n/languages';
-import { type Catalogue, provideTexts } from '../i18n/translator';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { type Catalogue, provideTexts } from '../engine/i18n/translator';
 import type { ProtocolPackage } from '../protocols/package';
 
 const files: Readonly<Record<LanguageTag, () => Promise<{ readonly catalogue: Catalogue }>>> = {
-  en: () => import('../i18n/english-all'),
-  'zh-CN': () => import('../i18n/chinese-all'),
+  en: () => import('../engine/i18n/english-all'),
+  'zh-CN': () => import('../engine/i18n/chinese-all'),
 };
 
 /** Provides the texts of one language that belong to no protocol. */

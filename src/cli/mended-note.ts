@@ -1,9 +1,9 @@
-import type { Translate } from '../i18n/translator';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { ProtocolTypes } from '../kernel/protocol';
-import { revisionOf } from '../kernel/revision';
-import type { Trace } from '../kernel/trace';
-import { mendedMistakeIn } from '../trace-formats/mended-mistake';
+import type { Translate } from '../engine/i18n/translator';
+import type { ProtocolEntry } from '../engine/kernel/entry';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import { revisionOf } from '../engine/kernel/revision';
+import type { Trace } from '../engine/kernel/trace';
+import { mendedMistakeIn } from '../engine/trace-formats/mended-mistake';
 
 /** A line for standard error, if the run of a file contains a mistake that today's engine does not make. */
 export function mendedNote(

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { languages } from '../i18n/languages';
-import { createTranslator, hasText } from '../i18n/translator';
-import { readScript } from '../scenario/read-script';
+import { languages } from '../engine/i18n/languages';
+import { createTranslator, hasText } from '../engine/i18n/translator';
+import { readScript } from '../engine/scenario/read-script';
 import { entries } from './entries';
 import { shippedScenarios } from './shipped';
 

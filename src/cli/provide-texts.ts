@@ -1,5 +1,5 @@
-import { languages } from '../i18n/languages';
-import { provideTexts } from '../i18n/translator';
+import { languages } from '../engine/i18n/languages';
+import { provideTexts } from '../engine/i18n/translator';
 import { catalogues } from './catalogues';
 import { compile } from './load-texts';
 

@@ -1,9 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { assert } from '../kernel/assert';
+import { assert } from '../engine/kernel/assert';
+import { cutScenario } from '../engine/scenario/front-matter';
+import {
+  archivedQuestion,
+  type ListedEdition,
+  type QuestionArchive,
+} from '../features/practice/model/question-archive';
 import { packages } from '../protocols/packages';
-import { cutScenario } from '../scenario/front-matter';
-import { archivedQuestion, type ListedEdition, type QuestionArchive } from '../study/question-archive';
 import { shippedIn } from './shipped';
 import { sourceOf } from './study-files';
 

@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import type { Source } from '../scenario/cut';
-import { scenarioLimits } from '../scenario/limits';
-import { decodeText } from '../text/decode-text';
+import type { Source } from '../engine/scenario/cut';
+import { scenarioLimits } from '../engine/scenario/limits';
+import { decodeText } from '../engine/text/decode-text';
 import { shippedScenarios } from './shipped';
 
 /** The largest scenario, in bytes. */

@@ -1,8 +1,8 @@
-import type { LanguageTag } from '../i18n/languages';
-import { createTranslator, type Translate } from '../i18n/translator';
-import type { Facts } from '../kernel/protocol';
-import type { Diagnostic } from '../scenario/problem';
-import { problemText } from '../scenario/transcript';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { createTranslator, type Translate } from '../engine/i18n/translator';
+import type { Facts } from '../engine/kernel/protocol';
+import type { Diagnostic } from '../engine/scenario/problem';
+import { problemText } from '../engine/scenario/transcript';
 import type { Answer } from './answer';
 
 /** Rejects the input. `id` is a text of the catalogue `cli` that says why. */

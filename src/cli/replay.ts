@@ -1,8 +1,8 @@
-import { createTranslator } from '../i18n/translator';
-import { brokenInvariants } from '../scenario/check-expected';
-import { traceLimits } from '../trace-formats/limits';
-import { readRun, readRunFile } from '../trace-formats/read-trace';
-import { traceProblemText } from '../trace-formats/trace-problem';
+import { createTranslator } from '../engine/i18n/translator';
+import { brokenInvariants } from '../engine/scenario/check-expected';
+import { traceLimits } from '../engine/trace-formats/limits';
+import { readRun, readRunFile } from '../engine/trace-formats/read-trace';
+import { traceProblemText } from '../engine/trace-formats/trace-problem';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { loadEntries } from './load-entries';

@@ -1,8 +1,8 @@
-import { createTranslator, type Translate } from '../i18n/translator';
-import type { ProtocolTypes } from '../kernel/protocol';
-import { type Performance, perform } from '../scenario/play';
-import type { Script } from '../scenario/script';
-import { nameOf } from '../scenario/transcript';
+import { createTranslator, type Translate } from '../engine/i18n/translator';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import { type Performance, perform } from '../engine/scenario/play';
+import type { Script } from '../engine/scenario/script';
+import { nameOf } from '../engine/scenario/transcript';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { loadScript } from './load-script';

@@ -1,8 +1,8 @@
-import { tool as logsTool } from '../add-ons/logs/tool';
-import type { LanguageTag } from '../i18n/languages';
+import type { LanguageTag } from '../engine/i18n/languages';
+import { tool as logsTool } from '../features/real-logs/tool';
+import type { Library } from '../features/search/model/library';
+import { checkerTools, costsTool } from '../features/search/model/tools';
 import { packages } from '../protocols/packages';
-import type { Library } from '../search/library';
-import { checkerTools, costsTool } from '../search/tools';
 import { shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
 import { shippedPages } from './study-files';

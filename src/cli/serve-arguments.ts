@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { LanguageTag } from '../i18n/languages';
+import type { LanguageTag } from '../engine/i18n/languages';
 
 export interface ServeRequest {
   readonly type: 'serve';

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, Server } from 'node:http';
-import { joinAddress, lecturerAddress, relayPath } from '../class/addresses';
-import { keyFrom, keyLength } from '../class/keys';
-import type { Translate } from '../i18n/translator';
-import { attachRelay } from '../relay/relay';
+import type { Translate } from '../engine/i18n/translator';
+import { joinAddress, lecturerAddress, relayPath } from '../features/class/model/addresses';
+import { keyFrom, keyLength } from '../features/class/model/keys';
+import { attachRelay } from '../features/class/relay/relay';
 
 /** What a server prints, and the address that `--open` opens. */
 export interface Announcement {

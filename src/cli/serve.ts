@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import { type AddressInfo, isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { createTranslator, type Translate } from '../i18n/translator';
+import { createTranslator, type Translate } from '../engine/i18n/translator';
 import type { Answer } from './answer';
 import { builtPage, isBuilt } from './built-page';
 import { errorCode } from './error-code';

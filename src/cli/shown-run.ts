@@ -1,12 +1,12 @@
-import { createTranslator } from '../i18n/translator';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { ProtocolTypes } from '../kernel/protocol';
-import type { Trace } from '../kernel/trace';
-import { notesIn, type Performance } from '../scenario/play';
-import type { Script } from '../scenario/script';
-import { inLanguage, stepLines, transcript } from '../scenario/transcript';
-import { clipped, wholeRun } from '../trace-formats/step-range';
-import { writeRun } from '../trace-formats/write-run';
+import { createTranslator } from '../engine/i18n/translator';
+import type { ProtocolEntry } from '../engine/kernel/entry';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import type { Trace } from '../engine/kernel/trace';
+import { notesIn, type Performance } from '../engine/scenario/play';
+import type { Script } from '../engine/scenario/script';
+import { inLanguage, stepLines, transcript } from '../engine/scenario/transcript';
+import { clipped, wholeRun } from '../engine/trace-formats/step-range';
+import { writeRun } from '../engine/trace-formats/write-run';
 import type { Showing } from './arguments';
 import { harmIn } from './harm';
 

@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createTranslator } from '../i18n/translator';
+import { createTranslator } from '../engine/i18n/translator';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { builtPage, isBuilt, isHashed } from './built-page';

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { assert } from '../kernel/assert';
-import type { Source } from '../scenario/cut';
-import { cutScenario } from '../scenario/front-matter';
-import type { Diagnostic } from '../scenario/problem';
-import type { CutSource } from '../scenario/script';
-import { type Background, readBackground } from '../study/background';
-import type { Tried } from '../study/mistake';
-import { type Question, readQuestion } from '../study/question';
+import { assert } from '../engine/kernel/assert';
+import { type Background, readBackground } from '../engine/questions/background';
+import type { Tried } from '../engine/questions/mistake';
+import { type Question, readQuestion } from '../engine/questions/question';
+import type { Source } from '../engine/scenario/cut';
+import { cutScenario } from '../engine/scenario/front-matter';
+import type { Diagnostic } from '../engine/scenario/problem';
+import type { CutSource } from '../engine/scenario/script';
 import { type Shipped, shippedIn } from './shipped';
 
 export function readStudyFile<T>(source: Source, read: (cut: CutSource) => Tried<T>): Tried<T> {
@@ -24,7 +24,7 @@ function readAll<T>(files: readonly Shipped[], read: (cut: CutSource) => Tried<T
   });
 }
 
-export { setupsOf } from '../study/question';
+export { setupsOf } from '../engine/questions/question';
 
 export const shippedQuestions = (): readonly Question[] => readAll(shippedIn('questions'), readQuestion);
 

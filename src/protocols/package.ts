@@ -1,15 +1,15 @@
-import type { CompiledCatalogue } from '../i18n/translator';
-import type { Explainer } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Model } from '../kernel/model';
-import type { ProtocolTypes } from '../kernel/protocol';
-import type { SearchHints } from '../kernel/search-hints';
-import type { SetupForm } from '../kernel/setup-form';
-import type { Shell } from '../kernel/shell';
-import type { WriteMeasure } from '../kernel/write-measure';
-import type { Parts } from '../scenario/parts';
-import type { Overview, ProtocolPanel } from '../views/inspector/panel';
-import type { Scenery } from '../views/story/stage/scenery';
+import type { CompiledCatalogue } from '../engine/i18n/translator';
+import type { Explainer } from '../engine/kernel/describe';
+import type { ProtocolEntry } from '../engine/kernel/entry';
+import type { Model } from '../engine/kernel/model';
+import type { ProtocolTypes } from '../engine/kernel/protocol';
+import type { SearchHints } from '../engine/kernel/search-hints';
+import type { SetupForm } from '../engine/kernel/setup-form';
+import type { Shell } from '../engine/kernel/shell';
+import type { WriteMeasure } from '../engine/kernel/write-measure';
+import type { Parts } from '../engine/scenario/parts';
+import type { Overview, ProtocolPanel } from '../ui/panels/panel';
+import type { Scenery } from '../ui/story/stage/scenery';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { check, type Finding } from '../../src/checker/check';
-import { countsIn } from '../../src/checker/counters';
-import { whenDecided } from '../../src/checker/decided';
-import { usualRun } from '../../src/checker/question';
-import { finished, search } from '../../src/checker/search';
-import { type Reductions, spaceOf } from '../../src/checker/space';
 import { entries } from '../../src/cli/entries';
-import type { Plan } from '../../src/kernel/model';
-import type { ProtocolTypes } from '../../src/kernel/protocol';
-import { repeat } from '../../src/kernel/run';
-import { at, toArray } from '../../src/kernel/vector';
+import { check, type Finding } from '../../src/engine/checker/check';
+import { countsIn } from '../../src/engine/checker/counters';
+import { whenDecided } from '../../src/engine/checker/decided';
+import { usualRun } from '../../src/engine/checker/question';
+import { finished, search } from '../../src/engine/checker/search';
+import { type Reductions, spaceOf } from '../../src/engine/checker/space';
+import type { Plan } from '../../src/engine/kernel/model';
+import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
+import { repeat } from '../../src/engine/kernel/run';
+import { at, toArray } from '../../src/engine/kernel/vector';
+import { perform } from '../../src/engine/scenario/play';
 import { scriptOf } from '../../src/protocols/shared/test/script';
-import { perform } from '../../src/scenario/play';
 import { ask, explore, plain, subject, subjects } from './fixture';
 import { noLimits } from './labs/counts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { finished, search } from '../../src/checker/search';
+import { finished, search } from '../../src/engine/checker/search';
 import { counts, noLimits, twoPhase } from './labs/counts';
 import { paxosLab } from './labs/paxos-lab';
 

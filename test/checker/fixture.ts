@@ -1,12 +1,12 @@
-import { check, type Finding, type Question } from '../../src/checker/check';
-import { questionFor, smallSetup } from '../../src/checker/question';
-import { finished, type Limits } from '../../src/checker/search';
-import type { Reductions } from '../../src/checker/space';
 import { allModels } from '../../src/cli/check';
 import { entries } from '../../src/cli/entries';
-import type { ProtocolEntry } from '../../src/kernel/entry';
-import type { Model, Plan } from '../../src/kernel/model';
-import type { ProtocolTypes } from '../../src/kernel/protocol';
+import { check, type Finding, type Question } from '../../src/engine/checker/check';
+import { questionFor, smallSetup } from '../../src/engine/checker/question';
+import { finished, type Limits } from '../../src/engine/checker/search';
+import type { Reductions } from '../../src/engine/checker/space';
+import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import type { Model, Plan } from '../../src/engine/kernel/model';
+import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { noLimits } from './labs/counts';
 
 export interface Subject {

@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { diskSearchPlan } from '../../src/checker/disk-search';
-import { foundText } from '../../src/findings/found-text';
-import { planned } from '../../src/findings/plan';
-import { linesOf, replayIn } from '../../src/findings/row-words';
-import { languages } from '../../src/i18n/languages';
-import { createTranslator } from '../../src/i18n/translator';
+import { diskSearchPlan } from '../../src/engine/checker/disk-search';
+import { foundText } from '../../src/engine/findings/found-text';
+import { planned } from '../../src/engine/findings/plan';
+import { linesOf, replayIn } from '../../src/engine/findings/row-words';
+import { languages } from '../../src/engine/i18n/languages';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { perform } from '../../src/engine/scenario/play';
 import { scriptOf } from '../../src/protocols/shared/test/script';
-import { perform } from '../../src/scenario/play';
 import { ask, explore, type Subject, subject } from './fixture';
 
 /** To be quick, the search takes only the first request. Give it only the faults that it needs. */

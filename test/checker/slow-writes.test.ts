@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkBoth, diskSearchPlan } from '../../src/checker/disk-search';
-import { finished } from '../../src/checker/search';
+import { checkBoth, diskSearchPlan } from '../../src/engine/checker/disk-search';
+import { finished } from '../../src/engine/checker/search';
 import { ask, subject } from './fixture';
 import { hastyRaftFollower, hastyRaftLeader, hastyZooKeeper } from './hasty';
 import { noLimits } from './labs/counts';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../src/checker/check';
-import { countsIn, mostOf } from '../../src/checker/counters';
-import { smallSetup } from '../../src/checker/question';
 import { entries } from '../../src/cli/entries';
-import { foundText } from '../../src/findings/found-text';
-import { findingIn, goldenOf, goldenText, planFor } from '../../src/findings/search-fixture';
-import { languages } from '../../src/i18n/languages';
-import { createTranslator } from '../../src/i18n/translator';
-import { repeat } from '../../src/kernel/run';
+import type { Finding } from '../../src/engine/checker/check';
+import { countsIn, mostOf } from '../../src/engine/checker/counters';
+import { smallSetup } from '../../src/engine/checker/question';
+import { foundText } from '../../src/engine/findings/found-text';
+import { findingIn, goldenOf, goldenText, planFor } from '../../src/engine/findings/search-fixture';
+import { languages } from '../../src/engine/i18n/languages';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { repeat } from '../../src/engine/kernel/run';
+import { perform } from '../../src/engine/scenario/play';
 import { scriptOf } from '../../src/protocols/shared/test/script';
-import { perform } from '../../src/scenario/play';
 import { ask, explore, subjects } from './fixture';
 
 const withoutQuorums = ({ quorums: _, ...others }: Readonly<Record<string, unknown>> = {}) => others;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { readClass, readEarlierCounts, writeClass } from '../../src/class/class-shelf';
-import { codeOf, newKey, readRoom, shownCode } from '../../src/class/keys';
-import { closed, ended, splitOf, votingAgain } from '../../src/class/lecturer';
-import { classFor } from '../../src/class/lecturer-session';
-import { refusals, wireVersion } from '../../src/class/messages';
-import { missesIn } from '../../src/class/misses';
-import { missesOf } from '../../src/class/phone';
-import { browserShelf } from '../../src/sharing/shelf';
-import { limit } from '../../src/sharing/storage-fixture';
+import { browserShelf } from '../../src/engine/sharing/shelf';
+import { limit } from '../../src/engine/sharing/storage-fixture';
+import { readClass, readEarlierCounts, writeClass } from '../../src/features/class/model/class-shelf';
+import { codeOf, newKey, readRoom, shownCode } from '../../src/features/class/model/keys';
+import { closed, ended, splitOf, votingAgain } from '../../src/features/class/model/lecturer';
+import { classFor } from '../../src/features/class/model/lecturer-session';
+import { refusals, wireVersion } from '../../src/features/class/model/messages';
+import { missesIn } from '../../src/features/class/model/misses';
+import { missesOf } from '../../src/features/class/model/phone';
 import { classAt, closedAfter, joining, lecturerAt, phoneAt, startRelay, until } from './fixture';
 
 describe('a class', { timeout: 20_000 }, () => {

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { codeOf, newKey } from '../../src/class/keys';
-import { closed, movedTo, sceneOf } from '../../src/class/lecturer';
-import { classLimits } from '../../src/class/limits';
-import { refusals, wireVersion } from '../../src/class/messages';
+import { codeOf, newKey } from '../../src/features/class/model/keys';
+import { closed, movedTo, sceneOf } from '../../src/features/class/model/lecturer';
+import { classLimits } from '../../src/features/class/model/limits';
+import { refusals, wireVersion } from '../../src/features/class/model/messages';
 import { classAt, closedAfter, joining, lecturerAt, phoneAt, placeAt, startRelay, topic, until } from './fixture';
 
 const opening = (secret) => ({ type: 'open', version: wireVersion, secret });

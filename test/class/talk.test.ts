@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { pressBack, pressForward } from '../../src/class/clicker';
-import { countsOf } from '../../src/class/counts';
-import { newKey } from '../../src/class/keys';
-import { closed, counted, movedTo, newClass, shownPoll } from '../../src/class/lecturer';
-import { packMisses, unpackMisses } from '../../src/class/misses';
 import { entries } from '../../src/cli/entries';
 import { shippedLibrary } from '../../src/cli/lesson-files';
-import { performSource } from '../../src/lecture/open-lecture';
-import { parcelOf, readParcel, stopOfParcel } from '../../src/views/class/lecture-parcel';
-import { csvOf } from '../../src/views/export/csv-of';
+import { pressBack, pressForward } from '../../src/features/class/model/clicker';
+import { countsOf } from '../../src/features/class/model/counts';
+import { newKey } from '../../src/features/class/model/keys';
+import { closed, counted, movedTo, newClass, shownPoll } from '../../src/features/class/model/lecturer';
+import { packMisses, unpackMisses } from '../../src/features/class/model/misses';
+import { parcelOf, readParcel, stopOfParcel } from '../../src/features/class/ui/lecture-parcel';
+import { performSource } from '../../src/features/lecture/model/open-lecture';
+import { csvOf } from '../../src/ui/files/csv-of';
 import { placeAt, topic } from './fixture';
 
 function voted(choices, asked = topic) {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { expect, it } from 'vitest';
-import { parseMarkdown } from '../../src/course/parse-markdown';
-import { readLesson } from '../../src/course/read-lesson';
+import { parseMarkdown } from '../../src/engine/lessons/parse-markdown';
+import { readLesson } from '../../src/engine/lessons/read-lesson';
 import { shareOf } from '../share';
 
 const lecture = readFileSync(new URL('../stored-formats/lecture.txt', import.meta.url), 'utf8');

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
 import { shippedIn } from '../../src/cli/shipped';
-import { lessonOf } from '../../src/course/contents';
-import { isMeant, plainText } from '../../src/course/lesson';
-import { performLesson } from '../../src/course/perform-lesson';
-import { ownPointsOf } from '../../src/course/revised';
-import { phrasesIn } from '../../src/course/stop-text';
+import { lessonOf } from '../../src/engine/lessons/contents';
+import { isMeant, plainText } from '../../src/engine/lessons/lesson';
+import { performLesson } from '../../src/engine/lessons/perform-lesson';
+import { ownPointsOf } from '../../src/engine/lessons/revised';
+import { phrasesIn } from '../../src/engine/lessons/stop-text';
 
 const lessons = shippedLessons();
 const library = shippedLibrary(entries);

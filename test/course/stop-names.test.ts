@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { shippedLessons } from '../../src/cli/lesson-files';
-import { readLesson } from '../../src/course/read-lesson';
-import { stopToRead, withStopRead } from '../../src/course/reading-on';
-import { stopIndex, stopNameAt } from '../../src/course/stop-names';
-import { joined, noProgress, progressSchema } from '../../src/study/progress';
+import { readLesson } from '../../src/engine/lessons/read-lesson';
+import { stopIndex, stopNameAt } from '../../src/engine/lessons/stop-names';
+import { stopToRead, withStopRead } from '../../src/features/course/model/reading-on';
+import { joined, noProgress, progressSchema } from '../../src/features/practice/model/progress';
 
 /** The stops of each lesson in the last release without ids, bbfd09a7. Never change this file. */
 const numbered = JSON.parse(readFileSync(new URL('numbered-stops.json', import.meta.url), 'utf8'));

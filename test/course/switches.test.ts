@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
-import { withRuleSwitched } from '../../src/course/asides';
-import { performLesson } from '../../src/course/perform-lesson';
-import { revisionOf } from '../../src/kernel/revision';
-import { readTest } from '../../src/study/probe';
+import { revisionOf } from '../../src/engine/kernel/revision';
+import { withRuleSwitched } from '../../src/engine/lessons/asides';
+import { performLesson } from '../../src/engine/lessons/perform-lesson';
+import { readTest } from '../../src/engine/questions/probe';
 
 const library = shippedLibrary(entries);
 const linesOf = ({ directions }, word) => directions.filter(({ text }) => text.startsWith(`${word} `));

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { speechIn } from '../../src/cli/ask';
 import { folderWith } from '../../src/cli/folder-fixture';
-import { answersSchema } from '../../src/study/assignment';
-import { worded } from '../../src/study/exercise';
-import { gradesOf, mistakesIn } from '../../src/study/grades';
-import { readData } from '../../src/study/read-json';
-import { answersFrom, letterOf } from '../../src/study/written-answer';
+import { answersSchema } from '../../src/features/practice/model/assignment';
+import { worded } from '../../src/features/practice/model/exercise';
+import { gradesOf, mistakesIn } from '../../src/features/practice/model/grades';
+import { readData } from '../../src/features/practice/model/read-json';
+import { answersFrom, letterOf } from '../../src/features/practice/model/written-answer';
 import { answerTo } from '../command-line';
 import { exerciseOf, library, must } from '../study/fixture';
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
 import { folderWith } from '../../src/cli/folder-fixture';
-import { writeMarkup } from '../../src/pictures/svg-node';
-import { runFormats } from '../../src/trace-formats/write-run';
+import { runFormats } from '../../src/engine/trace-formats/write-run';
+import { writeMarkup } from '../../src/features/share/pictures/svg-node';
 import { answerTo } from '../command-line';
 
 const file = (name: string): string => join(import.meta.dirname, 'files', name);

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { readTrace } from '../../src/trace-formats/read-trace';
+import { readTrace } from '../../src/engine/trace-formats/read-trace';
 import { answerTo } from '../command-line';
 
 /** Like `jq -S`. */

@@ -1,7 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Agenda, type AgendaItem, agendaOf, entries, first, insert, withoutFirst } from '../../src/kernel/agenda';
-import { instant, messageId, processId } from '../../src/kernel/ids';
+import {
+  type Agenda,
+  type AgendaItem,
+  agendaOf,
+  entries,
+  first,
+  insert,
+  withoutFirst,
+} from '../../src/engine/kernel/agenda';
+import { instant, messageId, processId } from '../../src/engine/kernel/ids';
 import { shareOf } from '../share';
 import type { Toy } from './toy';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { processOf } from '../../src/kernel/world';
+import { processOf } from '../../src/engine/kernel/world';
 import { act, actAfter, bootedToys, heard, ms, order, p1, runFor, type ToyTrace } from './toy';
 
 const write = (trace: ToyTrace, value: number): ToyTrace => order(trace, p1, { type: 'write', value });

@@ -1,8 +1,8 @@
-import { duration, instant, messageId, type ProcessId, processId } from '../../src/kernel/ids';
-import { inFlight } from '../../src/kernel/intervene';
-import { advance, between, seeded } from '../../src/kernel/random';
-import { begin, extend, intervene } from '../../src/kernel/run';
-import type { Moment } from '../../src/kernel/trace';
+import { duration, instant, messageId, type ProcessId, processId } from '../../src/engine/kernel/ids';
+import { inFlight } from '../../src/engine/kernel/intervene';
+import { advance, between, seeded } from '../../src/engine/kernel/random';
+import { begin, extend, intervene } from '../../src/engine/kernel/run';
+import type { Moment } from '../../src/engine/kernel/trace';
 import { ms, type Order, type Toy, type ToyAct, type ToyTrace, toy, toySetup } from './toy';
 
 interface DrawnRun {

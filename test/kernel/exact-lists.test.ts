@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { joined, replaced, withOneMore } from '../../src/kernel/exact-lists';
-import { slice, toArray, vectorOf } from '../../src/kernel/vector';
+import { joined, replaced, withOneMore } from '../../src/engine/kernel/exact-lists';
+import { slice, toArray, vectorOf } from '../../src/engine/kernel/vector';
 
 const list = fc.array(fc.integer(), { maxLength: 80, size: 'max' }).map((elements) => Object.freeze(elements));
 

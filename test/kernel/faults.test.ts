@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { duration, messageId, processId } from '../../src/kernel/ids';
-import { processOf } from '../../src/kernel/world';
+import { duration, messageId, processId } from '../../src/engine/kernel/ids';
+import { processOf } from '../../src/engine/kernel/world';
 import {
   act,
   actAfter,

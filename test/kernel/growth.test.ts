@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { extend, frameInterval } from '../../src/kernel/run';
-import { at } from '../../src/kernel/vector';
+import { extend, frameInterval } from '../../src/engine/kernel/run';
+import { at } from '../../src/engine/kernel/vector';
 import { connectedToys, ms, order, orderAfter, p1, p2, type ToyTrace } from './toy';
 
 /** Counts the objects in a value that are not in `seen`, and adds them. */

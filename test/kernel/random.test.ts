@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { advance, between, type RandomState, seeded, uniform } from '../../src/kernel/random';
+import { advance, between, type RandomState, seeded, uniform } from '../../src/engine/kernel/random';
 import { shareOf } from '../share';
 
 function draws(state: RandomState, count: number): readonly number[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../src/kernel/vector';
+import { toArray } from '../../src/engine/kernel/vector';
 import { act, bootedToys, ms, order, p1, p2, runFor, running, type ToyTrace } from './toy';
 
 const outcomes = ({ head }: ToyTrace) => toArray(head.world.requests).map(({ outcome }) => outcome?.type ?? 'pending');

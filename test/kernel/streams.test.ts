@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { duration, type MessageId } from '../../src/kernel/ids';
-import { inFlight } from '../../src/kernel/intervene';
-import { actorOf, eventName } from '../../src/kernel/run';
-import { at as elementAt } from '../../src/kernel/vector';
+import { duration, type MessageId } from '../../src/engine/kernel/ids';
+import { inFlight } from '../../src/engine/kernel/intervene';
+import { actorOf, eventName } from '../../src/engine/kernel/run';
+import { at as elementAt } from '../../src/engine/kernel/vector';
 import { drawnRun } from './drawn-run';
 import {
   act,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { entries } from '../../src/kernel/agenda';
-import { duration } from '../../src/kernel/ids';
-import { extend, replay } from '../../src/kernel/run';
+import { entries } from '../../src/engine/kernel/agenda';
+import { duration } from '../../src/engine/kernel/ids';
+import { extend, replay } from '../../src/engine/kernel/run';
 import {
   act,
   actAfter,

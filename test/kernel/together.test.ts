@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { createTranslator } from '../../src/i18n/translator';
-import { together } from '../../src/kernel/together';
-import { perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { together } from '../../src/engine/kernel/together';
+import { perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
 
 it('names every server that cannot answer, for each reason once', () => {
   const why = (kind: string, name: string) => ({

@@ -1,4 +1,4 @@
-import type { Act, Refusal } from '../../src/kernel/act';
+import type { Act, Refusal } from '../../src/engine/kernel/act';
 import {
   type Duration,
   duration,
@@ -7,12 +7,12 @@ import {
   type ProcessId,
   processId,
   type RequestId,
-} from '../../src/kernel/ids';
-import type { Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../src/kernel/protocol';
-import { advanceTo, begin, intervene } from '../../src/kernel/run';
-import type { Step, Trace } from '../../src/kernel/trace';
-import { slice } from '../../src/kernel/vector';
-import { isRunning, processOf, type Range, type Running, type Setup } from '../../src/kernel/world';
+} from '../../src/engine/kernel/ids';
+import type { Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../src/engine/kernel/protocol';
+import { advanceTo, begin, intervene } from '../../src/engine/kernel/run';
+import type { Step, Trace } from '../../src/engine/kernel/trace';
+import { slice } from '../../src/engine/kernel/vector';
+import { isRunning, processOf, type Range, type Running, type Setup } from '../../src/engine/kernel/world';
 
 /** A protocol whose processes only do what requests tell them, and remember what they received. */
 export interface Toy extends ProtocolTypes {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { stepIndex } from '../../src/kernel/ids';
+import { stepIndex } from '../../src/engine/kernel/ids';
 import {
   advanceTo,
   begin,
@@ -12,9 +12,9 @@ import {
   rewind,
   stepAt,
   worldAt,
-} from '../../src/kernel/run';
-import type { Moment } from '../../src/kernel/trace';
-import { toArray } from '../../src/kernel/vector';
+} from '../../src/engine/kernel/run';
+import type { Moment } from '../../src/engine/kernel/trace';
+import { toArray } from '../../src/engine/kernel/vector';
 import { seedsOf } from '../share';
 import { drawnRun } from './drawn-run';
 import {

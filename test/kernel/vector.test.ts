@@ -12,7 +12,7 @@ import {
   toArray,
   type Vector,
   vectorOf,
-} from '../../src/kernel/vector';
+} from '../../src/engine/kernel/vector';
 import { shareOf } from '../share';
 
 type Change =

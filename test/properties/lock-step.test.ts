@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { StepIndex } from '../../src/kernel/ids';
-import { at } from '../../src/kernel/vector';
-import { beginLockStep, setMirrored, takeOffer } from '../../src/page/compare/lock-step';
-import { endPair, lookAt } from '../../src/page/compare/pair';
-import type { PageStore } from '../../src/page/contract';
-import { createPage } from '../../src/page/create-page';
-import { currentState } from '../../src/page/current-run';
-import type { PlayerStore } from '../../src/player/contract';
-import { playerOf, stillClock } from '../../src/player/player-fixture';
-import { currentTrace } from '../../src/runs/selectors';
-import type { Side } from '../../src/runs/two-runs';
+import type { StepIndex } from '../../src/engine/kernel/ids';
+import { at } from '../../src/engine/kernel/vector';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import type { Side } from '../../src/engine/runs/two-runs';
+import { beginLockStep, setMirrored, takeOffer } from '../../src/state/page/compare/lock-step';
+import { endPair, lookAt } from '../../src/state/page/compare/pair';
+import type { PageStore } from '../../src/state/page/contract';
+import { createPage } from '../../src/state/page/create-page';
+import { currentState } from '../../src/state/page/current-run';
+import type { PlayerStore } from '../../src/state/player/contract';
+import { playerOf, stillClock } from '../../src/state/player/player-fixture';
 import { shareOf } from '../share';
 
 let page: PageStore;

@@ -1,4 +1,4 @@
-import type { BootInput, ProcessEvent, Protocol, ProtocolTypes } from '../../src/kernel/protocol';
+import type { BootInput, ProcessEvent, Protocol, ProtocolTypes } from '../../src/engine/kernel/protocol';
 
 /** Everything that the processes received. */
 export interface Recorded<P extends ProtocolTypes> {

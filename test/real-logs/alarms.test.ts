@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { systems } from '../../src/add-ons/logs/systems';
-import { logLimits } from '../../src/logs/limits';
-import { observedRun } from '../../src/logs/play/observed-run';
-import { fileReader, newCollection } from '../../src/logs/read/collector';
+import { logLimits } from '../../src/features/real-logs/model/limits';
+import { observedRun } from '../../src/features/real-logs/model/play/observed-run';
+import { fileReader, newCollection } from '../../src/features/real-logs/model/read/collector';
+import { systems } from '../../src/features/real-logs/systems';
 import { excerptsIn, jsonOn, read, reportOn, storyOf } from './incidents';
 
 const single = excerptsIn('single');

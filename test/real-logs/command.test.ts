@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
-import { systems } from '../../src/add-ons/logs/systems';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
-import { logLimits } from '../../src/logs/limits';
-import { readLogs } from '../../src/logs/read-logs';
+import { logLimits } from '../../src/features/real-logs/model/limits';
+import { readLogs } from '../../src/features/real-logs/model/read-logs';
+import { systems } from '../../src/features/real-logs/systems';
 import { answerTo } from '../command-line';
 import { findingsIn, folder, incidents, jsonOn, leadersIn, reportOn, textsOf } from './incidents';
 

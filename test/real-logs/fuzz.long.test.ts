@@ -1,10 +1,10 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { systems } from '../../src/add-ons/logs/systems';
-import { jsonOf } from '../../src/logs/json';
-import { observedRun } from '../../src/logs/play/observed-run';
-import { eachLine } from '../../src/logs/read/lines';
+import { jsonOf } from '../../src/features/real-logs/model/json';
+import { observedRun } from '../../src/features/real-logs/model/play/observed-run';
+import { eachLine } from '../../src/features/real-logs/model/read/lines';
+import { systems } from '../../src/features/real-logs/systems';
 import { shareOf } from '../share';
 import { excerptsIn, incidents, read, reportOn } from './incidents';
 

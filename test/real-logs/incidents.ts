@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
-import { systems } from '../../src/add-ons/logs/systems';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
-import { jsonOf } from '../../src/logs/json';
-import { readLogs } from '../../src/logs/read-logs';
+import { jsonOf } from '../../src/features/real-logs/model/json';
+import { readLogs } from '../../src/features/real-logs/model/read-logs';
+import { systems } from '../../src/features/real-logs/systems';
 
 export const folder = join(import.meta.dirname, 'testdata');
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { systems } from '../../src/add-ons/logs/systems';
 import { entries } from '../../src/cli/entries';
-import { observedRun } from '../../src/logs/play/observed-run';
-import { readScenarioFile } from '../../src/player/scenario-file';
-import { tell } from '../../src/story/telling';
+import { tell } from '../../src/engine/story/telling';
+import { observedRun } from '../../src/features/real-logs/model/play/observed-run';
+import { systems } from '../../src/features/real-logs/systems';
+import { readScenarioFile } from '../../src/state/player/scenario-file';
 import { answerTo } from '../command-line';
 import { incidents, reportOn, textsOf } from './incidents';
 

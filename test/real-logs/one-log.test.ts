@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { jsonOf } from '../../src/logs/json';
+import { jsonOf } from '../../src/features/real-logs/model/json';
 import { incidents, reportOn, storyOf, textsOf } from './incidents';
 
 const alone = (name, file) => reportOn({ [file]: textsOf(name)[file] });

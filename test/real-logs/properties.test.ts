@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { jsonOf } from '../../src/logs/json';
+import { jsonOf } from '../../src/features/real-logs/model/json';
 import { shareOf } from '../share';
 import { findingsIn, incidents, jsonOn, leadersIn, read } from './incidents';
 

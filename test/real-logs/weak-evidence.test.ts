@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { systems } from '../../src/add-ons/logs/systems';
-import { timeOfDay } from '../../src/logs/calendar';
+import { timeOfDay } from '../../src/features/real-logs/model/calendar';
+import { systems } from '../../src/features/real-logs/systems';
 import { excerptsIn, findingsIn, jsonOn, leadersIn, reportOn, storyOf, textsOf } from './incidents';
 
 const single = excerptsIn('single');

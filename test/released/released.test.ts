@@ -5,12 +5,12 @@ import { contentsOf } from '../../scripts/release/course-contents';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
 import { releases, samplesOf } from '../../scripts/release/samples';
 import { known, opened, playedOn, showsOf, showsOfLink } from '../../scripts/release/shows';
-import { createPlayer } from '../../src/player/create-player';
-import { stillClock } from '../../src/player/player-fixture';
-import { readScenarioFile } from '../../src/player/scenario-file';
-import { madeRunOf } from '../../src/runs/made-run';
-import { currentTrace } from '../../src/runs/selectors';
-import { readTrace } from '../../src/trace-formats/read-trace';
+import { madeRunOf } from '../../src/engine/runs/made-run';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import { readTrace } from '../../src/engine/trace-formats/read-trace';
+import { createPlayer } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { readScenarioFile } from '../../src/state/player/scenario-file';
 
 it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { languages } from '../../src/i18n/languages';
-import { hasText } from '../../src/i18n/translator';
-import { carryOver } from '../../src/kernel/carry-over';
-import { currentRevision, kernelBehaviours } from '../../src/kernel/revision';
-import { firstDifferentStep, mendedMistakeIn } from '../../src/trace-formats/mended-mistake';
-import { readTrace } from '../../src/trace-formats/read-trace';
-import { writeTrace } from '../../src/trace-formats/write-trace';
+import { languages } from '../../src/engine/i18n/languages';
+import { hasText } from '../../src/engine/i18n/translator';
+import { carryOver } from '../../src/engine/kernel/carry-over';
+import { currentRevision, kernelBehaviours } from '../../src/engine/kernel/revision';
+import { firstDifferentStep, mendedMistakeIn } from '../../src/engine/trace-formats/mended-mistake';
+import { readTrace } from '../../src/engine/trace-formats/read-trace';
+import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 
 const owners = [
   ['sharing', kernelBehaviours],

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { currentRevision, revisionOf } from '../../src/kernel/revision';
-import { toArray } from '../../src/kernel/vector';
-import { createPlayer } from '../../src/player/create-player';
-import { stillClock } from '../../src/player/player-fixture';
-import { sourceOf } from '../../src/player/source-fixture';
-import { scenarioText } from '../../src/runs/scenario-text';
-import { currentTrace } from '../../src/runs/selectors';
-import { readScript } from '../../src/scenario/read-script';
-import { reopen } from '../../src/sharing/reopen';
-import { savedRunOf } from '../../src/sharing/save-run';
-import { todaysRun } from '../../src/sharing/todays-run';
-import { mendedMistakeIn } from '../../src/trace-formats/mended-mistake';
+import { currentRevision, revisionOf } from '../../src/engine/kernel/revision';
+import { toArray } from '../../src/engine/kernel/vector';
+import { scenarioText } from '../../src/engine/runs/scenario-text';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import { readScript } from '../../src/engine/scenario/read-script';
+import { reopen } from '../../src/engine/sharing/reopen';
+import { savedRunOf } from '../../src/engine/sharing/save-run';
+import { todaysRun } from '../../src/engine/sharing/todays-run';
+import { mendedMistakeIn } from '../../src/engine/trace-formats/mended-mistake';
+import { createPlayer } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { sourceOf } from '../../src/state/player/source-fixture';
 
 const known = { entries, scenarios: [] };
 const playerOf = (head, ...lines) =>

@@ -1,13 +1,13 @@
-import { createTranslator } from '../../src/i18n/translator';
-import type { Explainer, Sentence, Subject } from '../../src/kernel/describe';
-import type { ProtocolEntry } from '../../src/kernel/entry';
-import { requestId } from '../../src/kernel/ids';
-import { inFlight } from '../../src/kernel/intervene';
-import type { ProtocolTypes } from '../../src/kernel/protocol';
-import { worldAt } from '../../src/kernel/run';
-import type { Trace } from '../../src/kernel/trace';
-import { at } from '../../src/kernel/vector';
-import type { World } from '../../src/kernel/world';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import type { Explainer, Sentence, Subject } from '../../src/engine/kernel/describe';
+import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import { requestId } from '../../src/engine/kernel/ids';
+import { inFlight } from '../../src/engine/kernel/intervene';
+import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
+import { worldAt } from '../../src/engine/kernel/run';
+import type { Trace } from '../../src/engine/kernel/trace';
+import { at } from '../../src/engine/kernel/vector';
+import type { World } from '../../src/engine/kernel/world';
 import { packages } from '../../src/protocols/packages';
 
 const english = createTranslator('en');

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Act } from '../../src/kernel/act';
-import { duration, instant, processId } from '../../src/kernel/ids';
-import { inFlight } from '../../src/kernel/intervene';
-import { runLimits } from '../../src/kernel/limits';
-import { intervene } from '../../src/kernel/run';
-import type { Trace } from '../../src/kernel/trace';
-import { toArray } from '../../src/kernel/vector';
+import type { Act } from '../../src/engine/kernel/act';
+import { duration, instant, processId } from '../../src/engine/kernel/ids';
+import { inFlight } from '../../src/engine/kernel/intervene';
+import { runLimits } from '../../src/engine/kernel/limits';
+import { intervene } from '../../src/engine/kernel/run';
+import type { Trace } from '../../src/engine/kernel/trace';
+import { toArray } from '../../src/engine/kernel/vector';
+import { commandFor } from '../../src/engine/scenario/command-for';
+import { execute } from '../../src/engine/scenario/execute';
+import { readCommand } from '../../src/engine/scenario/script';
 import type { ZooKeeper } from '../../src/protocols/zookeeper/model/state';
-import { commandFor } from '../../src/scenario/command-for';
-import { execute } from '../../src/scenario/execute';
-import { readCommand } from '../../src/scenario/script';
 import { entry, performanceOf } from './entry';
 
 const actsOf = (text: string): readonly Act<ZooKeeper>[] =>

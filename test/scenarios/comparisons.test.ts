@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { toArray } from '../../src/kernel/vector';
-import { pairOf } from '../../src/page/compare/pair';
-import { openWithPartner } from '../../src/page/compare/put-beside';
-import type { PageStore } from '../../src/page/contract';
-import { createPage } from '../../src/page/create-page';
-import { currentState } from '../../src/page/current-run';
-import { createPlayer } from '../../src/player/create-player';
-import { stillClock } from '../../src/player/player-fixture';
-import { sourceOf } from '../../src/player/source-fixture';
-import { currentScene, toldRun } from '../../src/player/told-run';
-import { besideOf } from '../../src/runs/opening';
+import { toArray } from '../../src/engine/kernel/vector';
+import { besideOf } from '../../src/engine/runs/opening';
+import { pairOf } from '../../src/state/page/compare/pair';
+import { openWithPartner } from '../../src/state/page/compare/put-beside';
+import type { PageStore } from '../../src/state/page/contract';
+import { createPage } from '../../src/state/page/create-page';
+import { currentState } from '../../src/state/page/current-run';
+import { createPlayer } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { sourceOf } from '../../src/state/player/source-fixture';
+import { currentScene, toldRun } from '../../src/state/player/told-run';
 
 let page: PageStore;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { rewind } from '../../src/kernel/run';
-import { last } from '../../src/kernel/vector';
-import { meets } from '../../src/scenario/meets';
-import { readCondition, readerFor } from '../../src/scenario/read-command';
-import { describeStep } from '../../src/scenario/step-lines';
+import { rewind } from '../../src/engine/kernel/run';
+import { last } from '../../src/engine/kernel/vector';
+import { meets } from '../../src/engine/scenario/meets';
+import { readCondition, readerFor } from '../../src/engine/scenario/read-command';
+import { describeStep } from '../../src/engine/scenario/step-lines';
 import { english, entry, performanceOf } from './entry';
 
 /** The last step of a scenario with five servers, as text with its time. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { languages } from '../../src/i18n/languages';
-import { createTranslator } from '../../src/i18n/translator';
-import { readScript } from '../../src/scenario/read-script';
+import { languages } from '../../src/engine/i18n/languages';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { readScript } from '../../src/engine/scenario/read-script';
 
 const problemsIn = (text: string) => readScript({ file: 'a.txt', text }, entries).problems ?? [];
 

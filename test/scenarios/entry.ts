@@ -1,11 +1,11 @@
-import { createTranslator } from '../../src/i18n/translator';
-import type { ProtocolEntry } from '../../src/kernel/entry';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import { type Performance, perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
+import type { Script } from '../../src/engine/scenario/script';
+import type { Voice } from '../../src/engine/scenario/transcript';
 import { zookeeperEntry } from '../../src/protocols/zookeeper/entries';
 import type { ZooKeeper } from '../../src/protocols/zookeeper/model/state';
-import { type Performance, perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
-import type { Script } from '../../src/scenario/script';
-import type { Voice } from '../../src/scenario/transcript';
 
 export const entry: ProtocolEntry<ZooKeeper> = zookeeperEntry;
 export const english: Voice = { language: 'en', words: createTranslator('en') };

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import Ajv2020 from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../src/i18n/translator';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { engineVersion } from '../../src/engine/trace-formats/version';
+import { writeEvents } from '../../src/engine/trace-formats/write-events';
+import { writeFacts } from '../../src/engine/trace-formats/write-facts';
+import { storyOf } from '../../src/engine/trace-formats/write-story';
+import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { dialect } from '../../src/protocols/zookeeper/explain/dialect/dialect';
-import { engineVersion } from '../../src/trace-formats/version';
-import { writeEvents } from '../../src/trace-formats/write-events';
-import { writeFacts } from '../../src/trace-formats/write-facts';
-import { storyOf } from '../../src/trace-formats/write-story';
-import { writeTrace } from '../../src/trace-formats/write-trace';
 import { runOf, runs, traceFile } from '../trace-formats/runs';
 import { entry, performanceOf } from './entry';
 

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { last } from '../../src/kernel/vector';
-import { finish } from '../../src/runs/finish';
-import { perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
-import { tell } from '../../src/story/telling';
+import { last } from '../../src/engine/kernel/vector';
+import { finish } from '../../src/engine/runs/finish';
+import { perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
+import { tell } from '../../src/engine/story/telling';
 
 /** The tone of the last headline of a shipped scenario: at the end of its story, or right after one more command. */
 function toneOf(id: string, more = ''): string | undefined {

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { execute } from '../../src/scenario/execute';
-import { cutScenario } from '../../src/scenario/front-matter';
-import { perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
-import { readCommand } from '../../src/scenario/script';
-import { expectations, fitted, verbs } from '../../src/scenario/verbs';
+import { execute } from '../../src/engine/scenario/execute';
+import { cutScenario } from '../../src/engine/scenario/front-matter';
+import { perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
+import { readCommand } from '../../src/engine/scenario/script';
+import { expectations, fitted, verbs } from '../../src/engine/scenario/verbs';
 
 /** Every object inherits `constructor`, `__proto__` and others, so `table[word]` finds them. */
 const inherited = Object.getOwnPropertyNames(Object.prototype);

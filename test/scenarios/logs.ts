@@ -1,7 +1,7 @@
-import { languages } from '../../src/i18n/languages';
-import { createTranslator } from '../../src/i18n/translator';
-import { processOf } from '../../src/kernel/world';
-import { worldOf } from '../../src/runs/selectors';
+import { languages } from '../../src/engine/i18n/languages';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { processOf } from '../../src/engine/kernel/world';
+import { worldOf } from '../../src/engine/runs/selectors';
 
 const lookedAt = 40;
 

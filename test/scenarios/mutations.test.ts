@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { runLimits } from '../../src/kernel/limits';
-import { perform } from '../../src/scenario/play';
-import type { Diagnostic } from '../../src/scenario/problem';
-import { readScript } from '../../src/scenario/read-script';
-import { problemText } from '../../src/scenario/transcript';
+import { runLimits } from '../../src/engine/kernel/limits';
+import { perform } from '../../src/engine/scenario/play';
+import type { Diagnostic } from '../../src/engine/scenario/problem';
+import { readScript } from '../../src/engine/scenario/read-script';
+import { problemText } from '../../src/engine/scenario/transcript';
 import { shareOf } from '../share';
 import { english } from './entry';
 

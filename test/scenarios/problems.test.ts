@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { catalogues } from '../../src/cli/catalogues';
-import { hasText } from '../../src/i18n/translator';
-import { readScript } from '../../src/scenario/read-script';
-import { problemText } from '../../src/scenario/transcript';
+import { hasText } from '../../src/engine/i18n/translator';
+import { readScript } from '../../src/engine/scenario/read-script';
+import { problemText } from '../../src/engine/scenario/transcript';
 import { english, entry, performanceOf, problemsOf, scriptOf } from './entry';
 
 describe('a wrong command', () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import { perform } from '../../src/engine/scenario/play';
+import { aliases, expectations, fitted, verbs } from '../../src/engine/scenario/verbs';
 import { scriptOf as readAny } from '../../src/protocols/shared/test/script';
 import { dialect } from '../../src/protocols/zookeeper/explain/dialect/dialect';
-import { perform } from '../../src/scenario/play';
-import { aliases, expectations, fitted, verbs } from '../../src/scenario/verbs';
 import { entry, scriptOf } from './entry';
 
 const page = readFileSync(new URL('../../docs/reference/scenario-language.md', import.meta.url), 'utf8');

@@ -1,22 +1,22 @@
 import { expect } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { languages } from '../../src/i18n/languages';
-import { createTranslator } from '../../src/i18n/translator';
-import type { Sentence } from '../../src/kernel/describe';
-import type { ProtocolEntry } from '../../src/kernel/entry';
-import type { ProtocolTypes } from '../../src/kernel/protocol';
-import { toArray } from '../../src/kernel/vector';
-import { createPage } from '../../src/page/create-page';
-import { walkOver } from '../../src/page/talk/walk';
-import { keyMoments, linesOf } from '../../src/pictures/key-moments';
-import type { PlayerStore } from '../../src/player/contract';
-import { playerOf } from '../../src/player/create-player';
-import { stillClock } from '../../src/player/player-fixture';
-import { currentScene, toldRun } from '../../src/player/told-run';
-import type { ScenarioSource } from '../../src/runs/registry';
-import { currentTrace, worldOf } from '../../src/runs/selectors';
-import { notesIn, type Performance } from '../../src/scenario/play';
-import type { Scene } from '../../src/story/telling';
+import { languages } from '../../src/engine/i18n/languages';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import type { Sentence } from '../../src/engine/kernel/describe';
+import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
+import { toArray } from '../../src/engine/kernel/vector';
+import type { ScenarioSource } from '../../src/engine/runs/registry';
+import { currentTrace, worldOf } from '../../src/engine/runs/selectors';
+import { notesIn, type Performance } from '../../src/engine/scenario/play';
+import type { Scene } from '../../src/engine/story/telling';
+import { keyMoments, linesOf } from '../../src/features/share/pictures/key-moments';
+import { createPage } from '../../src/state/page/create-page';
+import { walkOver } from '../../src/state/page/talk/walk';
+import type { PlayerStore } from '../../src/state/player/contract';
+import { playerOf } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { currentScene, toldRun } from '../../src/state/player/told-run';
 
 /** A player at the beginning of a run that is performed already. */
 export function playerOver(

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { perform } from '../../src/scenario/play';
-import { readScript } from '../../src/scenario/read-script';
+import { perform } from '../../src/engine/scenario/play';
+import { readScript } from '../../src/engine/scenario/read-script';
 
 const preCommit = 'run until C sends PreCommit\nrun until C sends PreCommit';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { slice, toArray } from '../../src/kernel/vector';
+import { slice, toArray } from '../../src/engine/kernel/vector';
 import { dialect } from '../../src/protocols/zookeeper/explain/dialect/dialect';
 import { hexZxid } from '../../src/protocols/zookeeper/model/zxid';
 import { scriptOf } from './entry';

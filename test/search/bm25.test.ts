@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import MiniSearch from 'minisearch';
 import { expect, it } from 'vitest';
-import { fields } from '../../src/search/findable';
-import { fitsOf, indexOf } from '../../src/search/search-index';
+import { fields } from '../../src/features/search/model/findable';
+import { fitsOf, indexOf } from '../../src/features/search/model/search-index';
 
 const boost = { title: 2.2, terms: 1.5, answer: 1, body: 0.5, context: 0.7 };
 

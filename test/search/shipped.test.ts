@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { kinds, linkTo } from '../../src/search/findable';
-import { ask, library, shippedIndex } from '../../src/search/shipped-fixture';
+import { kinds, linkTo } from '../../src/features/search/model/findable';
+import { ask, library, shippedIndex } from '../../src/features/search/model/shipped-fixture';
 import { answerTo } from '../command-line';
 import tuningHalf from './tuning-half.json' with { type: 'json' };
 

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { isEditionOfToday, partsOf, readScenarioArchive, standsFor } from '../../scripts/archive/scenarios';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { createPlayer } from '../../src/player/create-player';
-import { stillClock } from '../../src/player/player-fixture';
-import { linkOf } from '../../src/sharing/link';
-import { openLink } from '../../src/sharing/open-link';
-import { savedRunOf } from '../../src/sharing/save-run';
-import { scenarioChecksum } from '../../src/sharing/scenario-checksum';
+import { linkOf } from '../../src/engine/sharing/link';
+import { openLink } from '../../src/engine/sharing/open-link';
+import { savedRunOf } from '../../src/engine/sharing/save-run';
+import { scenarioChecksum } from '../../src/engine/sharing/scenario-checksum';
+import { createPlayer } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
 
 const archive = readScenarioArchive();
 const scenarios = shippedScenarios().map(({ id, path }) => ({ id, parts: partsOf(readFileSync(path, 'utf8')) }));

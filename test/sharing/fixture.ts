@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { toArray } from '../../src/kernel/vector';
-import type { Player, PlayerStore } from '../../src/player/contract';
-import { createPlayer } from '../../src/player/create-player';
-import { entry, stillClock } from '../../src/player/player-fixture';
-import { sourceOf } from '../../src/player/source-fixture';
-import type { AnyTrace } from '../../src/runs/any-trace';
-import type { Registry } from '../../src/runs/registry';
-import { savedRunOf } from '../../src/sharing/save-run';
-import type { SavedRun } from '../../src/sharing/saved-run';
+import { toArray } from '../../src/engine/kernel/vector';
+import type { AnyTrace } from '../../src/engine/runs/any-trace';
+import type { Registry } from '../../src/engine/runs/registry';
+import { savedRunOf } from '../../src/engine/sharing/save-run';
+import type { SavedRun } from '../../src/engine/sharing/saved-run';
+import type { Player, PlayerStore } from '../../src/state/player/contract';
+import { createPlayer } from '../../src/state/player/create-player';
+import { entry, stillClock } from '../../src/state/player/player-fixture';
+import { sourceOf } from '../../src/state/player/source-fixture';
 
 const shipped = (id: string) =>
   sourceOf(id, readFileSync(new URL(`../../src/protocols/zookeeper/scenarios/${id}.txt`, import.meta.url), 'utf8'));

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { PlayerStore } from '../../src/player/contract';
-import { inFlight } from '../../src/runs/selectors';
-import { limits } from '../../src/sharing/limits';
-import { linkOf } from '../../src/sharing/link';
-import { openLink } from '../../src/sharing/open-link';
+import { inFlight } from '../../src/engine/runs/selectors';
+import { limits } from '../../src/engine/sharing/limits';
+import { linkOf } from '../../src/engine/sharing/link';
+import { openLink } from '../../src/engine/sharing/open-link';
+import type { PlayerStore } from '../../src/state/player/contract';
 import { isSameRun, own, playerOf, registry, saved } from './fixture';
 
 /** A typical lesson: writes, reads, all kinds of faults, and four returns to the past. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Instant } from '../../src/kernel/ids';
-import { playerOf, stillClock } from '../../src/player/player-fixture';
-import { currentScene } from '../../src/player/told-run';
-import { savedRunOf } from '../../src/sharing/save-run';
-import { readSavedRun } from '../../src/sharing/saved-run';
+import type { Instant } from '../../src/engine/kernel/ids';
+import { savedRunOf } from '../../src/engine/sharing/save-run';
+import { readSavedRun } from '../../src/engine/sharing/saved-run';
+import { playerOf, stillClock } from '../../src/state/player/player-fixture';
+import { currentScene } from '../../src/state/player/told-run';
 
 it('a command with too many steps stops at the limit, and the run can be saved', () => {
   const clock = stillClock();

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { duration, messageId, processId } from '../../src/kernel/ids';
-import { isRunning } from '../../src/kernel/world';
-import type { Player } from '../../src/player/contract';
-import { scenarioText } from '../../src/runs/scenario-text';
-import { inFlight } from '../../src/runs/selectors';
-import { linkOf, readLink } from '../../src/sharing/link';
-import { openLink } from '../../src/sharing/open-link';
-import { type Reopened, reopen } from '../../src/sharing/reopen';
-import { savedRunOf } from '../../src/sharing/save-run';
-import { readSavedRun } from '../../src/sharing/saved-run';
+import { duration, messageId, processId } from '../../src/engine/kernel/ids';
+import { isRunning } from '../../src/engine/kernel/world';
+import { scenarioText } from '../../src/engine/runs/scenario-text';
+import { inFlight } from '../../src/engine/runs/selectors';
+import { linkOf, readLink } from '../../src/engine/sharing/link';
+import { openLink } from '../../src/engine/sharing/open-link';
+import { type Reopened, reopen } from '../../src/engine/sharing/reopen';
+import { savedRunOf } from '../../src/engine/sharing/save-run';
+import { readSavedRun } from '../../src/engine/sharing/saved-run';
+import type { Player } from '../../src/state/player/contract';
 import { shareOf } from '../share';
 import { type Deed, deedKinds, does, isSameRun, own, playerOf, registry, saved } from './fixture';
 

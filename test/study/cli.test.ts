@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { claims, coverage } from '../../src/cli/coverage';
-import type { Assignment } from '../../src/study/assignment';
-import { linkTo } from '../../src/study/assignment-link';
-import { topics } from '../../src/study/question';
-import type { SheetItem } from '../../src/study/sheet';
+import { topics } from '../../src/engine/questions/question';
+import type { Assignment } from '../../src/features/practice/model/assignment';
+import { linkTo } from '../../src/features/practice/model/assignment-link';
+import type { SheetItem } from '../../src/features/practice/model/sheet';
 import { answerTo } from '../command-line';
 import { library } from './fixture';
 

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { findCodes } from '../../src/study/find-codes';
-import { homeworkId } from '../../src/study/homework';
-import { writeCode } from '../../src/study/homework-code';
-import { joinSubmissions } from '../../src/study/join-submissions';
-import { readExport } from '../../src/study/read-export';
-import { sortCodes } from '../../src/study/sort-codes';
-import { besideOf, senderOf } from '../../src/study/submission';
-import { readTable } from '../../src/text/table-rows';
+import { readTable } from '../../src/engine/text/table-rows';
+import { findCodes } from '../../src/features/practice/model/find-codes';
+import { homeworkId } from '../../src/features/practice/model/homework';
+import { writeCode } from '../../src/features/practice/model/homework-code';
+import { joinSubmissions } from '../../src/features/practice/model/join-submissions';
+import { readExport } from '../../src/features/practice/model/read-export';
+import { sortCodes } from '../../src/features/practice/model/sort-codes';
+import { besideOf, senderOf } from '../../src/features/practice/model/submission';
 import { shareOf } from '../share';
 import { sheetOf, workbookOf } from './workbook';
 

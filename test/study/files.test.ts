@@ -1,16 +1,16 @@
 import { describe, expect, it, vi } from 'vitest';
 import { speechIn } from '../../src/cli/ask';
-import { fakeStorage } from '../../src/sharing/storage-fixture';
-import { reportOf, tableOf } from '../../src/study/grades';
-import { noProgress } from '../../src/study/progress';
-import type { Round } from '../../src/study/round';
-import { csvOf } from '../../src/views/export/csv-of';
-import { gradesIn, openData } from '../../src/views/study/files';
-import { answersOf } from '../../src/views/study/save-data';
-import { beginAs, beginAssignment, beginPractice, handOver } from '../../src/views/study/study-actions';
-import { studyTab } from '../../src/views/study/study-fixture';
-import { changeRound, show, shownClass } from '../../src/views/study/study-store';
-import type { Study } from '../../src/views/study/use-study';
+import { fakeStorage } from '../../src/engine/sharing/storage-fixture';
+import { reportOf, tableOf } from '../../src/features/practice/model/grades';
+import { noProgress } from '../../src/features/practice/model/progress';
+import type { Round } from '../../src/features/practice/model/round';
+import { gradesIn, openData } from '../../src/features/practice/ui/files';
+import { answersOf } from '../../src/features/practice/ui/save-data';
+import { beginAs, beginAssignment, beginPractice, handOver } from '../../src/features/practice/ui/study-actions';
+import { studyTab } from '../../src/features/practice/ui/study-fixture';
+import { changeRound, show, shownClass } from '../../src/features/practice/ui/study-store';
+import type { Study } from '../../src/features/practice/ui/use-study';
+import { csvOf } from '../../src/ui/files/csv-of';
 import { afterEdit, library } from './fixture';
 
 const sheet = (name: string, id = 'who-leads/1'): string =>

@@ -3,14 +3,14 @@ import { readQuestionArchive } from '../../src/cli/question-archive';
 import { placed } from '../../src/cli/refuse';
 import { shippedIn } from '../../src/cli/shipped';
 import { readStudyFile, shippedQuestions, sourceOf } from '../../src/cli/study-files';
-import { createTranslator } from '../../src/i18n/translator';
-import { cutScenario } from '../../src/scenario/front-matter';
-import { poseTask } from '../../src/study/assignment';
-import type { Exercise } from '../../src/study/exercise';
-import type { Tried } from '../../src/study/mistake';
-import { pose } from '../../src/study/pose';
-import { readQuestion } from '../../src/study/question';
-import { type Library, seenToday } from '../../src/study/task';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import type { Tried } from '../../src/engine/questions/mistake';
+import { readQuestion } from '../../src/engine/questions/question';
+import { cutScenario } from '../../src/engine/scenario/front-matter';
+import { poseTask } from '../../src/features/practice/model/assignment';
+import type { Exercise } from '../../src/features/practice/model/exercise';
+import { pose } from '../../src/features/practice/model/pose';
+import { type Library, seenToday } from '../../src/features/practice/model/task';
 
 export const library: Library = { entries, questions: shippedQuestions(), archive: readQuestionArchive(), cutScenario };
 

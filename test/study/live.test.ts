@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { createTranslator } from '../../src/i18n/translator';
-import { rewind } from '../../src/kernel/run';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { rewind } from '../../src/engine/kernel/run';
+import { perform } from '../../src/engine/scenario/play';
+import { worded } from '../../src/features/practice/model/exercise';
+import { type LiveExercise, liveExercise } from '../../src/features/practice/model/live';
 import { packages } from '../../src/protocols/packages';
 import { scriptOf } from '../../src/protocols/shared/test/script';
-import { perform } from '../../src/scenario/play';
-import { worded } from '../../src/study/exercise';
-import { type LiveExercise, liveExercise } from '../../src/study/live';
 
 const explained = await Promise.all(packages.map(({ explain }) => explain()));
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { brokenInvariants } from '../../src/scenario/check-expected';
-import { equalTo, isClearFor } from '../../src/study/exercise';
-import { drawn, filled } from '../../src/study/values';
+import { drawn, filled } from '../../src/engine/questions/values';
+import { brokenInvariants } from '../../src/engine/scenario/check-expected';
+import { equalTo, isClearFor } from '../../src/features/practice/model/exercise';
 import { exerciseOf, library, must, poseText, problemOf } from './fixture';
 
 const documented = /```question\n([\s\S]*?)```/.exec(readFileSync('docs/reference/questions.md', 'utf8'))?.[1] ?? '';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { speechIn } from '../../src/cli/ask';
-import { verdictOf } from '../../src/views/study/verdict';
+import { verdictOf } from '../../src/features/practice/ui/verdict';
 import { exerciseOf } from './fixture';
 
 it('the verdict on a wrong order corrects its first mistake, and shows the order of the user', () => {

@@ -1,5 +1,5 @@
-import { type RunFormat, writeRun } from '../../src/trace-formats/write-run';
-import { runChecksum } from '../../src/trace-formats/write-trace';
+import { type RunFormat, writeRun } from '../../src/engine/trace-formats/write-run';
+import { runChecksum } from '../../src/engine/trace-formats/write-trace';
 import { english, entry } from '../scenarios/entry';
 import { type RunName, runOf, traceFile } from './runs';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createTranslator, hasText } from '../../src/i18n/translator';
-import { begin, extend, intervene } from '../../src/kernel/run';
-import { readTrace } from '../../src/trace-formats/read-trace';
-import { traceProblemText } from '../../src/trace-formats/trace-problem';
-import { writeEvents } from '../../src/trace-formats/write-events';
-import { writeTrace } from '../../src/trace-formats/write-trace';
+import { createTranslator, hasText } from '../../src/engine/i18n/translator';
+import { begin, extend, intervene } from '../../src/engine/kernel/run';
+import { readTrace } from '../../src/engine/trace-formats/read-trace';
+import { traceProblemText } from '../../src/engine/trace-formats/trace-problem';
+import { writeEvents } from '../../src/engine/trace-formats/write-events';
+import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { entry } from '../scenarios/entry';
 import { shareOf } from '../share';
 import { inHead, type Mutation, mutations } from './mutations';

@@ -1,5 +1,5 @@
-import { traceLimits } from '../../src/trace-formats/limits';
-import type { TraceProblem } from '../../src/trace-formats/trace-problem';
+import { traceLimits } from '../../src/engine/trace-formats/limits';
+import type { TraceProblem } from '../../src/engine/trace-formats/trace-problem';
 import { acting, events, forged, written } from './forged';
 
 /** The mistake, a text with it, the error message, and other fields of the problem. */

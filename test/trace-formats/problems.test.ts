@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { catalogues } from '../../src/cli/catalogues';
-import { createTranslator } from '../../src/i18n/translator';
-import { readTrace } from '../../src/trace-formats/read-trace';
-import { type TraceProblem, traceProblemText } from '../../src/trace-formats/trace-problem';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { readTrace } from '../../src/engine/trace-formats/read-trace';
+import { type TraceProblem, traceProblemText } from '../../src/engine/trace-formats/trace-problem';
 import { english, entry } from '../scenarios/entry';
 import { acting, forged } from './forged';
 import { broken, excessive, foreign, misshapen, type ProblemCase, untrue } from './problem-cases';

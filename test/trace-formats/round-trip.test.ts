@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { runLimits } from '../../src/kernel/limits';
-import { intervene } from '../../src/kernel/run';
-import { readTrace } from '../../src/trace-formats/read-trace';
-import type { StepRange } from '../../src/trace-formats/step-range';
-import { engineVersion } from '../../src/trace-formats/version';
-import { writeEvents } from '../../src/trace-formats/write-events';
-import { writeTrace } from '../../src/trace-formats/write-trace';
+import { runLimits } from '../../src/engine/kernel/limits';
+import { intervene } from '../../src/engine/kernel/run';
+import { readTrace } from '../../src/engine/trace-formats/read-trace';
+import type { StepRange } from '../../src/engine/trace-formats/step-range';
+import { engineVersion } from '../../src/engine/trace-formats/version';
+import { writeEvents } from '../../src/engine/trace-formats/write-events';
+import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { entry, performanceOf } from '../scenarios/entry';
 import { type Run, runOf, runs } from './runs';
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Trace } from '../../src/kernel/trace';
+import type { Trace } from '../../src/engine/kernel/trace';
+import { perform } from '../../src/engine/scenario/play';
+import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import type { ZooKeeper } from '../../src/protocols/zookeeper/model/state';
-import { perform } from '../../src/scenario/play';
-import { writeTrace } from '../../src/trace-formats/write-trace';
 import { entry, performanceOf, scriptOf } from '../scenarios/entry';
 
 export type Run = Trace<ZooKeeper>;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../src/i18n/translator';
-import { toArray } from '../../src/kernel/vector';
-import { crc32 } from '../../src/trace-formats/crc32';
-import type { StepRange } from '../../src/trace-formats/step-range';
-import { mostCharacters, mostMessages } from '../../src/trace-formats/write-mermaid';
-import { type RunFormat, runFormats, writeRun } from '../../src/trace-formats/write-run';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { toArray } from '../../src/engine/kernel/vector';
+import { crc32 } from '../../src/engine/trace-formats/crc32';
+import type { StepRange } from '../../src/engine/trace-formats/step-range';
+import { mostCharacters, mostMessages } from '../../src/engine/trace-formats/write-mermaid';
+import { type RunFormat, runFormats, writeRun } from '../../src/engine/trace-formats/write-run';
 import { english, entry, performanceOf } from '../scenarios/entry';
 import { itfComplaint } from './itf-rules';
 import { type Run, runOf, runs, shippedIds, shippedRun } from './runs';

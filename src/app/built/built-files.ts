@@ -1,9 +1,9 @@
-import type { Lesson, LessonHead } from '../../course/lesson';
-import type { LanguageTag } from '../../i18n/languages';
-import type { PackedIndex, PackedTerms } from '../../search/packed-index';
-import type { Question } from '../../study/question';
-import type { Course, OpenedLesson } from '../../views/course/use-course';
-import type { Listing } from '../../views/story/find/listing';
+import type { LanguageTag } from '../../engine/i18n/languages';
+import type { Lesson, LessonHead } from '../../engine/lessons/lesson';
+import type { Question } from '../../engine/questions/question';
+import type { Course, OpenedLesson } from '../../features/course/ui/use-course';
+import type { PackedIndex, PackedTerms } from '../../features/search/model/packed-index';
+import type { Listing } from '../../features/search/ui/listing';
 
 /** The data that the build makes, by the name of its file. With it, a screen needs no protocol that it does not run. */
 export type BuiltFiles = CourseFiles & SearchFiles;

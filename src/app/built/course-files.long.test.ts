@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioHomes } from '../../cli/shipped';
-import { performLesson } from '../../course/perform-lesson';
+import { performLesson } from '../../engine/lessons/perform-lesson';
+import { library } from '../../features/search/model/shipped-fixture';
 import { packages } from '../../protocols/packages';
-import { library } from '../../search/shipped-fixture';
 import { courseFiles } from './course-files';
 
 const homes = scenarioHomes();

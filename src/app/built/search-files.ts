@@ -1,12 +1,12 @@
-import type { LanguageTag } from '../../i18n/languages';
-import { createTranslator } from '../../i18n/translator';
-import { headingIn } from '../../player/heading';
-import { protocolOf } from '../../runs/opening';
-import { findablesOf } from '../../search/findables';
-import type { Library } from '../../search/library';
-import { packIndexes } from '../../search/packed-index';
-import { indexOf, type WholeIndex } from '../../search/search-index';
-import type { ListedRun, ListedTool, Listing } from '../../views/story/find/listing';
+import type { LanguageTag } from '../../engine/i18n/languages';
+import { createTranslator } from '../../engine/i18n/translator';
+import { protocolOf } from '../../engine/runs/opening';
+import { findablesOf } from '../../features/search/model/findables';
+import type { Library } from '../../features/search/model/library';
+import { packIndexes } from '../../features/search/model/packed-index';
+import { indexOf, type WholeIndex } from '../../features/search/model/search-index';
+import type { ListedRun, ListedTool, Listing } from '../../features/search/ui/listing';
+import { headingIn } from '../../state/player/heading';
 import type { SearchFiles } from './built-files';
 import { builtStrip } from './built-strip';
 

@@ -1,12 +1,12 @@
 import type { ComponentType } from 'react';
-import type { PageStore } from '../../page/contract';
-import type { RouteTo } from '../../page/route';
-import { CheckerDialog } from '../../views/checker/checker-dialog';
-import type { Checker } from '../../views/checker/checker-ports';
-import { browserClock } from '../browser-clock';
+import { startJob } from '../../features/check/client';
+import { CheckerDialog } from '../../features/check/ui/checker-dialog';
+import type { Checker } from '../../features/check/ui/checker-ports';
+import type { PageStore } from '../../state/page/contract';
+import type { RouteTo } from '../../state/page/route';
+import { browserClock } from '../../ui/browser-clock';
 import { loadModels } from '../protocol-parts';
 import { loadProtocols } from '../registry';
-import { startJob } from './client';
 
 export async function checkOver(page: PageStore): Promise<ComponentType<RouteTo<'check'>>> {
   const registry = await loadProtocols(page);

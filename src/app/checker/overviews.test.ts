@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../cli/entries';
-import { languages } from '../../i18n/languages';
-import { hasText } from '../../i18n/translator';
-import { checkDialogs } from '../../page/checking';
-import { ask, library } from '../../search/shipped-fixture';
+import { languages } from '../../engine/i18n/languages';
+import { hasText } from '../../engine/i18n/translator';
+import { ask, library } from '../../features/search/model/shipped-fixture';
+import { checkDialogs } from '../../state/page/checking';
 import { loadOverviews } from '../protocol-parts';
 
 const overviews = await loadOverviews({ entries, scenarios: [] });

@@ -1,6 +1,6 @@
-import type { Measured } from '../../runs/counted-write';
-import { costsTool } from '../../search/tools';
-import type { Overview } from '../../views/inspector/panel';
+import type { Measured } from '../../engine/runs/counted-write';
+import { costsTool } from '../../features/search/model/tools';
+import type { Overview } from '../../ui/panels/panel';
 import { Costs } from './costs';
 
 /** The costs of a write in every protocol that says how to count them. None if there is no such protocol. */

@@ -1,14 +1,14 @@
 import type { JSX } from 'react';
-import { useWords } from '../../i18n/use-words';
-import { usePair } from '../../page/use-page';
-import { usePlayer } from '../../player/use-player';
-import { type Embed, type EmbedPanel, wholeAddress } from '../../sharing/embed-query';
-import { CommandLine } from '../../views/command-box/command-line';
-import { ShortStory } from '../../views/lock-step/short-story';
-import { TimeOrLogs } from '../../views/story/logs/time-or-logs';
-import { useMeasures } from '../../views/story/measures';
-import { StoryPart } from '../../views/story/story-part';
-import { PlayButtons } from '../../views/story/time/time-buttons';
+import { useWords } from '../../engine/i18n/use-words';
+import { type Embed, type EmbedPanel, wholeAddress } from '../../engine/sharing/embed-query';
+import { ShortStory } from '../../features/compare/ui/short-story';
+import { CommandLine } from '../../features/workbench/ui/command-box/command-line';
+import { usePair } from '../../state/page/use-page';
+import { usePlayer } from '../../state/player/use-player';
+import { TimeOrLogs } from '../../ui/story/logs/time-or-logs';
+import { useMeasures } from '../../ui/story/measures';
+import { StoryPart } from '../../ui/story/story-part';
+import { PlayButtons } from '../../ui/story/time/time-buttons';
 import { Answer, EventList, Inspector, PairPage } from '../late-parts';
 import './embed.css';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
-import { useWords } from '../../i18n/use-words';
-import type { Sentence } from '../../kernel/describe';
+import { useWords } from '../../engine/i18n/use-words';
+import type { Sentence } from '../../engine/kernel/describe';
 import './embed.css';
 
 /** Replaces the run if its address is not valid. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createPage } from '../../page/create-page';
-import { playerOf } from '../../player/player-fixture';
-import { currentTrace } from '../../runs/selectors';
-import type { EmbedReport, EmbedRequest } from '../../sharing/embed-messages';
+import { currentTrace } from '../../engine/runs/selectors';
+import type { EmbedReport, EmbedRequest } from '../../engine/sharing/embed-messages';
+import { createPage } from '../../state/page/create-page';
+import { playerOf } from '../../state/player/player-fixture';
 import { performRequest, reportOn } from './embed-service';
 
 const text = '---\nservers: 3\nseed: 3\n---\nrun settled\n';

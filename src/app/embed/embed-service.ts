@@ -1,15 +1,15 @@
-import { createTranslator } from '../../i18n/translator';
-import { assert } from '../../kernel/assert';
-import type { Sentence } from '../../kernel/describe';
-import { instant, stepIndex } from '../../kernel/ids';
-import type { PageStore } from '../../page/contract';
-import { currentState, followCurrentRun } from '../../page/current-run';
-import type { Player } from '../../player/contract';
-import { currentScene } from '../../player/told-run';
-import { currentTrace } from '../../runs/selectors';
-import { lastStep } from '../../runs/timeline';
-import type { EmbedReport, EmbedRequest } from '../../sharing/embed-messages';
-import { engineVersion } from '../../trace-formats/version';
+import { createTranslator } from '../../engine/i18n/translator';
+import { assert } from '../../engine/kernel/assert';
+import type { Sentence } from '../../engine/kernel/describe';
+import { instant, stepIndex } from '../../engine/kernel/ids';
+import { currentTrace } from '../../engine/runs/selectors';
+import { lastStep } from '../../engine/runs/timeline';
+import type { EmbedReport, EmbedRequest } from '../../engine/sharing/embed-messages';
+import { engineVersion } from '../../engine/trace-formats/version';
+import type { PageStore } from '../../state/page/contract';
+import { currentState, followCurrentRun } from '../../state/page/current-run';
+import type { Player } from '../../state/player/contract';
+import { currentScene } from '../../state/player/told-run';
 
 /** Opens the run of a link. Returns an error text if that fails. */
 export type OpenLink = (hash: string) => Promise<Sentence | null>;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { instant, stepIndex } from '../../kernel/ids';
-import { createPage } from '../../page/create-page';
-import { playerOf, stillClock } from '../../player/player-fixture';
-import { currentTrace } from '../../runs/selectors';
-import { lastStep } from '../../runs/timeline';
+import { instant, stepIndex } from '../../engine/kernel/ids';
+import { currentTrace } from '../../engine/runs/selectors';
+import { lastStep } from '../../engine/runs/timeline';
+import { createPage } from '../../state/page/create-page';
+import { playerOf, stillClock } from '../../state/player/player-fixture';
 import { keepWithin } from './keep-within';
 
 const text = '---\nservers: 3\nseed: 3\n---\nrun settled\n';

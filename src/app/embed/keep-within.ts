@@ -1,10 +1,10 @@
-import { type StepIndex, stepIndex } from '../../kernel/ids';
-import type { PageStore } from '../../page/contract';
-import { currentState, followCurrentRun } from '../../page/current-run';
-import type { Player } from '../../player/contract';
-import { currentTrace } from '../../runs/selectors';
-import { instantOf } from '../../runs/timeline';
-import type { Embed } from '../../sharing/embed-query';
+import { type StepIndex, stepIndex } from '../../engine/kernel/ids';
+import { currentTrace } from '../../engine/runs/selectors';
+import { instantOf } from '../../engine/runs/timeline';
+import type { Embed } from '../../engine/sharing/embed-query';
+import type { PageStore } from '../../state/page/contract';
+import { currentState, followCurrentRun } from '../../state/page/current-run';
+import type { Player } from '../../state/player/contract';
 
 /**
  * Keeps the playhead within the steps that an embedded page shows. Every move beyond them stops at their edge, before

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../kernel/describe';
-import { type EmbedReport, type EmbedRequest, enveloped, readRequest } from '../../sharing/embed-messages';
+import type { Sentence } from '../../engine/kernel/describe';
+import { type EmbedReport, type EmbedRequest, enveloped, readRequest } from '../../engine/sharing/embed-messages';
 
 /** The parts of a window that messages to the parent page need. */
 export interface FramedWindow {

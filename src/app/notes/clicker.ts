@@ -1,7 +1,7 @@
-import { bindKeys } from '../../views/keys/key-scopes';
-import type { KeyPress } from '../../views/keys-sheet/key-press';
-import { inEnglish } from '../../views/keys-sheet/key-press';
-import type { Channel } from '../../views/presenter/notes-channel';
+import type { Channel } from '../../features/present/ui/notes-channel';
+import { bindKeys } from '../../ui/keys/key-scopes';
+import type { KeyPress } from '../../ui/keys-sheet/key-press';
+import { inEnglish } from '../../ui/keys-sheet/key-press';
 import type { Focused } from '../keyboard';
 
 /** Sends the keys of a clicker to the page, because a click into the notes takes the keyboard away from it. */

@@ -1,13 +1,13 @@
 import { type JSX, StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { preferredLanguage } from '../../i18n/languages';
-import { loadTexts } from '../../i18n/load-texts';
-import { createTranslator } from '../../i18n/translator';
-import { useWordsOf, WordsContext } from '../../i18n/use-words';
-import type { Language } from '../../player/contract';
-import { browserShelf } from '../../sharing/shelf';
-import { type Channel, channelNameOf, type NotesState } from '../../views/presenter/notes-channel';
-import { NotesPage, type OwnNotes } from '../../views/presenter/notes-page';
+import { preferredLanguage } from '../../engine/i18n/languages';
+import { loadTexts } from '../../engine/i18n/load-texts';
+import { createTranslator } from '../../engine/i18n/translator';
+import { useWordsOf, WordsContext } from '../../engine/i18n/use-words';
+import { browserShelf } from '../../engine/sharing/shelf';
+import { type Channel, channelNameOf, type NotesState } from '../../features/present/ui/notes-channel';
+import { NotesPage, type OwnNotes } from '../../features/present/ui/notes-page';
+import type { Language } from '../../state/player/contract';
 import { themeSeen } from '../theme-seen';
 import { sendKeys } from './clicker';
 

@@ -1,5 +1,5 @@
-import type { PageStore } from '../../page/contract';
-import { reloadPage } from '../../views/late/reload-page';
+import type { PageStore } from '../../state/page/contract';
+import { reloadPage } from '../../ui/late/reload-page';
 import { whenWhere } from '../when-where';
 import { keepLessons } from './keep-lessons';
 import { type Update, updates } from './updates';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
-import { useWords } from '../../i18n/use-words';
-import { isAnyUnsaved, unsaved } from '../../player/unsaved';
+import { useWords } from '../../engine/i18n/use-words';
+import { isAnyUnsaved, unsaved } from '../../state/player/unsaved';
 import { updates } from './updates';
 import './update-bar.css';
 

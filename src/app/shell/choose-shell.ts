@@ -1,5 +1,5 @@
-import { preferredLanguage } from '../../i18n/languages';
-import { memoryOver, rememberedLanguage, rememberedTheme } from '../../page/memory';
+import { preferredLanguage } from '../../engine/i18n/languages';
+import { memoryOver, rememberedLanguage, rememberedTheme } from '../../state/page/memory';
 import { themeSeen } from '../theme-seen';
 import { isRunExpected } from '../visit/expected';
 import { isTooOld } from './is-too-old';

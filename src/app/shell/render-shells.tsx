@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from 'react-dom/server';
-import { type LanguageTag, languages } from '../../i18n/languages';
-import { loadFirstTexts } from '../../i18n/load-texts';
-import { createPage } from '../../page/create-page';
-import { beginStory } from '../../player/beginning';
-import { createPlayer } from '../../player/create-player';
-import type { Registry } from '../../runs/registry';
-import { LikelyViewport, type Viewport } from '../../views/story/measures';
+import { type LanguageTag, languages } from '../../engine/i18n/languages';
+import { loadFirstTexts } from '../../engine/i18n/load-texts';
+import type { Registry } from '../../engine/runs/registry';
+import { createPage } from '../../state/page/create-page';
+import { beginStory } from '../../state/player/beginning';
+import { createPlayer } from '../../state/player/create-player';
+import { LikelyViewport, type Viewport } from '../../ui/story/measures';
 import { App } from '../app';
 import { firstRegistry } from '../registry';
 

@@ -1,5 +1,5 @@
-import type { Parts } from '../../scenario/parts';
-import type { Archive, Edition } from '../../sharing/archive';
+import type { Parts } from '../../engine/scenario/parts';
+import type { Archive, Edition } from '../../engine/sharing/archive';
 
 const lists = import.meta.glob<readonly Edition[]>('../../protocols/*/archive/scenarios.json', {
   import: 'default',

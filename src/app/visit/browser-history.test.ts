@@ -1,17 +1,17 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { checkDialogs, checkRoute, openInquiry } from '../../page/checking';
-import { beginLockStep } from '../../page/compare/lock-step';
-import { endPair, lookAt, pairOf } from '../../page/compare/pair';
-import type { PageStore } from '../../page/contract';
-import { createPage } from '../../page/create-page';
-import { playRoute } from '../../page/route';
-import { addressOf, routeAt } from '../../page/routes';
-import { showAlone } from '../../page/show-alone';
-import { leaveCover, openerOf } from '../../page/way-back';
-import type { PlayerStore } from '../../player/contract';
-import { playerOf, stillClock } from '../../player/player-fixture';
-import { sourceOf } from '../../player/source-fixture';
-import { currentTrace } from '../../runs/selectors';
+import { currentTrace } from '../../engine/runs/selectors';
+import { checkDialogs, checkRoute, openInquiry } from '../../state/page/checking';
+import { beginLockStep } from '../../state/page/compare/lock-step';
+import { endPair, lookAt, pairOf } from '../../state/page/compare/pair';
+import type { PageStore } from '../../state/page/contract';
+import { createPage } from '../../state/page/create-page';
+import { playRoute } from '../../state/page/route';
+import { addressOf, routeAt } from '../../state/page/routes';
+import { showAlone } from '../../state/page/show-alone';
+import { leaveCover, openerOf } from '../../state/page/way-back';
+import type { PlayerStore } from '../../state/player/contract';
+import { playerOf, stillClock } from '../../state/player/player-fixture';
+import { sourceOf } from '../../state/player/source-fixture';
 import { followHistory } from './browser-history';
 
 /** The history of a browser: its entries, and the one that is shown. */

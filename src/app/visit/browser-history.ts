@@ -1,10 +1,10 @@
-import { joinRuns } from '../../page/compare/lock-step';
-import type { PageStore, Whereabouts } from '../../page/contract';
-import { playRoute, type Route } from '../../page/route';
-import { addressOf, factsOf, placeOf, routeAt } from '../../page/routes';
-import { turnTo } from '../../page/way-back';
-import type { Clock } from '../../player/playback';
-import { browserClock } from '../browser-clock';
+import { joinRuns } from '../../state/page/compare/lock-step';
+import type { PageStore, Whereabouts } from '../../state/page/contract';
+import { playRoute, type Route } from '../../state/page/route';
+import { addressOf, factsOf, placeOf, routeAt } from '../../state/page/routes';
+import { turnTo } from '../../state/page/way-back';
+import type { Clock } from '../../state/player/playback';
+import { browserClock } from '../../ui/browser-clock';
 
 /** The part of the whereabouts that survives a reload. */
 type Kept = Pick<Whereabouts, 'route' | 'back' | 'dialog'>;

@@ -1,7 +1,7 @@
-import type { PageStore } from '../../page/contract';
-import { currentState } from '../../page/current-run';
-import { playRoute } from '../../page/route';
-import type { EarlierRuns } from '../../views/story/find/earlier-runs';
+import type { EarlierRuns } from '../../features/search/ui/earlier-runs';
+import type { PageStore } from '../../state/page/contract';
+import { currentState } from '../../state/page/current-run';
+import { playRoute } from '../../state/page/route';
 import { shownKept } from './arrive';
 import { openFile } from './open-file';
 import { openSaved } from './open-stored';

@@ -1,4 +1,4 @@
-import type { Memory } from '../../page/memory';
+import type { Memory } from '../../state/page/memory';
 
 /** The parts of the address that can name a run. */
 export interface Address {

@@ -1,5 +1,5 @@
 /** What saves a run, and opens links and files. The page loads it just after the stage. */
-export { attachLogPaste } from '../../add-ons/logs/page/log-files';
+export { attachLogPaste } from '../../features/real-logs/ui/log-files';
 export { arrive, arriveAgain, forgetLink } from './arrive';
 export { followHistory } from './browser-history';
 export { earlierRuns } from './earlier-runs';

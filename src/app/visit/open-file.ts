@@ -1,17 +1,17 @@
-import { openAsLogs } from '../../add-ons/logs/page/log-files';
-import { largestLecture, packLecture } from '../../lecture/lecture-link';
-import type { PageStore } from '../../page/contract';
-import { currentState } from '../../page/current-run';
-import { openAndPlay, replaceRun } from '../../page/open-and-play';
-import { openTool } from '../../page/open-link';
-import { factsOf } from '../../page/routes';
+import { madeRunOf } from '../../engine/runs/made-run';
+import type { Notice } from '../../engine/runs/notice';
+import { scenarioLimits } from '../../engine/scenario/limits';
+import { readBlob } from '../../engine/text/read-blob';
+import { traceLimits } from '../../engine/trace-formats/limits';
+import { readTrace } from '../../engine/trace-formats/read-trace';
+import { largestLecture, packLecture } from '../../features/lecture/model/lecture-link';
+import { openAsLogs } from '../../features/real-logs/ui/log-files';
 import { packages } from '../../protocols/packages';
-import { madeRunOf } from '../../runs/made-run';
-import type { Notice } from '../../runs/notice';
-import { scenarioLimits } from '../../scenario/limits';
-import { readBlob } from '../../text/read-blob';
-import { traceLimits } from '../../trace-formats/limits';
-import { readTrace } from '../../trace-formats/read-trace';
+import type { PageStore } from '../../state/page/contract';
+import { currentState } from '../../state/page/current-run';
+import { openAndPlay, replaceRun } from '../../state/page/open-and-play';
+import { openTool } from '../../state/page/open-link';
+import { factsOf } from '../../state/page/routes';
 import { loadProtocols } from '../registry';
 
 /** Shows the run of a trace file, or plays a scenario. If the file has a mistake, the page reports it and keeps the current run. Only logs and the study mode take several files. */
@@ -50,7 +50,10 @@ export async function openFetched(page: PageStore, path: string): Promise<boolea
 }
 
 async function openInStudy(page: PageStore, files: readonly File[]): Promise<boolean> {
-  const [{ loadStudy }, { openData }] = await Promise.all([import('../study'), import('../../views/study/files')]);
+  const [{ loadStudy }, { openData }] = await Promise.all([
+    import('../study'),
+    import('../../features/practice/ui/files'),
+  ]);
   await openData(await loadStudy(page), files);
   return true;
 }
@@ -68,7 +71,7 @@ async function openText(page: PageStore, text: string, fileName: string): Promis
   const { entries } = await loadProtocols(page);
   if (isScenario(fileName)) {
     // It contains the YAML library.
-    const { readScenarioFile } = await import('../../player/scenario-file');
+    const { readScenarioFile } = await import('../../state/player/scenario-file');
     const { scenario, notice } = readScenarioFile({ file: fileName, text }, entries);
     if (scenario !== null) openAndPlay(page, scenario);
     if (notice !== null) currentState(page).tell(notice);

@@ -1,11 +1,11 @@
 import homes from 'virtual:scenario-homes';
-import type { PageStore } from '../../page/contract';
+import type { Known } from '../../engine/sharing/archive';
+import type { Linked } from '../../engine/sharing/link';
+import { openLinked } from '../../engine/sharing/open-link';
+import { type Reopened, reopen } from '../../engine/sharing/reopen';
+import type { SavedRun } from '../../engine/sharing/saved-run';
 import { packages } from '../../protocols/packages';
-import type { Known } from '../../sharing/archive';
-import type { Linked } from '../../sharing/link';
-import { openLinked } from '../../sharing/open-link';
-import { type Reopened, reopen } from '../../sharing/reopen';
-import type { SavedRun } from '../../sharing/saved-run';
+import type { PageStore } from '../../state/page/contract';
 import { loadProtocols } from '../registry';
 
 /** Replays a saved run, with its protocols. */

@@ -1,7 +1,7 @@
-import { pairOf } from '../../page/compare/pair';
-import type { PageStore } from '../../page/contract';
-import { savedRunOf } from '../../sharing/save-run';
-import type { SavedRun } from '../../sharing/saved-run';
+import { savedRunOf } from '../../engine/sharing/save-run';
+import type { SavedRun } from '../../engine/sharing/saved-run';
+import { pairOf } from '../../state/page/compare/pair';
+import type { PageStore } from '../../state/page/contract';
 import { loadedRegistry } from '../registry';
 
 /** The current run, or both runs of a pair, to save or to send. */

@@ -1,7 +1,7 @@
-import { moveFromDatabase } from '../../sharing/old-runs';
-import { browserLocks } from '../../sharing/run-locks';
-import { type RunStore, runStore } from '../../sharing/run-store';
-import { browserShelf } from '../../sharing/shelf';
+import { moveFromDatabase } from '../../engine/sharing/old-runs';
+import { browserLocks } from '../../engine/sharing/run-locks';
+import { type RunStore, runStore } from '../../engine/sharing/run-store';
+import { browserShelf } from '../../engine/sharing/shelf';
 
 const shelf = browserShelf(() => window.localStorage);
 

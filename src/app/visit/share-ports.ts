@@ -1,12 +1,12 @@
-import { ownValue } from '../../kernel/own-value';
-import { packLecture } from '../../lecture/lecture-link';
-import type { PageStore } from '../../page/contract';
-import type { Route } from '../../page/route';
-import { addressOf } from '../../page/routes';
-import { embedLink, iframeText } from '../../sharing/embed-query';
-import { linkOf } from '../../sharing/link';
-import type { SharePorts } from '../../views/share/ports';
-import { browserLectureStore } from '../lecture-storage';
+import { ownValue } from '../../engine/kernel/own-value';
+import { embedLink, iframeText } from '../../engine/sharing/embed-query';
+import { linkOf } from '../../engine/sharing/link';
+import { packLecture } from '../../features/lecture/model/lecture-link';
+import { browserLectureStore } from '../../features/lecture/ui/lecture-storage';
+import type { SharePorts } from '../../features/share/ui/ports';
+import type { PageStore } from '../../state/page/contract';
+import type { Route } from '../../state/page/route';
+import { addressOf } from '../../state/page/routes';
 import { savedPresent } from './present-runs';
 
 /** This size fits on a slide or a course page. */

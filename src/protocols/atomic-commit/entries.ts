@@ -1,4 +1,4 @@
-import { entryOf, type ProtocolEntry } from '../../kernel/entry';
+import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
 import { threePhaseDialect, twoPhaseDialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
 import { story } from './explain/story/story';

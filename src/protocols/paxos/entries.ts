@@ -1,4 +1,4 @@
-import { entryOf, type ProtocolEntry } from '../../kernel/entry';
+import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
 import { dialect as commitDialect } from './explain/commit/dialect';
 import { portrait as commitPortrait } from './explain/commit/portrait';
 import { story as commitStory } from './explain/commit/story';

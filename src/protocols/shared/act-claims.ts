@@ -1,10 +1,10 @@
-import type { Act } from '../../kernel/act';
-import type { Sentence } from '../../kernel/describe';
-import type { MessageId, ProcessId } from '../../kernel/ids';
-import type { Facts, ProtocolTypes } from '../../kernel/protocol';
-import { worldAt } from '../../kernel/run';
-import type { Claim, Past } from '../../kernel/story';
-import { last } from '../../kernel/vector';
+import type { Act } from '../../engine/kernel/act';
+import type { Sentence } from '../../engine/kernel/describe';
+import type { MessageId, ProcessId } from '../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import { worldAt } from '../../engine/kernel/run';
+import type { Claim, Past } from '../../engine/kernel/story';
+import { last } from '../../engine/kernel/vector';
 import {
   hasCutLink,
   isRunning,
@@ -14,7 +14,7 @@ import {
   type Range,
   sidesOf,
   type World,
-} from '../../kernel/world';
+} from '../../engine/kernel/world';
 import { linksAtOnce, namesOf } from './links-at-once';
 import { about, claim, general, news } from './story';
 

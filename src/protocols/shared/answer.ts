@@ -1,8 +1,8 @@
-import type { Finding } from '../../kernel/describe';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Tally } from '../../kernel/story';
-import { together } from '../../kernel/together';
-import { nameIn, type World } from '../../kernel/world';
+import type { Finding } from '../../engine/kernel/describe';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Tally } from '../../engine/kernel/story';
+import { together } from '../../engine/kernel/together';
+import { nameIn, type World } from '../../engine/kernel/world';
 
 /** The claim, the reason, and a few more. */
 const mostFindings = 5;

@@ -1,8 +1,8 @@
-import { replaced } from '../../kernel/exact-lists';
-import type { Auditor, Facts, ProtocolTypes, Violation } from '../../kernel/protocol';
-import type { Referee, Remembered, Report, Seen } from '../../kernel/referee';
-import { actorOf } from '../../kernel/run';
-import { isRunning, type Process, positionOf, type World } from '../../kernel/world';
+import { replaced } from '../../engine/kernel/exact-lists';
+import type { Auditor, Facts, ProtocolTypes, Violation } from '../../engine/kernel/protocol';
+import type { Referee, Remembered, Report, Seen } from '../../engine/kernel/referee';
+import { actorOf } from '../../engine/kernel/run';
+import { isRunning, type Process, positionOf, type World } from '../../engine/kernel/world';
 
 /** Runs a referee after every step of a run. */
 export const auditorOf = <P extends ProtocolTypes, M, S, D>(referee: Referee<P, M, S, D>): Auditor<P> => ({

@@ -1,4 +1,4 @@
-import type { ChartNode } from '../../kernel/describe';
+import type { ChartNode } from '../../engine/kernel/describe';
 
 /** The parts of a machine's definition that a drawing shows. */
 interface Definition {

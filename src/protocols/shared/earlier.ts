@@ -1,5 +1,5 @@
-import type { ProtocolTypes } from '../../kernel/protocol';
-import type { EarlierBehaviour, EarlierBehaviours } from '../../kernel/revision';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { EarlierBehaviour, EarlierBehaviours } from '../../engine/kernel/revision';
 
 /** An earlier behaviour replaces some functions of a chart, so today's functions need not know it. */
 export interface EarlierFunctions<Functions> extends EarlierBehaviour {

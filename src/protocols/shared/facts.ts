@@ -1,8 +1,8 @@
-import type { Portrait } from '../../kernel/describe';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Trace } from '../../kernel/trace';
-import { slice } from '../../kernel/vector';
-import type { ClientRequest } from '../../kernel/world';
+import type { Portrait } from '../../engine/kernel/describe';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Trace } from '../../engine/kernel/trace';
+import { slice } from '../../engine/kernel/vector';
+import type { ClientRequest } from '../../engine/kernel/world';
 
 type Data = Readonly<Record<string, unknown>>;
 /** Protocols whose results are a value or the name of an error. */

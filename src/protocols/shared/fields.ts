@@ -1,8 +1,8 @@
-import { commonKeys, type Problem } from '../../kernel/dialect';
-import { duration } from '../../kernel/ids';
-import { ownValue } from '../../kernel/own-value';
-import type { ProtocolTypes, Rule, RuleId } from '../../kernel/protocol';
-import type { Range, Setup, Timing } from '../../kernel/world';
+import { commonKeys, type Problem } from '../../engine/kernel/dialect';
+import { duration } from '../../engine/kernel/ids';
+import { ownValue } from '../../engine/kernel/own-value';
+import type { ProtocolTypes, Rule, RuleId } from '../../engine/kernel/protocol';
+import type { Range, Setup, Timing } from '../../engine/kernel/world';
 import { switchesIn } from './rules';
 
 /** A value in the front matter of a scenario. Readers add their complaints to `problems`. */

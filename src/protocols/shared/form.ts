@@ -1,6 +1,6 @@
-import type { Rule } from '../../kernel/protocol';
-import type { Choice, FieldGroup, FormField, NumberLimits } from '../../kernel/setup-form';
-import type { Range, Timing } from '../../kernel/world';
+import type { Rule } from '../../engine/kernel/protocol';
+import type { Choice, FieldGroup, FormField, NumberLimits } from '../../engine/kernel/setup-form';
+import type { Range, Timing } from '../../engine/kernel/world';
 import { writeSpan } from './fields';
 
 // Parts of the setup forms that all protocols share. Their texts are in the catalogue of the builder.

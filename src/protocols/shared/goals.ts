@@ -1,8 +1,8 @@
-import { processId } from '../../kernel/ids';
-import type { Goal } from '../../kernel/model';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import { toArray } from '../../kernel/vector';
-import { type ClientRequest, isRunning, nameIn, type World } from '../../kernel/world';
+import { processId } from '../../engine/kernel/ids';
+import type { Goal } from '../../engine/kernel/model';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import { toArray } from '../../engine/kernel/vector';
+import { type ClientRequest, isRunning, nameIn, type World } from '../../engine/kernel/world';
 
 /** What the goals need to know about a protocol with a leader and a log. */
 export interface Replicated<P extends ProtocolTypes> {

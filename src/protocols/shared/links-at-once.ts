@@ -1,11 +1,11 @@
-import type { Act, Intervention } from '../../kernel/act';
-import type { ProcessId } from '../../kernel/ids';
-import { inFlight } from '../../kernel/intervene';
-import type { Facts, ProtocolTypes } from '../../kernel/protocol';
-import { worldAt } from '../../kernel/run';
-import type { Past } from '../../kernel/story';
-import { at, last } from '../../kernel/vector';
-import { nameIn, positionOf } from '../../kernel/world';
+import type { Act, Intervention } from '../../engine/kernel/act';
+import type { ProcessId } from '../../engine/kernel/ids';
+import { inFlight } from '../../engine/kernel/intervene';
+import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import { worldAt } from '../../engine/kernel/run';
+import type { Past } from '../../engine/kernel/story';
+import { at, last } from '../../engine/kernel/vector';
+import { nameIn, positionOf } from '../../engine/kernel/world';
 
 /** What the last act did to one or more links, or to messages on them. */
 export interface LinksAtOnce {

@@ -1,8 +1,8 @@
 import { type AnyStateMachine, type AnyStateNode, createMachine, type EventObject } from 'xstate';
-import { assert } from '../../kernel/assert';
-import { joined } from '../../kernel/exact-lists';
-import type { Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../kernel/protocol';
-import { eventName } from '../../kernel/run';
+import { assert } from '../../engine/kernel/assert';
+import { joined } from '../../engine/kernel/exact-lists';
+import type { Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../engine/kernel/protocol';
+import { eventName } from '../../engine/kernel/run';
 
 /**
  * The bridge from XState to the kernel. XState chooses the transition for an event. The bridge then runs the named actions

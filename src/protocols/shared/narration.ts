@@ -1,9 +1,9 @@
-import type { Act } from '../../kernel/act';
-import type { Portrait, Sentence } from '../../kernel/describe';
-import type { Facts, ProcessEvent, ProtocolTypes } from '../../kernel/protocol';
-import { actorOf, milestoneOf } from '../../kernel/run';
-import type { Step, Trace } from '../../kernel/trace';
-import { nameIn } from '../../kernel/world';
+import type { Act } from '../../engine/kernel/act';
+import type { Portrait, Sentence } from '../../engine/kernel/describe';
+import type { Facts, ProcessEvent, ProtocolTypes } from '../../engine/kernel/protocol';
+import { actorOf, milestoneOf } from '../../engine/kernel/run';
+import type { Step, Trace } from '../../engine/kernel/trace';
+import { nameIn } from '../../engine/kernel/world';
 
 /** A rule that has decided, or a milestone that was reached. */
 export interface Deed {

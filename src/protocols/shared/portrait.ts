@@ -1,8 +1,8 @@
-import type { Explainer, MessageFigure, Portrait, ProcessFigure } from '../../kernel/describe';
-import { noOwnTexts } from '../../kernel/describe';
-import type { ProcessId } from '../../kernel/ids';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Process, Setup } from '../../kernel/world';
+import type { Explainer, MessageFigure, Portrait, ProcessFigure } from '../../engine/kernel/describe';
+import { noOwnTexts } from '../../engine/kernel/describe';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Process, Setup } from '../../engine/kernel/world';
 import { type Answering, outcomeFigure } from './facts';
 import { type Manner, narratorOf } from './narration';
 

@@ -1,7 +1,7 @@
-import type { Portrait, Subject } from '../../kernel/describe';
-import type { ProcessId } from '../../kernel/ids';
-import type { Facts, ProtocolTypes } from '../../kernel/protocol';
-import { actorOf } from '../../kernel/run';
+import type { Portrait, Subject } from '../../engine/kernel/describe';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import { actorOf } from '../../engine/kernel/run';
 import {
   type Cell,
   type Claim,
@@ -11,9 +11,9 @@ import {
   type Story,
   type StorySentence,
   type WhatIf,
-} from '../../kernel/story';
-import { last } from '../../kernel/vector';
-import { isRunning, nameIn, type Process, processOf, type World } from '../../kernel/world';
+} from '../../engine/kernel/story';
+import { last } from '../../engine/kernel/vector';
+import { isRunning, nameIn, type Process, processOf, type World } from '../../engine/kernel/world';
 
 /** All ordinary claims have the same weight, so the page says the newest. A broken property is heavier. */
 export const news = 3;

@@ -1,6 +1,6 @@
-import { replaced, withOneMore } from '../../kernel/exact-lists';
-import { milliseconds, type ProcessId, type RequestId } from '../../kernel/ids';
-import type { BootInput, Effect, Facts, ProtocolTypes, RuleId } from '../../kernel/protocol';
+import { replaced, withOneMore } from '../../engine/kernel/exact-lists';
+import { milliseconds, type ProcessId, type RequestId } from '../../engine/kernel/ids';
+import type { BootInput, Effect, Facts, ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
 import { type Chart, type ChartParts, chartOf } from './machine';
 
 /** What every process knows: the cluster, and its own disk. */

@@ -1,7 +1,7 @@
-import { type AgendaItem, unordered } from '../../kernel/agenda';
-import type { ProcessId } from '../../kernel/ids';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import { processOf, type World } from '../../kernel/world';
+import { type AgendaItem, unordered } from '../../engine/kernel/agenda';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import { processOf, type World } from '../../engine/kernel/world';
 
 /** Everything that will still happen by itself. A paused process handles nothing until an act resumes it. */
 export const upcoming = <P extends ProtocolTypes>(world: World<P>): readonly AgendaItem<P>[] =>

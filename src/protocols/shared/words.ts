@@ -1,7 +1,7 @@
-import type { Expectation, ReadWords, VerbHelp } from '../../kernel/dialect';
-import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Trace } from '../../kernel/trace';
-import type { Setup } from '../../kernel/world';
+import type { Expectation, ReadWords, VerbHelp } from '../../engine/kernel/dialect';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Trace } from '../../engine/kernel/trace';
+import type { Setup } from '../../engine/kernel/world';
 
 // How the dialects read commands, word by word.
 

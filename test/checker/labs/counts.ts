@@ -1,6 +1,6 @@
-import { check } from '../../../src/checker/check';
-import { questionFor } from '../../../src/checker/question';
-import { finished, type Progress, search } from '../../../src/checker/search';
+import { check } from '../../../src/engine/checker/check';
+import { questionFor } from '../../../src/engine/checker/question';
+import { finished, type Progress, search } from '../../../src/engine/checker/search';
 import { ongaroLab } from './ongaro-lab';
 import { paxosLab } from './paxos-lab';
 import { raftLab } from './raft-lab';

@@ -1,5 +1,5 @@
-import { Row } from '../../../src/checker/row';
-import type { Space } from '../../../src/checker/search';
+import { Row } from '../../../src/engine/checker/row';
+import type { Space } from '../../../src/engine/checker/search';
 
 /** What a specification needs besides its variables: a set of messages or facts. It is a bit for each member. */
 export class Bits<T> {

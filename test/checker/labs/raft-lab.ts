@@ -1,4 +1,4 @@
-import type { Space } from '../../../src/checker/search';
+import type { Space } from '../../../src/engine/checker/search';
 import { type Action, Bits, count, labOf, newRow } from './lab';
 
 export interface RaftLab {

@@ -1,8 +1,8 @@
-import { duration, type ProcessId, processId } from '../../../src/kernel/ids';
-import { type Model, modelOf } from '../../../src/kernel/model';
-import type { Effect, Protocol, Reaction } from '../../../src/kernel/protocol';
-import type { Referee, Seen } from '../../../src/kernel/referee';
-import type { Setup } from '../../../src/kernel/world';
+import { duration, type ProcessId, processId } from '../../../src/engine/kernel/ids';
+import { type Model, modelOf } from '../../../src/engine/kernel/model';
+import type { Effect, Protocol, Reaction } from '../../../src/engine/kernel/protocol';
+import type { Referee, Seen } from '../../../src/engine/kernel/referee';
+import type { Setup } from '../../../src/engine/kernel/world';
 import { auditorOf } from '../../../src/protocols/shared/audit';
 
 /** Lamport's `TwoPhase.tla` as a protocol. Its spontaneous actions are timers, and its messages are never used up. */

@@ -1,7 +1,7 @@
-import { processId } from '../../../kernel/ids';
-import { type Model, modelOf, type Plan, type Stake } from '../../../kernel/model';
-import { toArray } from '../../../kernel/vector';
-import { isRunning, nameIn, type World } from '../../../kernel/world';
+import { processId } from '../../../engine/kernel/ids';
+import { type Model, modelOf, type Plan, type Stake } from '../../../engine/kernel/model';
+import { toArray } from '../../../engine/kernel/vector';
+import { isRunning, nameIn, type World } from '../../../engine/kernel/world';
 import { withRules } from '../../shared/with-rules';
 import { decisionAt, isBlocked, isParticipant, placeOf } from '../model/processes';
 import { threePhaseCommit, twoPhaseCommit } from '../model/protocol';

@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
-import type { World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
+import type { World } from '../../../engine/kernel/world';
 import type { AtomicCommit } from '../model/state';
 import { countStep, lengthOf, newTallies, type Tallies, type Tally } from './tallies';
 

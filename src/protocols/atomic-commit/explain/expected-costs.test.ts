@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../i18n/translator';
+import { createTranslator } from '../../../engine/i18n/translator';
 import { threePhaseVariants, twoPhaseVariants } from '../model/variants';
 import { countersOf } from './counters';
 import { amountOf, type Course, expectedCosts, writeFormula } from './expected-costs';

@@ -1,4 +1,4 @@
-import type { Facts } from '../../../kernel/protocol';
+import type { Facts } from '../../../engine/kernel/protocol';
 import type { Deed, Manner } from '../../shared/narration';
 import type { AtomicCommit } from '../model/state';
 import { writeRequest } from './dialect/request-words';

@@ -1,5 +1,5 @@
-import type { LogCell, MessageFigure, ProcessFigure } from '../../../kernel/describe';
-import type { Process, World } from '../../../kernel/world';
+import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/kernel/describe';
+import type { Process, World } from '../../../engine/kernel/world';
 import { drawChart } from '../../shared/chart';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import type { CommitMessage, MessageType } from '../model/messages';

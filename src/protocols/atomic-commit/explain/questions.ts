@@ -1,10 +1,10 @@
-import type { Finding, Question, Subject } from '../../../kernel/describe';
-import type { ProcessId, RequestId, StepIndex } from '../../../kernel/ids';
-import type { Facts } from '../../../kernel/protocol';
-import { actorOf, stepAt } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { at } from '../../../kernel/vector';
-import { isRunning, nameIn, type Process, processOf, type World } from '../../../kernel/world';
+import type { Finding, Question, Subject } from '../../../engine/kernel/describe';
+import type { ProcessId, RequestId, StepIndex } from '../../../engine/kernel/ids';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { actorOf, stepAt } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { at } from '../../../engine/kernel/vector';
+import { isRunning, nameIn, type Process, processOf, type World } from '../../../engine/kernel/world';
 import { brief } from '../../shared/answer';
 import {
   askedBy,

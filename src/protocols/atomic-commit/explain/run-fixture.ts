@@ -1,5 +1,5 @@
-import { type Performance, perform } from '../../../scenario/play';
-import type { Script } from '../../../scenario/script';
+import { type Performance, perform } from '../../../engine/scenario/play';
+import type { Script } from '../../../engine/scenario/script';
 import { scriptOf } from '../../shared/test/script';
 import { threePhaseEntry, twoPhaseEntry } from '../entries';
 import type { AtomicCommit } from '../model/state';

@@ -1,4 +1,4 @@
-import type { SearchHints, Tool } from '../../../kernel/search-hints';
+import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
 
 export const comparison: Tool = {
   id: 'overview-commit',

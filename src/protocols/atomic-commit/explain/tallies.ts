@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { actorOf } from '../../../kernel/run';
-import type { Step } from '../../../kernel/trace';
-import type { Setup } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { actorOf } from '../../../engine/kernel/run';
+import type { Step } from '../../../engine/kernel/trace';
+import type { Setup } from '../../../engine/kernel/world';
 import type { AtomicCommit } from '../model/state';
 
 /** The running counts of each process. `countStep` changes them in place. */

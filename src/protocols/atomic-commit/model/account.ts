@@ -1,4 +1,4 @@
-import type { RequestId } from '../../../kernel/ids';
+import type { RequestId } from '../../../engine/kernel/ids';
 import type { LogRecord } from './records';
 import type { ParticipantContext } from './state';
 import { because, know, reach, type Turn } from './turn';

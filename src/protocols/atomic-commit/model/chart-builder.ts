@@ -1,4 +1,4 @@
-import type { BootInput } from '../../../kernel/protocol';
+import type { BootInput } from '../../../engine/kernel/protocol';
 import type { Chart, ChartState } from '../../shared/machine';
 import { type Acts, chartOfTurns } from '../../shared/turn';
 import type { AtomicCommit, CommitEvent, Common } from './state';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { BootInput } from '../../../kernel/protocol';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { BootInput } from '../../../engine/kernel/protocol';
 import { type Arrival, type CommitMessage, type Decision, type TransactionId, transactionId } from './messages';
 import { decisionIn, hasRecord, openTransaction } from './records';
 import { type CommitRule, holds } from './rules';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { Invariant } from '../../../kernel/protocol';
-import type { Move, Referee, Report, Scene, Seen } from '../../../kernel/referee';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Invariant } from '../../../engine/kernel/protocol';
+import type { Move, Referee, Report, Scene, Seen } from '../../../engine/kernel/referee';
 import { auditorOf } from '../../shared/audit';
 import type { Decision } from './messages';
 import { decisionAt, hasOpenPromise } from './processes';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { MessageEvent } from '../../../kernel/protocol';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { MessageEvent } from '../../../engine/kernel/protocol';
 import type { LastSeen } from './total-failure';
 
 /** The number of the request that started the transaction, from 1. */

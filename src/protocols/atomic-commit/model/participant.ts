@@ -1,4 +1,4 @@
-import type { BootInput, Facts } from '../../../kernel/protocol';
+import type { BootInput, Facts } from '../../../engine/kernel/protocol';
 import { allows, executeChange, read, releaseLock } from './account';
 import type { Arrival, CommitMessage, Decision, TransactionId } from './messages';
 import { decisionIn, hasRecord, type LogRecord, openTransaction, valueIn } from './records';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { isRunning, type Process, positionOf, type World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { isRunning, type Process, positionOf, type World } from '../../../engine/kernel/world';
 import type { Decision } from './messages';
 import { decisionIn, openTransaction, type Stable } from './records';
 import type { AtomicCommit, CommitContext, CoordinatorContext, ParticipantContext } from './state';

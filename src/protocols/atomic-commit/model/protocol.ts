@@ -1,5 +1,5 @@
-import { oncePer } from '../../../kernel/once-per';
-import type { Protocol } from '../../../kernel/protocol';
+import { oncePer } from '../../../engine/kernel/once-per';
+import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
 import { chartEvent, start, step } from '../../shared/machine';
 import { openingBalance } from './account';

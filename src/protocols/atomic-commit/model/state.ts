@@ -1,5 +1,5 @@
-import type { ProcessId, RequestId } from '../../../kernel/ids';
-import type { RuleId } from '../../../kernel/protocol';
+import type { ProcessId, RequestId } from '../../../engine/kernel/ids';
+import type { RuleId } from '../../../engine/kernel/protocol';
 import type { ChartEvent } from '../../shared/machine';
 import type { CommitMessage, Decision, Envelope, LocalState, TransactionId, Vote } from './messages';
 import type { Stable } from './records';

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Arrival, Decision, LocalState } from './messages';
 import { askDecision, awaitOutcome, type Mine, stayInDoubt } from './participant';
 import { decisionIn } from './records';

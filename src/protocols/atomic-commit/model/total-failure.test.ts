@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { answer } from '../explain/questions';
 import { commitPerformanceOf } from '../explain/run-fixture';
 import { awaitedBy, decisionOfLast, type LastSeen } from './total-failure';

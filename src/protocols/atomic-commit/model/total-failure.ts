@@ -1,4 +1,4 @@
-import { type ProcessId, processId } from '../../../kernel/ids';
+import { type ProcessId, processId } from '../../../engine/kernel/ids';
 import type { TransactionId } from './messages';
 import { hasRecord, type Stable } from './records';
 import type { CommitConfig } from './state';

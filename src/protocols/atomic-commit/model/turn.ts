@@ -1,5 +1,5 @@
-import { milliseconds, type ProcessId } from '../../../kernel/ids';
-import type { Effect, Facts } from '../../../kernel/protocol';
+import { milliseconds, type ProcessId } from '../../../engine/kernel/ids';
+import type { Effect, Facts } from '../../../engine/kernel/protocol';
 import { copyOf } from './copy-of';
 import type { CommitMessage, TransactionId } from './messages';
 import { appended, decisionIn, type LogRecord, type RecordType } from './records';

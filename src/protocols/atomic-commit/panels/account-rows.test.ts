@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { worldAt } from '../../../kernel/run';
-import { toArray } from '../../../kernel/vector';
+import { worldAt } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
 import { accountRows, accountSum } from './account-rows';
 import { runOf, shipped } from './commit-fixture';
 

@@ -1,7 +1,7 @@
-import type { RequestId } from '../../../kernel/ids';
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
-import { isRunning, nameIn, type World } from '../../../kernel/world';
+import type { RequestId } from '../../../engine/kernel/ids';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
+import { isRunning, nameIn, type World } from '../../../engine/kernel/world';
 import type { TransactionId } from '../model/messages';
 import { type CommitProcess, isParticipant, participantOf, stableOf } from '../model/processes';
 import { decisionIn, openTransaction, valueIn } from '../model/records';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../i18n/use-words';
-import { useCalmPlayer } from '../../../player/use-player';
-import { InvariantSign } from '../../../views/invariants/invariant-sign';
+import { useWords } from '../../../engine/i18n/use-words';
+import { useCalmPlayer } from '../../../state/player/use-player';
+import { InvariantSign } from '../../../ui/panels/invariant-sign';
 import { type AccountRow, type AccountSum, accountRows, accountSum } from './account-rows';
 import { ColumnHeads } from './column-heads';
 import type { CommitPanelProps } from './commit-panel';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../i18n/use-words';
+import { useWords } from '../../../engine/i18n/use-words';
 
 interface ColumnHeadsProps {
   /** The texts are `<words>.<name>` and, for the tooltip, `<words>.<name>.long`. */

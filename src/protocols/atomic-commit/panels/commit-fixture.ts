@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ProtocolEntry } from '../../../kernel/entry';
-import type { Trace } from '../../../kernel/trace';
-import { sourceOf } from '../../../player/source-fixture';
-import { openScenario } from '../../../runs/opening';
-import type { Registry, ScenarioSource } from '../../../runs/registry';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { Trace } from '../../../engine/kernel/trace';
+import { openScenario } from '../../../engine/runs/opening';
+import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
+import { sourceOf } from '../../../state/player/source-fixture';
 import { commitEntries } from '../explain/run-fixture';
 import type { AtomicCommit } from '../model/state';
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { PanelProps, ProtocolPanel } from '../../../views/inspector/panel';
+import type { PanelProps, ProtocolPanel } from '../../../ui/panels/panel';
 import type { AtomicCommit } from '../model/state';
 
 export type CommitPanelProps = PanelProps<AtomicCommit>;

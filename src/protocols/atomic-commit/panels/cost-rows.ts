@@ -1,5 +1,5 @@
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
 import type { Counters } from '../explain/counters';
 import { amountOf, type Course, type ExpectedCosts, expectedCosts, writeFormula } from '../explain/expected-costs';
 import type { AtomicCommit } from '../model/state';

@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../i18n/use-words';
-import { instant } from '../../../kernel/ids';
-import { nameIn } from '../../../kernel/world';
-import { useNavigate } from '../../../page/use-page';
-import { useCalmPlayer } from '../../../player/use-player';
-import { timeText } from '../../../views/events/time-text';
+import { useWords } from '../../../engine/i18n/use-words';
+import { instant } from '../../../engine/kernel/ids';
+import { nameIn } from '../../../engine/kernel/world';
+import { useNavigate } from '../../../state/page/use-page';
+import { useCalmPlayer } from '../../../state/player/use-player';
+import { timeText } from '../../../ui/panels/time-text';
 import { type Counters, countersIn, runningIn } from '../explain/counters';
 import type { Tallies } from '../explain/tallies';
 import { ColumnHeads } from './column-heads';

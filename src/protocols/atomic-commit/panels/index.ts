@@ -1,4 +1,4 @@
-import type { Overview, ProtocolPanel } from '../../../views/inspector/panel';
+import type { Overview, ProtocolPanel } from '../../../ui/panels/panel';
 import { comparison } from '../explain/search-hints';
 import { AccountsPanel } from './accounts-panel';
 import { commitPanel } from './commit-panel';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
-import { rewind, worldAt } from '../../../kernel/run';
-import { toArray } from '../../../kernel/vector';
+import { processId } from '../../../engine/kernel/ids';
+import { rewind, worldAt } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
 import { countersIn, countersOf, runningIn } from '../explain/counters';
 import { runOf, shipped } from './commit-fixture';
 import { talliesAt } from './tallies-at';

@@ -1,5 +1,5 @@
-import type { Step, Trace } from '../../../kernel/trace';
-import { at, slice } from '../../../kernel/vector';
+import type { Step, Trace } from '../../../engine/kernel/trace';
+import { at, slice } from '../../../engine/kernel/vector';
 import { copyOf, countStep, newTallies, type Tallies } from '../explain/tallies';
 import type { AtomicCommit } from '../model/state';
 

@@ -1,4 +1,4 @@
-import type { Parts } from '../../../scenario/parts';
+import type { Parts } from '../../../engine/scenario/parts';
 
 export { groups } from './groups';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { alone } from '../../shared/test/alone';
 import { transactionId } from '../model/messages';
 import type { Variant } from '../model/state';

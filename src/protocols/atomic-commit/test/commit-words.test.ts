@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf } from '../../../../test/share';
 import { catalogues } from '../../../cli/catalogues';
-import { languages } from '../../../i18n/languages';
-import { createTranslator } from '../../../i18n/translator';
-import { valuesNamedIn } from '../../../i18n/values-named-in';
-import type { Facts } from '../../../kernel/protocol';
-import { toArray } from '../../../kernel/vector';
+import { languages } from '../../../engine/i18n/languages';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { valuesNamedIn } from '../../../engine/i18n/values-named-in';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { toArray } from '../../../engine/kernel/vector';
 import { explainer } from '../explain/explainer';
 import { portrait } from '../explain/portrait';
 import { chaos } from './properties/chaos';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../cli/shipped';
-import { search } from '../../../search/search';
-import { shippedIndex } from '../../../search/shipped-fixture';
+import { search } from '../../../features/search/model/search';
+import { shippedIndex } from '../../../features/search/model/shipped-fixture';
 import { answersTo, describeRunQuestions, describeSearch } from '../../shared/test/find';
 import { explanations } from '../explain';
 

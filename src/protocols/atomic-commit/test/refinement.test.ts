@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { questionFor, smallSetup } from '../../../checker/question';
-import { finished, search } from '../../../checker/search';
-import { spaceOf } from '../../../checker/space';
-import type { Model } from '../../../kernel/model';
-import { repeat } from '../../../kernel/run';
-import type { World } from '../../../kernel/world';
+import { questionFor, smallSetup } from '../../../engine/checker/question';
+import { finished, search } from '../../../engine/checker/search';
+import { spaceOf } from '../../../engine/checker/space';
+import type { Model } from '../../../engine/kernel/model';
+import { repeat } from '../../../engine/kernel/run';
+import type { World } from '../../../engine/kernel/world';
 import { models } from '../check';
 import { entries } from '../entries';
 import { coordinatorOf, isParticipant, participantOf, stableOf } from '../model/processes';

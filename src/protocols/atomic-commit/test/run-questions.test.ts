@@ -2,21 +2,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
-import { createTranslator } from '../../../i18n/translator';
-import { processId, stepIndex } from '../../../kernel/ids';
-import { rewind } from '../../../kernel/run';
-import { isWhatIf, type Tally } from '../../../kernel/story';
-import { last } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { saidUntil } from '../../../story/said';
-import { tell } from '../../../story/telling';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { processId, stepIndex } from '../../../engine/kernel/ids';
+import { rewind } from '../../../engine/kernel/run';
+import { isWhatIf, type Tally } from '../../../engine/kernel/story';
+import { last } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { saidUntil } from '../../../engine/story/said';
+import { tell } from '../../../engine/story/telling';
 import {
   aboutThis,
   bestQuestion,
   lastReason,
   questionsAbout,
   searchQuestions,
-} from '../../../views/story/find/run-questions';
+} from '../../../features/search/ui/run-questions';
 import { scriptOf } from '../../shared/test/script';
 import { explanations as zookeeper } from '../../zookeeper/explain';
 import { explanations as commit } from '../explain';

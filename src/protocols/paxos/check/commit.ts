@@ -1,8 +1,8 @@
-import type { Model, Stake } from '../../../kernel/model';
-import type { MessageEvent } from '../../../kernel/protocol';
-import type { Trace } from '../../../kernel/trace';
-import { toArray } from '../../../kernel/vector';
-import { isRunning, nameIn, positionOf, type Running, sidesOf, type World } from '../../../kernel/world';
+import type { Model, Stake } from '../../../engine/kernel/model';
+import type { MessageEvent } from '../../../engine/kernel/protocol';
+import type { Trace } from '../../../engine/kernel/trace';
+import { toArray } from '../../../engine/kernel/vector';
+import { isRunning, nameIn, positionOf, type Running, sidesOf, type World } from '../../../engine/kernel/world';
 import { stakeFaults } from '../../shared/stake-faults';
 import { withRules } from '../../shared/with-rules';
 import { isTwoPhase } from '../model/commit/participant';

@@ -1,5 +1,5 @@
-import type { Model } from '../../../kernel/model';
-import type { MessageEvent } from '../../../kernel/protocol';
+import type { Model } from '../../../engine/kernel/model';
+import type { MessageEvent } from '../../../engine/kernel/protocol';
 import { withRules } from '../../shared/with-rules';
 import { fastPaxos } from '../model/fast/protocol';
 import { holds } from '../model/fast/rules';

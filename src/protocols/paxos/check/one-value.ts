@@ -1,9 +1,9 @@
-import type { Asked, Model, Stake } from '../../../kernel/model';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import { milestoneOf } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { toArray } from '../../../kernel/vector';
-import { isRunning } from '../../../kernel/world';
+import type { Asked, Model, Stake } from '../../../engine/kernel/model';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { milestoneOf } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { toArray } from '../../../engine/kernel/vector';
+import { isRunning } from '../../../engine/kernel/world';
 import { stakeFaults } from '../../shared/stake-faults';
 import { newProposer } from '../model/proposer';
 import type { Paxos, PaxosMessage, PaxosSnapshot, Stable } from '../model/state';

@@ -1,7 +1,7 @@
-import type { Explainer, Finding, Portrait, Question } from '../../../kernel/describe';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Story, Tally } from '../../../kernel/story';
-import { nameIn, type Process, processOf, type World } from '../../../kernel/world';
+import type { Explainer, Finding, Portrait, Question } from '../../../engine/kernel/describe';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Story, Tally } from '../../../engine/kernel/story';
+import { nameIn, type Process, processOf, type World } from '../../../engine/kernel/world';
 import { brief, counted } from '../../shared/answer';
 import { otherwiseIn } from '../../shared/portrait';
 import { reachedBy } from './reached-by';

@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { Past } from '../../../kernel/story';
-import { slice } from '../../../kernel/vector';
-import { isRunning, type Process } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Past } from '../../../engine/kernel/story';
+import { slice } from '../../../engine/kernel/vector';
+import { isRunning, type Process } from '../../../engine/kernel/world';
 import { isQuorum, quorumsIn } from '../model/quorums';
 import type { Paxos, PaxosContext, Proposal, Role, Stable } from '../model/state';
 

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Past } from '../../../kernel/story';
-import { at, last } from '../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Past } from '../../../engine/kernel/story';
+import { at, last } from '../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../engine/kernel/world';
 import { isQuorum, needed, type Phase, type Quorums } from '../model/quorums';
 import { reachedBy } from './reached-by';
 import type { Claim } from './story/kinds';

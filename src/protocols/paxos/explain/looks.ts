@@ -1,5 +1,5 @@
-import type { MessageFigure, Sentence } from '../../../kernel/describe';
-import type { Facts } from '../../../kernel/protocol';
+import type { MessageFigure, Sentence } from '../../../engine/kernel/describe';
+import type { Facts } from '../../../engine/kernel/protocol';
 import type { Deed } from '../../shared/narration';
 import { textOf } from '../model/ballots';
 import type { Group } from '../model/is-enough';

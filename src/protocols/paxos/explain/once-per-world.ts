@@ -1,4 +1,4 @@
-import { oncePer } from '../../../kernel/once-per';
+import { oncePer } from '../../../engine/kernel/once-per';
 
 /** Counts only once for each world and key. Every card asks about the same few values and slots. */
 export function oncePerWorld<W extends object, K, V>(

@@ -1,4 +1,4 @@
-import type { ProcessFigure } from '../../../kernel/describe';
+import type { ProcessFigure } from '../../../engine/kernel/describe';
 import { drawChart } from '../../shared/chart';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import { textOf } from '../model/ballots';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Process, World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Process, World } from '../../../engine/kernel/world';
 
 /** The processes that can exchange messages with this one, itself included. */
 export function reachedBy<P extends ProtocolTypes>(

@@ -1,4 +1,4 @@
-import type { SearchHints } from '../../../kernel/search-hints';
+import type { SearchHints } from '../../../engine/kernel/search-hints';
 
 export const searchHints: SearchHints = {
   introductions: [

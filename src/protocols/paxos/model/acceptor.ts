@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { textOf } from './ballots';
 import { holds } from './rules';
 import type { Arrival, PaxosContext, PaxosMessage, Proposal } from './state';

@@ -1,4 +1,4 @@
-import type { BootInput } from '../../../kernel/protocol';
+import type { BootInput } from '../../../engine/kernel/protocol';
 import { type Acts, chartOfTurns, knownAtStart } from '../../shared/turn';
 import { answerAccept, answerPrepare } from './acceptor';
 import { hearAccepted, hearChosen, isDecided, passOn } from './learner';

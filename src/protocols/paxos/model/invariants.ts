@@ -1,8 +1,8 @@
-import type { Invariant } from '../../../kernel/protocol';
-import type { Referee } from '../../../kernel/referee';
-import { milestoneOf } from '../../../kernel/run';
-import { slice } from '../../../kernel/vector';
-import type { World } from '../../../kernel/world';
+import type { Invariant } from '../../../engine/kernel/protocol';
+import type { Referee } from '../../../engine/kernel/referee';
+import { milestoneOf } from '../../../engine/kernel/run';
+import { slice } from '../../../engine/kernel/vector';
+import type { World } from '../../../engine/kernel/world';
 import { auditorOf, withFacts } from '../../shared/audit';
 import { isQuorum, quorumsIn } from './quorums';
 import type { Paxos, Proposal } from './state';

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { isQuorum, type Phase, type Quorums } from './quorums';
 
 export interface Group {

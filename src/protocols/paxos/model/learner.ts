@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { learn } from './proposer';
 import { isQuorum, quorumsIn } from './quorums';
 import type { Arrival, PaxosContext, Proposal, Votes } from './state';

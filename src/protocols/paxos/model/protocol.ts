@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../kernel/protocol';
+import type { Protocol } from '../../../engine/kernel/protocol';
 import { charts } from './charts';
 import { auditor } from './invariants';
 import { behaviourOfRoles } from './roles';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { isQuorum, type Quorums } from './quorums';
 
 const cases: readonly (readonly [acceptors: number, Quorums])[] = [

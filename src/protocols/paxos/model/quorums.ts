@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { majority } from '../../shared/quorum';
 
 type Ids = readonly ProcessId[];

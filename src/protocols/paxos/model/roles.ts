@@ -1,4 +1,4 @@
-import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../kernel/protocol';
+import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../engine/kernel/protocol';
 import { type Chart, chartEvent, start, step } from '../../shared/machine';
 import type { Paxos, PaxosEvent, PaxosSnapshot, Role } from './state';
 import { noteSaved, type PaxosEffect, type Turn } from './turn';

@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../kernel/protocol';
+import type { RuleId } from '../../../engine/kernel/protocol';
 import { rulesOf } from '../../shared/rules';
 
 /** Lamport 2001: "Paxos Made Simple", with the names of its requirements. Lamport 1998: "The Part-Time Parliament". */

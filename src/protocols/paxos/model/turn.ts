@@ -1,4 +1,4 @@
-import type { Effect, Facts } from '../../../kernel/protocol';
+import type { Effect, Facts } from '../../../engine/kernel/protocol';
 import * as shared from '../../shared/turn';
 import type { PaxosRule } from './rules';
 import type { Paxos, PaxosContext, PaxosEvent, ProposerContext } from './state';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { mapEntries, mapGet, mapSet, type PersistentMap } from '../../../kernel/persistent-map';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { mapEntries, mapGet, mapSet, type PersistentMap } from '../../../engine/kernel/persistent-map';
 import type { Proposal } from './state';
 
 /** Every proposal that one acceptor has ever had on its disk, in one instance of Paxos. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RequestId } from '../../../kernel/ids';
-import { processId } from '../../../kernel/ids';
-import { toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
+import type { RequestId } from '../../../engine/kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
+import { toArray } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
 import { alone } from '../../shared/test/alone';
 import { scriptOf } from '../../shared/test/script';
 import { fastPaxosEntry } from '../entries';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type ProcessId, processId } from '../../../kernel/ids';
+import { type ProcessId, processId } from '../../../engine/kernel/ids';
 import { alone } from '../../shared/test/alone';
 import { paxosCommit } from '../model/commit/protocol';
 import type { Value, Votes } from '../model/commit/state';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { last } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
+import { last } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { paxosCommitEntry } from '../entries';
 

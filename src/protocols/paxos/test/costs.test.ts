@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { last } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { costOf, type WriteCost } from '../../../story/write-cost';
+import { last } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { costOf, type WriteCost } from '../../../engine/story/write-cost';
 import { costsBy, countedCosts, majorityOf } from '../../shared/test/costs';
 import { scriptOf } from '../../shared/test/script';
 import { entries, paxosEntry } from '../entries';

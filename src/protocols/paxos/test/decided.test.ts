@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Trace } from '../../../kernel/trace';
-import { perform } from '../../../scenario/play';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Trace } from '../../../engine/kernel/trace';
+import { perform } from '../../../engine/scenario/play';
 import { decisionOf, secondCopy } from '../../shared/test/decided';
 import { scriptOf } from '../../shared/test/script';
 import { models } from '../check';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { entryOf } from '../../../kernel/entry';
-import type { AnyTrace } from '../../../runs/any-trace';
-import { foresee } from '../../../runs/foresee';
+import { entryOf } from '../../../engine/kernel/entry';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { foresee } from '../../../engine/runs/foresee';
 import { paxosEntry } from '../entries';
 import { told } from './story/told';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { worldAt } from '../../../kernel/run';
-import { last, toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
+import { worldAt } from '../../../engine/kernel/run';
+import { last, toArray } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
 import { story } from '../explain/multi/story';

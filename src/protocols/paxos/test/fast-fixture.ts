@@ -1,6 +1,6 @@
-import type { Act } from '../../../kernel/act';
-import { begin } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
+import type { Act } from '../../../engine/kernel/act';
+import { begin } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
 import { drawFault, run, tryAct } from '../../shared/test/chaos';
 import { type Dice, diceOf } from '../../shared/test/dice';
 import { dialect } from '../explain/fast/dialect';

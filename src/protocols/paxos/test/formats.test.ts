@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import Ajv2020 from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
 import { itfComplaint } from '../../../../test/trace-formats/itf-rules';
-import { slice } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { writeFacts } from '../../../trace-formats/write-facts';
-import { writeItf } from '../../../trace-formats/write-itf';
+import { slice } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { writeFacts } from '../../../engine/trace-formats/write-facts';
+import { writeItf } from '../../../engine/trace-formats/write-itf';
 import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { perform } from '../../../scenario/play';
-import { writeFacts } from '../../../trace-formats/write-facts';
+import { perform } from '../../../engine/scenario/play';
+import { writeFacts } from '../../../engine/trace-formats/write-facts';
 import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
 import { explanations } from '../explain';

@@ -1,7 +1,7 @@
-import type { Act } from '../../../kernel/act';
-import { begin } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { isRunning, type Setup } from '../../../kernel/world';
+import type { Act } from '../../../engine/kernel/act';
+import { begin } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { isRunning, type Setup } from '../../../engine/kernel/world';
 import { drawFault, run, tryAct } from '../../shared/test/chaos';
 import { type Dice, diceOf } from '../../shared/test/dice';
 import { readSetup } from '../explain/multi/setup';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { nextQuestion } from '../../../page/what-next';
-import { playerOf, stillClock } from '../../../player/player-fixture';
+import { nextQuestion } from '../../../state/page/what-next';
+import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { entries } from '../entries';
 
 it.each([

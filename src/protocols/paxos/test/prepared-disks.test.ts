@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { shippedQuestions } from '../../../cli/study-files';
-import type { Setup } from '../../../kernel/world';
-import { poseNear } from '../../../study/pose';
+import type { Setup } from '../../../engine/kernel/world';
+import { poseNear } from '../../../features/practice/model/pose';
 import { majority } from '../../shared/quorum';
 import { entries } from '../entries';
 import type { Paxos } from '../model/state';

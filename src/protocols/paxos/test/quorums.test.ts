@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { doMeet, isQuorum, type Phase, type Quorums } from '../model/quorums';
 
 const allOf = (count: number) => Array.from({ length: count }, (_, i) => processId(i + 1));

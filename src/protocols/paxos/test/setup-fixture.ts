@@ -1,8 +1,8 @@
-import type { Act } from '../../../kernel/act';
-import { milliseconds, processId } from '../../../kernel/ids';
-import { begin } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import type { Setup } from '../../../kernel/world';
+import type { Act } from '../../../engine/kernel/act';
+import { milliseconds, processId } from '../../../engine/kernel/ids';
+import { begin } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import type { Setup } from '../../../engine/kernel/world';
 import { drawFault, run, tryAct } from '../../shared/test/chaos';
 import { type Dice, diceOf } from '../../shared/test/dice';
 import { paxos } from '../model/protocol';

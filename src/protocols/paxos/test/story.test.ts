@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../kernel/vector';
+import { toArray } from '../../../engine/kernel/vector';
 import { told } from './story/told';
 
 describe('the story of Paxos', () => {

@@ -1,7 +1,7 @@
-import { duration, processId } from '../../../kernel/ids';
-import { inFlight } from '../../../kernel/intervene';
-import type { Asked, Goal, Model, Plan } from '../../../kernel/model';
-import { isRunning } from '../../../kernel/world';
+import { duration, processId } from '../../../engine/kernel/ids';
+import { inFlight } from '../../../engine/kernel/intervene';
+import type { Asked, Goal, Model, Plan } from '../../../engine/kernel/model';
+import { isRunning } from '../../../engine/kernel/world';
 import { goalsOf, isolate } from '../../shared/goals';
 import { isWrite } from '../model/commands';
 import type { SafetyRule } from '../model/rules';

@@ -1,5 +1,5 @@
-import type { Symmetry } from '../../../kernel/model';
-import type { MessageEvent } from '../../../kernel/protocol';
+import type { Symmetry } from '../../../engine/kernel/model';
+import type { MessageEvent } from '../../../engine/kernel/protocol';
 import type { RaftMessage } from '../model/messages';
 import { holds } from '../model/rules';
 import type { Raft, RaftSnapshot } from '../model/state';

@@ -1,7 +1,7 @@
-import type { Stake } from '../../../kernel/model';
-import type { Trace } from '../../../kernel/trace';
-import { at, toArray } from '../../../kernel/vector';
-import { isRunning } from '../../../kernel/world';
+import type { Stake } from '../../../engine/kernel/model';
+import type { Trace } from '../../../engine/kernel/trace';
+import { at, toArray } from '../../../engine/kernel/vector';
+import { isRunning } from '../../../engine/kernel/world';
 import { stakeFaults } from '../../shared/stake-faults';
 import { isWrite } from '../model/commands';
 import { lastPosition, type Position, termAt } from '../model/log';

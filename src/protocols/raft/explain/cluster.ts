@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { isRunning, type Process, positionOf, processOf, type World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { isRunning, type Process, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { membersIn } from '../model/log';
 import type { Members } from '../model/members';
 import type { Raft, RaftContext, Stable } from '../model/state';

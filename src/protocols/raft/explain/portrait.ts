@@ -1,8 +1,8 @@
-import { unreachable } from '../../../kernel/assert';
-import type { LogCell, MessageFigure, ProcessFigure } from '../../../kernel/describe';
-import type { ProcessId } from '../../../kernel/ids';
-import { mapEntries } from '../../../kernel/persistent-map';
-import { nameIn, type Setup, type World } from '../../../kernel/world';
+import { unreachable } from '../../../engine/kernel/assert';
+import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/kernel/describe';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { mapEntries } from '../../../engine/kernel/persistent-map';
+import { nameIn, type Setup, type World } from '../../../engine/kernel/world';
 import { drawChart } from '../../shared/chart';
 import { arrowTo, fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import { definition } from '../model/chart';

@@ -1,9 +1,9 @@
-import type { Explainer, Finding, Question, Subject } from '../../../kernel/describe';
-import type { ProcessId } from '../../../kernel/ids';
-import type { Facts } from '../../../kernel/protocol';
-import type { Trace } from '../../../kernel/trace';
-import { at } from '../../../kernel/vector';
-import { type ClientRequest, nameIn, processOf, type World } from '../../../kernel/world';
+import type { Explainer, Finding, Question, Subject } from '../../../engine/kernel/describe';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Facts } from '../../../engine/kernel/protocol';
+import type { Trace } from '../../../engine/kernel/trace';
+import { at } from '../../../engine/kernel/vector';
+import { type ClientRequest, nameIn, processOf, type World } from '../../../engine/kernel/world';
 import { brief, counted } from '../../shared/answer';
 import { isWrite } from '../model/commands';
 import { mayCampaign } from '../model/election';

@@ -1,4 +1,4 @@
-import type { BootInput } from '../../../kernel/protocol';
+import type { BootInput } from '../../../engine/kernel/protocol';
 import { chartOfTurns, knownAtStart } from '../../shared/turn';
 import * as election from './election';
 import { hearLeader, missLeader, takeEntries, takeSnapshot } from './following';

@@ -1,4 +1,4 @@
-import { mapGet } from '../../../kernel/persistent-map';
+import { mapGet } from '../../../engine/kernel/persistent-map';
 import { compact, entryAt, type Log, lastIndex, termAt } from './log';
 import { holds } from './rules';
 import { clientName, execute, noSessions } from './state-machine';

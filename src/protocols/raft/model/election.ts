@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { staysPromised } from './lease';
 import { isUpToDate, lastPosition, membersIn, newestMembership, type Position } from './log';
 import { isVoter, poll } from './members';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { mapGet } from '../../../kernel/persistent-map';
-import type { Invariant } from '../../../kernel/protocol';
-import type { Referee, Report, Scene } from '../../../kernel/referee';
-import { at, emptyVector, lowerBound, slice } from '../../../kernel/vector';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { mapGet } from '../../../engine/kernel/persistent-map';
+import type { Invariant } from '../../../engine/kernel/protocol';
+import type { Referee, Report, Scene } from '../../../engine/kernel/referee';
+import { at, emptyVector, lowerBound, slice } from '../../../engine/kernel/vector';
 import { auditorOf, withFacts } from '../../shared/audit';
 import { hasEntry, isSame, isUpToDate, type Log, type Position, termAt } from './log';
 import {

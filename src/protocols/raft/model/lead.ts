@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { lastIndex, membersIn } from './log';
 import { agreedIndex } from './members';
 import type { Lead, Peer, RaftContext } from './state';

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { retryAt } from './back-off';
 import { noteMajority } from './commit';
 import { confirmReads } from './confirmation';

@@ -1,4 +1,4 @@
-import { at, emptyVector, last, push, take, toArray, type Vector, vectorOf } from '../../../kernel/vector';
+import { at, emptyVector, last, push, take, toArray, type Vector, vectorOf } from '../../../engine/kernel/vector';
 import type { Command } from './commands';
 import type { Members } from './members';
 

@@ -1,4 +1,4 @@
-import type { RequestId } from '../../../kernel/ids';
+import type { RequestId } from '../../../engine/kernel/ids';
 import { knowLead, leadOf, peerOf } from './lead';
 import { beat } from './leading';
 import { lastIndex, membersIn, newestMembership, termAt } from './log';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { oncePer } from '../../../kernel/once-per';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { oncePer } from '../../../engine/kernel/once-per';
 import { majority } from '../../shared/quorum';
 
 type Ids = readonly ProcessId[];

@@ -1,7 +1,7 @@
-import type { RequestId } from '../../../kernel/ids';
-import { mapGet, mapSet, type PersistentMap } from '../../../kernel/persistent-map';
-import type { Move } from '../../../kernel/referee';
-import { at, emptyVector, last, push, set, type Vector } from '../../../kernel/vector';
+import type { RequestId } from '../../../engine/kernel/ids';
+import { mapGet, mapSet, type PersistentMap } from '../../../engine/kernel/persistent-map';
+import type { Move } from '../../../engine/kernel/referee';
+import { at, emptyVector, last, push, set, type Vector } from '../../../engine/kernel/vector';
 import { type Command, writeIn } from './commands';
 import { agreeAt, entryAt, isSame, isUpToDate, type Log, lastIndex, type Position, termAt } from './log';
 import type { Raft, RaftContext } from './state';

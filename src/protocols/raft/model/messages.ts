@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kernel/ids';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ChartEvent } from '../../shared/machine';
 import type { Hint } from './back-off';
 import type { Entry, Membership, Position } from './log';

@@ -1,4 +1,4 @@
-import type { RequestId } from '../../../kernel/ids';
+import type { RequestId } from '../../../engine/kernel/ids';
 import type { Command } from './commands';
 import { replicate } from './leading';
 import { append, lastIndex } from './log';

@@ -1,5 +1,5 @@
-import type { ProcessId, RequestId } from '../../../kernel/ids';
-import { mapGet } from '../../../kernel/persistent-map';
+import type { ProcessId, RequestId } from '../../../engine/kernel/ids';
+import { mapGet } from '../../../engine/kernel/persistent-map';
 import { answerReads } from './commit';
 import { hasLease } from './confirmation';
 import { leadOf } from './lead';

@@ -1,4 +1,4 @@
-import type { RequestId } from '../../../kernel/ids';
+import type { RequestId } from '../../../engine/kernel/ids';
 import { knowLead, leadOf } from './lead';
 import { replicate, tellHeir } from './leading';
 import { membersIn } from './log';

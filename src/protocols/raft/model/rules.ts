@@ -1,4 +1,4 @@
-import type { Bug, Rule, RuleId } from '../../../kernel/protocol';
+import type { Bug, Rule, RuleId } from '../../../engine/kernel/protocol';
 import { rulesOf } from '../../shared/rules';
 
 /**

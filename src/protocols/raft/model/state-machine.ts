@@ -1,4 +1,11 @@
-import { mapDelete, mapEntries, mapGet, mapSet, mapSize, type PersistentMap } from '../../../kernel/persistent-map';
+import {
+  mapDelete,
+  mapEntries,
+  mapGet,
+  mapSet,
+  mapSize,
+  type PersistentMap,
+} from '../../../engine/kernel/persistent-map';
 import type { Command, Numbered, Write } from './commands';
 import { holds, type RaftRule } from './rules';
 import type { RaftContext, RaftResult } from './state';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kernel/ids';
-import type { Facts } from '../../../kernel/protocol';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Facts } from '../../../engine/kernel/protocol';
 import * as shared from '../../shared/turn';
 import { membersIn } from './log';
 import { everyone } from './members';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { alone } from '../../shared/test/alone';
 import { lastIndex } from '../model/log';
 import { membersOf } from '../model/members';

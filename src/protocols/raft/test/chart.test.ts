@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../cli/shipped';
-import { perform } from '../../../scenario/play';
-import { changes } from '../../../trace-formats/moments';
-import { exitsOf } from '../../../views/inspector/states';
+import { perform } from '../../../engine/scenario/play';
+import { changes } from '../../../engine/trace-formats/moments';
+import { exitsOf } from '../../../features/workbench/ui/inspector/states';
 import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 import { stateOf } from '../explain/cluster';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../i18n/translator';
-import { toArray } from '../../../kernel/vector';
-import { tell } from '../../../story/telling';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { toArray } from '../../../engine/kernel/vector';
+import { tell } from '../../../engine/story/telling';
 import { raftEntry } from '../entries';
 import { played } from './played';
 

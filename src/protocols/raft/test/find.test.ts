@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
-import { createTranslator } from '../../../i18n/translator';
-import { perform } from '../../../scenario/play';
-import { saidUntil } from '../../../story/said';
-import { tell } from '../../../story/telling';
-import { offeredBy, searchQuestions } from '../../../views/story/find/run-questions';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { perform } from '../../../engine/scenario/play';
+import { saidUntil } from '../../../engine/story/said';
+import { tell } from '../../../engine/story/telling';
+import { offeredBy, searchQuestions } from '../../../features/search/ui/run-questions';
 import { answersTo, describeRunQuestions, describeSearch } from '../../shared/test/find';
 import { scriptOf } from '../../shared/test/script';
 import { explanations } from '../explain';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import Ajv2020 from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
-import { slice } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { writeFacts } from '../../../trace-formats/write-facts';
+import { slice } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { writeFacts } from '../../../engine/trace-formats/write-facts';
 import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { entryOf } from '../../../kernel/entry';
-import { handout } from '../../../pictures/handout';
-import { easel, handoutInput } from '../../../pictures/picture-fixture';
-import { playerOf, stillClock } from '../../../player/player-fixture';
+import { entryOf } from '../../../engine/kernel/entry';
+import { handout } from '../../../features/share/pictures/handout';
+import { easel, handoutInput } from '../../../features/share/pictures/picture-fixture';
+import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { raftEntry } from '../entries';
 
 async function claimsIn(id: string): Promise<readonly (string | undefined)[]> {

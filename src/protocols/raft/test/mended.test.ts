@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { last, toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { tell } from '../../../story/telling';
+import { last, toArray } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { tell } from '../../../engine/story/telling';
 import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 import { story } from '../explain/story/story';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../i18n/translator';
-import { toArray } from '../../../kernel/vector';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { toArray } from '../../../engine/kernel/vector';
 import { portrait } from '../explain/portrait';
 import english from '../words/en.json' with { type: 'json' };
 import { played } from './played';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../i18n/translator';
-import { processId, requestId } from '../../../kernel/ids';
-import { toArray } from '../../../kernel/vector';
-import { readScript } from '../../../scenario/read-script';
-import { tell } from '../../../story/telling';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { processId, requestId } from '../../../engine/kernel/ids';
+import { toArray } from '../../../engine/kernel/vector';
+import { readScript } from '../../../engine/scenario/read-script';
+import { tell } from '../../../engine/story/telling';
 import { alone } from '../../shared/test/alone';
 import { raftEntry } from '../entries';
 import { explanations } from '../explain';

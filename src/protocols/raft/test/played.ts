@@ -1,5 +1,5 @@
-import type { Trace } from '../../../kernel/trace';
-import { perform } from '../../../scenario/play';
+import type { Trace } from '../../../engine/kernel/trace';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 import type { Raft } from '../model/state';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
-import { slice } from '../../../kernel/vector';
+import { processId } from '../../../engine/kernel/ids';
+import { slice } from '../../../engine/kernel/vector';
 import { played } from './played';
 
 const elected = ['---', 'protocol: raft', 'servers: 3', '---', 'run 1ms', 'timer S1 electionTimeout in 0ms'];

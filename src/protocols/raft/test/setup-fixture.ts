@@ -1,5 +1,5 @@
-import { milliseconds, processId } from '../../../kernel/ids';
-import type { Setup } from '../../../kernel/world';
+import { milliseconds, processId } from '../../../engine/kernel/ids';
+import type { Setup } from '../../../engine/kernel/world';
 import { membersOf } from '../model/members';
 import { raft } from '../model/protocol';
 import type { Raft, RaftConfig } from '../model/state';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../cli/shipped';
-import { toArray } from '../../../kernel/vector';
+import { toArray } from '../../../engine/kernel/vector';
 import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 import { isUpToDate, type Position } from '../model/log';

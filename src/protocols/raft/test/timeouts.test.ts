@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../cli/shipped';
-import type { Trace } from '../../../kernel/trace';
-import { toArray } from '../../../kernel/vector';
+import type { Trace } from '../../../engine/kernel/trace';
+import { toArray } from '../../../engine/kernel/vector';
 import type { Raft } from '../model/state';
 import { played } from './played';
 

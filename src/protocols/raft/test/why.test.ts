@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../i18n/translator';
-import { processId, requestId } from '../../../kernel/ids';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { processId, requestId } from '../../../engine/kernel/ids';
 import { explanations } from '../explain';
 import { played } from './played';
 

@@ -1,5 +1,5 @@
-import { instant, type ProcessId, processId, requestId } from '../../../kernel/ids';
-import type { BootInput, Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../../kernel/protocol';
+import { instant, type ProcessId, processId, requestId } from '../../../engine/kernel/ids';
+import type { BootInput, Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../../engine/kernel/protocol';
 
 /** One process. The test plays the other processes, the clock and the disk. */
 export interface Alone<P extends ProtocolTypes> {

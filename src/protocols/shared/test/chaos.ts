@@ -1,9 +1,9 @@
-import type { Act } from '../../../kernel/act';
-import { duration, instant, type ProcessId } from '../../../kernel/ids';
-import { inFlight } from '../../../kernel/intervene';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import { advanceTo, intervene } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
+import type { Act } from '../../../engine/kernel/act';
+import { duration, instant, type ProcessId } from '../../../engine/kernel/ids';
+import { inFlight } from '../../../engine/kernel/intervene';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { advanceTo, intervene } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
 import type { Dice } from './dice';
 
 /** Goes on for a number of milliseconds. */

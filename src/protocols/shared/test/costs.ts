@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { ProtocolEntry } from '../../../kernel/entry';
-import { countWrite } from '../../../runs/counted-write';
-import type { WriteCost } from '../../../story/write-cost';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import { countWrite } from '../../../engine/runs/counted-write';
+import type { WriteCost } from '../../../engine/story/write-cost';
 import type { Explanation } from '../../package';
 
 /** What one write costs in clusters of 3, 5 and 7 servers, as the page counts it. */

@@ -1,10 +1,10 @@
-import { recipeOf } from '../../../checker/check';
-import { whenDecided } from '../../../checker/decided';
-import { finished } from '../../../checker/search';
-import type { Model } from '../../../kernel/model';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Trace } from '../../../kernel/trace';
-import { toArray } from '../../../kernel/vector';
+import { recipeOf } from '../../../engine/checker/check';
+import { whenDecided } from '../../../engine/checker/decided';
+import { finished } from '../../../engine/checker/search';
+import type { Model } from '../../../engine/kernel/model';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Trace } from '../../../engine/kernel/trace';
+import { toArray } from '../../../engine/kernel/vector';
 
 const limits = { states: 1_000_000, bytes: 500_000_000, walks: 0 };
 

@@ -1,4 +1,4 @@
-import { advance, between, seeded, uniform } from '../../../kernel/random';
+import { advance, between, seeded, uniform } from '../../../engine/kernel/random';
 
 /** A seeded random generator for test cases. */
 export interface Dice {

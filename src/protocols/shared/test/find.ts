@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
-import { createTranslator } from '../../../i18n/translator';
-import type { Explainer } from '../../../kernel/describe';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Language } from '../../../player/contract';
-import { perform } from '../../../scenario/play';
-import { linkTo, type Result } from '../../../search/findable';
-import { ask, shippedIndex } from '../../../search/shipped-fixture';
-import { saidUntil } from '../../../story/said';
-import { tell } from '../../../story/telling';
-import { questionsAbout, searchQuestions } from '../../../views/story/find/run-questions';
+import { createTranslator } from '../../../engine/i18n/translator';
+import type { Explainer } from '../../../engine/kernel/describe';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { perform } from '../../../engine/scenario/play';
+import { saidUntil } from '../../../engine/story/said';
+import { tell } from '../../../engine/story/telling';
+import { linkTo, type Result } from '../../../features/search/model/findable';
+import { ask, shippedIndex } from '../../../features/search/model/shipped-fixture';
+import { questionsAbout, searchQuestions } from '../../../features/search/ui/run-questions';
+import type { Language } from '../../../state/player/contract';
 import { scriptOf } from './script';
 
 /** What a user types, the run that answers it, and the name of the current protocol if it matters. */

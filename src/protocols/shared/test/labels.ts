@@ -1,7 +1,7 @@
-import { createTranslator } from '../../../i18n/translator';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Claim } from '../../../kernel/story';
-import { nameIn, type Setup } from '../../../kernel/world';
+import { createTranslator } from '../../../engine/i18n/translator';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Claim } from '../../../engine/kernel/story';
+import { nameIn, type Setup } from '../../../engine/kernel/world';
 
 /** These have no sentence of the same name. */
 const borrowing = ['broken', 'unanswered', 'agreement'];

@@ -1,9 +1,9 @@
-import { instant, type ProcessId } from '../../../kernel/ids';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import { advanceTo } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
-import type { World } from '../../../kernel/world';
+import { instant, type ProcessId } from '../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { advanceTo } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
+import type { World } from '../../../engine/kernel/world';
 import { tryAct } from './chaos';
 
 const betweenAttemptsMs = 50;

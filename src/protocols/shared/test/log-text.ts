@@ -1,7 +1,7 @@
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import { worldAt } from '../../../kernel/run';
-import type { LogRow, Story } from '../../../kernel/story';
-import type { Trace } from '../../../kernel/trace';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { worldAt } from '../../../engine/kernel/run';
+import type { LogRow, Story } from '../../../engine/kernel/story';
+import type { Trace } from '../../../engine/kernel/trace';
 
 /** A row in short: `snapshot 3@1 committed | x = 1@2 disk | hole`. */
 export function logText({ snapshot, entries }: LogRow): string {

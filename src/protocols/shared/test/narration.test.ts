@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
-import { createTranslator } from '../../../i18n/translator';
-import { toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { toArray } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from './script';
 
 /** What the page says about each step of a run. */

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
 import { shippedScenarios } from '../../../cli/shipped';
-import { at } from '../../../kernel/vector';
-import { createPlayer } from '../../../player/create-player';
-import { stillClock } from '../../../player/player-fixture';
-import { sourceOf } from '../../../player/source-fixture';
-import { toldRun } from '../../../player/told-run';
-import { currentTrace } from '../../../runs/selectors';
+import { at } from '../../../engine/kernel/vector';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { createPlayer } from '../../../state/player/create-player';
+import { stillClock } from '../../../state/player/player-fixture';
+import { sourceOf } from '../../../state/player/source-fixture';
+import { toldRun } from '../../../state/player/told-run';
 
 /** Checks that the runs of a protocol that answer a question open before their first act, where the page explains the roles. */
 export function itOpensAtTheBeginning(protocol: string): void {

@@ -6,7 +6,7 @@ import {
   initialTransition,
   transition,
 } from 'xstate';
-import { assert } from '../../../kernel/assert';
+import { assert } from '../../../engine/kernel/assert';
 import type { Chart, Place, Transition, Wrapped } from '../machine';
 
 /** Starts and steps a chart with XState's public functions: what the tests compare `start` and `step` with. */

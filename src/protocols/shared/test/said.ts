@@ -1,7 +1,7 @@
 import { entries } from '../../../cli/entries';
-import { toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { tell } from '../../../story/telling';
+import { toArray } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { tell } from '../../../engine/story/telling';
 import { scriptOf } from './script';
 
 /** A run with this front matter and these commands, and every claim that the page makes about it. */

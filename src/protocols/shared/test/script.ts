@@ -1,7 +1,7 @@
-import type { ProtocolEntry } from '../../../kernel/entry';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import { readScript } from '../../../scenario/read-script';
-import type { Script } from '../../../scenario/script';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { readScript } from '../../../engine/scenario/read-script';
+import type { Script } from '../../../engine/scenario/script';
 
 /** Reads a scenario without mistakes. */
 export function scriptOf<P extends ProtocolTypes>(

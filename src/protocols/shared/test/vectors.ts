@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import type { ProtocolEntry } from '../../../kernel/entry';
-import { perform } from '../../../scenario/play';
-import { transcript } from '../../../scenario/transcript';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import { perform } from '../../../engine/scenario/play';
+import { transcript } from '../../../engine/scenario/transcript';
 import { compared, type Row, report } from './report';
 import { scriptOf } from './script';
 

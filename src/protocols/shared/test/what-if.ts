@@ -1,7 +1,7 @@
 import { shippedScenarios } from '../../../cli/shipped';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import { type Claim, isWhatIf } from '../../../kernel/story';
-import { isRunning, nameIn, type World } from '../../../kernel/world';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { type Claim, isWhatIf } from '../../../engine/kernel/story';
+import { isRunning, nameIn, type World } from '../../../engine/kernel/world';
 
 const shipped = shippedScenarios();
 

@@ -1,9 +1,9 @@
-import type { Explainer, Finding, Question, Subject } from '../../../kernel/describe';
-import type { ProcessId } from '../../../kernel/ids';
-import type { Facts } from '../../../kernel/protocol';
-import type { Step, Trace } from '../../../kernel/trace';
-import { at, toArray } from '../../../kernel/vector';
-import { type ClientRequest, nameIn, processOf, type World } from '../../../kernel/world';
+import type { Explainer, Finding, Question, Subject } from '../../../engine/kernel/describe';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Facts } from '../../../engine/kernel/protocol';
+import type { Step, Trace } from '../../../engine/kernel/trace';
+import { at, toArray } from '../../../engine/kernel/vector';
+import { type ClientRequest, nameIn, processOf, type World } from '../../../engine/kernel/world';
 import { brief } from '../../shared/answer';
 import { explainer as ensemble } from '../../zookeeper/explain/explainer';
 import type { ZooKeeper } from '../../zookeeper/model/state';

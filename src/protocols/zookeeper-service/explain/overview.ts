@@ -1,9 +1,9 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { oncePer } from '../../../kernel/once-per';
-import { mapEntries, mapGet } from '../../../kernel/persistent-map';
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
-import { isRunning, nameIn, type Process, positionOf, processOf, type World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { oncePer } from '../../../engine/kernel/once-per';
+import { mapEntries, mapGet } from '../../../engine/kernel/persistent-map';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
+import { isRunning, nameIn, type Process, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { contextOf, leaderOf } from '../../zookeeper/explain/ensemble';
 import { findNode } from '../../zookeeper/model/data/data-tree';
 import { isQuorum } from '../../zookeeper/model/quorum-verifier';

@@ -1,5 +1,5 @@
-import type { MessageFigure, Portrait, ProcessFigure } from '../../../kernel/describe';
-import { nameIn, type Process, type Setup, type World } from '../../../kernel/world';
+import type { MessageFigure, Portrait, ProcessFigure } from '../../../engine/kernel/describe';
+import { nameIn, type Process, type Setup, type World } from '../../../engine/kernel/world';
 import { drawChart } from '../../shared/chart';
 import { outcomeFigure } from '../../shared/facts';
 import { narratorOf } from '../../shared/narration';

@@ -1,4 +1,4 @@
-import type { SearchHints, Tool } from '../../../kernel/search-hints';
+import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
 
 const phrases: Readonly<Record<string, readonly string[]>> = { console: ['zkCli'], 'zoo-cfg': ['zoo.cfg'] };
 

@@ -1,10 +1,10 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { mapEntries } from '../../../kernel/persistent-map';
-import type { Facts } from '../../../kernel/protocol';
-import { type Printed, type Screen, type Shell, shellWords } from '../../../kernel/shell';
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
-import { type ClientRequest, nameIn, processOf, type World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { mapEntries } from '../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { type Printed, type Screen, type Shell, shellWords } from '../../../engine/kernel/shell';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
+import { type ClientRequest, nameIn, processOf, type World } from '../../../engine/kernel/world';
 import { findNode } from '../../zookeeper/model/data/data-tree';
 import { recipesIn } from '../model/recipes/run';
 import { fourLetterWords, isWord } from '../model/server/four-letter-words';

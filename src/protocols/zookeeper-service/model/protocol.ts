@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../kernel/protocol';
+import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
 import { type Chart, chartEvent, start, step } from '../../shared/machine';
 import { votesWhileWriting } from '../../zookeeper/model/earlier-behaviours';

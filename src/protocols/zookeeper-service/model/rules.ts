@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../kernel/protocol';
+import type { RuleId } from '../../../engine/kernel/protocol';
 import { rulesOf } from '../../shared/rules';
 
 /** The rules that clients rely on. For each one, a test finds a broken invariant without it. */

@@ -1,6 +1,6 @@
-import { oncePer } from '../../../kernel/once-per';
-import type { Trace } from '../../../kernel/trace';
-import { isRunning, type Process, type Running, type World } from '../../../kernel/world';
+import { oncePer } from '../../../engine/kernel/once-per';
+import type { Trace } from '../../../engine/kernel/trace';
+import { isRunning, type Process, type Running, type World } from '../../../engine/kernel/world';
 import type { ServerContext, ZooKeeper } from '../../zookeeper/model/state';
 import type { ClientContext, ClientSnapshot } from './client/state';
 import type { Service } from './state';

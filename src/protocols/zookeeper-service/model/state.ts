@@ -1,5 +1,5 @@
-import type { ConnectionId, ProcessId, RequestId } from '../../../kernel/ids';
-import type { Effect } from '../../../kernel/protocol';
+import type { ConnectionId, ProcessId, RequestId } from '../../../engine/kernel/ids';
+import type { Effect } from '../../../engine/kernel/protocol';
 import type { Acl, Data } from '../../zookeeper/model/data/data-tree';
 import type { ErrorCode } from '../../zookeeper/model/data/errors';
 import type { Origin, Transaction, ZooKeeperMessage } from '../../zookeeper/model/messages';

@@ -1,4 +1,4 @@
-import type { Overview, ProtocolPanel } from '../../../views/inspector/panel';
+import type { Overview, ProtocolPanel } from '../../../ui/panels/panel';
 import { panels as ofAgreement } from '../../zookeeper/panels';
 import { toolOf } from '../explain/search-hints';
 import { ConsistencyDialog } from './consistency/consistency-dialog';

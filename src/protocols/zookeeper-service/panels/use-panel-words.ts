@@ -1,5 +1,5 @@
-import { useWords } from '../../../i18n/use-words';
-import type { Facts } from '../../../kernel/protocol';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Facts } from '../../../engine/kernel/protocol';
 
 /** The texts of these panels and dialogs, by the end of their ids. */
 export function usePanelWords(): (id: string, values?: Facts) => string {

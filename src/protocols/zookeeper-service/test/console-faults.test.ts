@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { ProtocolEntry } from '../../../kernel/entry';
-import type { ProtocolTypes } from '../../../kernel/protocol';
-import type { Shell } from '../../../kernel/shell';
-import { withFaults } from '../../../runs/shell-faults';
-import { perform } from '../../../scenario/play';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Shell } from '../../../engine/kernel/shell';
+import { withFaults } from '../../../engine/runs/shell-faults';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { serviceEntry } from '../entries';
 import { shell as zkCli } from '../explain/shell';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { perform } from '../../../scenario/play';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { serviceEntry } from '../entries';
 import { clientExpectations } from '../explain/dialect/expectations';

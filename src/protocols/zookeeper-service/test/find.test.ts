@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ask, shippedIndex } from '../../../search/shipped-fixture';
+import { ask, shippedIndex } from '../../../features/search/model/shipped-fixture';
 import { describeSearch } from '../../shared/test/find';
 
 describeSearch([

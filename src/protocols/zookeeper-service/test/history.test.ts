@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Trace } from '../../../kernel/trace';
-import { perform } from '../../../scenario/play';
+import type { Trace } from '../../../engine/kernel/trace';
+import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { serviceEntry } from '../entries';
 import { verdictOn } from '../explain/history/consistency';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator, hasText } from '../../../i18n/translator';
-import { readScript } from '../../../scenario/read-script';
+import { createTranslator, hasText } from '../../../engine/i18n/translator';
+import { readScript } from '../../../engine/scenario/read-script';
 import { serviceEntry } from '../entries';
 
 /** The first mistake in a scenario: its line, the rest of that line from its column on, what was found, and what was expected. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { languages } from '../../../i18n/languages';
-import { createTranslator } from '../../../i18n/translator';
+import { languages } from '../../../engine/i18n/languages';
+import { createTranslator } from '../../../engine/i18n/translator';
 import { saidIn } from '../../shared/test/said';
 import { falseScenes } from './properties/truths';
 

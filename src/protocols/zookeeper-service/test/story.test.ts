@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries as all } from '../../../cli/entries';
-import { createTranslator } from '../../../i18n/translator';
-import type { Sentence } from '../../../kernel/describe';
-import { toArray } from '../../../kernel/vector';
-import { perform } from '../../../scenario/play';
-import { tell } from '../../../story/telling';
+import { createTranslator } from '../../../engine/i18n/translator';
+import type { Sentence } from '../../../engine/kernel/describe';
+import { toArray } from '../../../engine/kernel/vector';
+import { perform } from '../../../engine/scenario/play';
+import { tell } from '../../../engine/story/telling';
 import { scriptOf } from '../../shared/test/script';
 import { explanations } from '../explain';
 import { story } from '../explain/story/story';

@@ -1,7 +1,7 @@
-import { type Model, modelOf, type Stake } from '../../../kernel/model';
-import type { Trace } from '../../../kernel/trace';
-import { slice, toArray } from '../../../kernel/vector';
-import { isRunning } from '../../../kernel/world';
+import { type Model, modelOf, type Stake } from '../../../engine/kernel/model';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice, toArray } from '../../../engine/kernel/vector';
+import { isRunning } from '../../../engine/kernel/world';
 import { goalsOf } from '../../shared/goals';
 import { withRules } from '../../shared/with-rules';
 import { isRead } from '../model/broadcast/requests';

@@ -1,10 +1,10 @@
-import type { Act } from '../../../kernel/act';
-import { processId } from '../../../kernel/ids';
-import type { Asked, Model, Plan } from '../../../kernel/model';
-import { actorOf, eventName } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { last } from '../../../kernel/vector';
-import { isRunning, processOf } from '../../../kernel/world';
+import type { Act } from '../../../engine/kernel/act';
+import { processId } from '../../../engine/kernel/ids';
+import type { Asked, Model, Plan } from '../../../engine/kernel/model';
+import { actorOf, eventName } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { last } from '../../../engine/kernel/vector';
+import { isRunning, processOf } from '../../../engine/kernel/world';
 import { isolate } from '../../shared/goals';
 import type { ZooKeeper, ZooKeeperRequest } from '../model/state';
 import { lastCounter } from '../model/zxid';

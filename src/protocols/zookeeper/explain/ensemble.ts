@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { at } from '../../../kernel/vector';
-import { isRunning, type Process, processOf, type Running, type Setup, type World } from '../../../kernel/world';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { at } from '../../../engine/kernel/vector';
+import { isRunning, type Process, processOf, type Running, type Setup, type World } from '../../../engine/kernel/world';
 import type { DataTree } from '../model/data/data-tree';
 import { lastZxidOf, load } from '../model/data/database';
 import { savedPart } from '../model/data/log-files';

@@ -1,7 +1,7 @@
-import type { Instant, ProcessId, StepIndex } from '../../../kernel/ids';
-import type { Trace } from '../../../kernel/trace';
-import { at, slice } from '../../../kernel/vector';
-import { processOf } from '../../../kernel/world';
+import type { Instant, ProcessId, StepIndex } from '../../../engine/kernel/ids';
+import type { Trace } from '../../../engine/kernel/trace';
+import { at, slice } from '../../../engine/kernel/vector';
+import { processOf } from '../../../engine/kernel/world';
 import type { SyncMode, ZooKeeper } from '../model/state';
 import { contextOf } from './ensemble';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { begin } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { slice } from '../../../kernel/vector';
+import { begin } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { slice } from '../../../engine/kernel/vector';
 import { zookeeper } from '../model/protocol';
 import type { ZooKeeper } from '../model/state';
 import { create, goOn, runOf } from '../test/run-fixture';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { slice } from '../../../kernel/vector';
+import { slice } from '../../../engine/kernel/vector';
 import { runOf } from '../test/run-fixture';
 import { otherwise } from './otherwise';
 

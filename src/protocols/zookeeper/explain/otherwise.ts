@@ -1,7 +1,7 @@
-import type { Explainer } from '../../../kernel/describe';
-import type { Facts } from '../../../kernel/protocol';
-import { actorOf } from '../../../kernel/run';
-import { nameIn } from '../../../kernel/world';
+import type { Explainer } from '../../../engine/kernel/describe';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { actorOf } from '../../../engine/kernel/run';
+import { nameIn } from '../../../engine/kernel/world';
 import type { ZooKeeper } from '../model/state';
 import { parseZxid } from '../model/zxid';
 import { readable } from './narrate';

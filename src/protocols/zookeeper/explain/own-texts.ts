@@ -1,4 +1,4 @@
-import type { OwnTexts } from '../../../kernel/describe';
+import type { OwnTexts } from '../../../engine/kernel/describe';
 
 export const ownTexts: OwnTexts = {
   remarks: {

@@ -1,6 +1,6 @@
-import type { LogCell, MessageFigure, OutcomeFigure, Portrait, ProcessFigure } from '../../../kernel/describe';
-import type { Facts } from '../../../kernel/protocol';
-import { at } from '../../../kernel/vector';
+import type { LogCell, MessageFigure, OutcomeFigure, Portrait, ProcessFigure } from '../../../engine/kernel/describe';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { at } from '../../../engine/kernel/vector';
 import {
   type ClientRequest,
   isRunning,
@@ -9,7 +9,7 @@ import {
   type Running,
   type Setup,
   type World,
-} from '../../../kernel/world';
+} from '../../../engine/kernel/world';
 import { drawChart } from '../../shared/chart';
 import { lastZxidOf } from '../model/data/database';
 import { shortened, txnText } from '../model/data/txn-text';

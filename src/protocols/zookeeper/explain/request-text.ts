@@ -1,4 +1,4 @@
-import { unreachable } from '../../../kernel/assert';
+import { unreachable } from '../../../engine/kernel/assert';
 import type { ZooKeeperRequest } from '../model/state';
 
 /** The request as a user would type it. */

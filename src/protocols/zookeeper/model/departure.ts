@@ -1,4 +1,4 @@
-import type { Facts } from '../../../kernel/protocol';
+import type { Facts } from '../../../engine/kernel/protocol';
 import { lastZxidOf } from './data/database';
 import type { Departure, ServerContext } from './state';
 import { because, know, reach, type Turn } from './turn';

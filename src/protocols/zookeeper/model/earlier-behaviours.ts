@@ -1,4 +1,4 @@
-import { at, last, lowerBound, slice, take } from '../../../kernel/vector';
+import { at, last, lowerBound, slice, take } from '../../../engine/kernel/vector';
 import type { EarlierFunctions } from '../../shared/earlier';
 import type { actions } from './actions';
 import { stillHasQuorum } from './broadcast/heartbeat';

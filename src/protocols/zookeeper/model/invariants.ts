@@ -1,7 +1,7 @@
-import { mapGet } from '../../../kernel/persistent-map';
-import type { Invariant } from '../../../kernel/protocol';
-import type { Referee, Report, Scene } from '../../../kernel/referee';
-import { at, slice } from '../../../kernel/vector';
+import { mapGet } from '../../../engine/kernel/persistent-map';
+import type { Invariant } from '../../../engine/kernel/protocol';
+import type { Referee, Report, Scene } from '../../../engine/kernel/referee';
+import { at, slice } from '../../../engine/kernel/vector';
 import { auditorOf } from '../../shared/audit';
 import { type Deed, first, isSame, type Memory, remember, type Sight, type Stand, standOf } from './memory';
 import type { Transaction } from './messages';

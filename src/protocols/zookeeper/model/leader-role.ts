@@ -1,5 +1,5 @@
-import type { ConnectionId, ProcessId } from '../../../kernel/ids';
-import type { ConnectionEvent } from '../../../kernel/protocol';
+import type { ConnectionId, ProcessId } from '../../../engine/kernel/ids';
+import type { ConnectionEvent } from '../../../engine/kernel/protocol';
 import { abandonAll } from './broadcast/requests';
 import { depart } from './departure';
 import type { Arrival } from './messages';

@@ -1,4 +1,4 @@
-import type { ConnectionEvent } from '../../../kernel/protocol';
+import type { ConnectionEvent } from '../../../engine/kernel/protocol';
 import { abandonAll } from './broadcast/requests';
 import { keepUnsaved, reload } from './data/database';
 import { depart } from './departure';

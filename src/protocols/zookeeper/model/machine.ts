@@ -1,4 +1,4 @@
-import type { BootInput } from '../../../kernel/protocol';
+import type { BootInput } from '../../../engine/kernel/protocol';
 import type { Chart, ChartEvent, ChartState } from '../../shared/machine';
 import { chartOfTurns } from '../../shared/turn';
 import { actions } from './actions';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../kernel/ids';
-import { mapGet, mapSet, type PersistentMap } from '../../../kernel/persistent-map';
-import type { Effect, Facts } from '../../../kernel/protocol';
-import type { Move } from '../../../kernel/referee';
-import { emptyVector, push, slice, type Vector } from '../../../kernel/vector';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { mapGet, mapSet, type PersistentMap } from '../../../engine/kernel/persistent-map';
+import type { Effect, Facts } from '../../../engine/kernel/protocol';
+import type { Move } from '../../../engine/kernel/referee';
+import { emptyVector, push, slice, type Vector } from '../../../engine/kernel/vector';
 import type { Transaction } from './messages';
 import type { ZooKeeper } from './state';
 

@@ -1,6 +1,6 @@
-import type { ProcessId, RequestId } from '../../../kernel/ids';
-import type { MessageEvent } from '../../../kernel/protocol';
-import type { Vector } from '../../../kernel/vector';
+import type { ProcessId, RequestId } from '../../../engine/kernel/ids';
+import type { MessageEvent } from '../../../engine/kernel/protocol';
+import type { Vector } from '../../../engine/kernel/vector';
 import type { DataTree, Txn, WriteRequest } from './data/data-tree';
 import type { Zxid } from './zxid';
 

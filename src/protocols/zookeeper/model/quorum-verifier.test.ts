@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../test/share';
-import { type ProcessId, processId } from '../../../kernel/ids';
+import { type ProcessId, processId } from '../../../engine/kernel/ids';
 import { configOf as parsedConfig } from '../test/conformance/machine-driver';
 import { isQuorum } from './quorum-verifier';
 import type { ZooKeeperConfig } from './state';

@@ -1,4 +1,4 @@
-import type { Bug } from '../../../kernel/protocol';
+import type { Bug } from '../../../engine/kernel/protocol';
 import { rulesOf } from '../../shared/rules';
 
 /**

@@ -1,6 +1,6 @@
-import type { ConnectionId, ProcessId, RequestId } from '../../../kernel/ids';
-import type { Facts, RuleId } from '../../../kernel/protocol';
-import type { Vector } from '../../../kernel/vector';
+import type { ConnectionId, ProcessId, RequestId } from '../../../engine/kernel/ids';
+import type { Facts, RuleId } from '../../../engine/kernel/protocol';
+import type { Vector } from '../../../engine/kernel/vector';
 import type { DataTree, ReadRequest, WriteRequest } from './data/data-tree';
 import type { ErrorCode } from './data/errors';
 import type { Outstanding } from './data/prepare-request';

@@ -1,5 +1,5 @@
-import { type ConnectionId, milliseconds, type ProcessId } from '../../../kernel/ids';
-import type { Effect, Facts } from '../../../kernel/protocol';
+import { type ConnectionId, milliseconds, type ProcessId } from '../../../engine/kernel/ids';
+import type { Effect, Facts } from '../../../engine/kernel/protocol';
 import type { DataTree } from './data/data-tree';
 import type { Packet, Transaction } from './messages';
 import type { Switch, ZooKeeperRule } from './rules';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { contextOf } from '../explain/ensemble';
 import type { Ballot, Election } from '../model/state';
 import { zxidOf } from '../model/zxid';

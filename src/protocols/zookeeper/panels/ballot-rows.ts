@@ -1,4 +1,4 @@
-import { type ProcessId, processId } from '../../../kernel/ids';
+import { type ProcessId, processId } from '../../../engine/kernel/ids';
 import { supporters } from '../model/election/vote';
 import { isQuorum, quorumSize } from '../model/quorum-verifier';
 import type { Ballot, Election, ServerContext } from '../model/state';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../i18n/use-words';
+import { useWords } from '../../../engine/i18n/use-words';
 import { contextOf } from '../explain/ensemble';
 import { type DiskFile, diskFiles } from '../model/data/log-files';
 import { shortZxid } from '../model/zxid';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Process } from '../../../kernel/world';
+import type { Process } from '../../../engine/kernel/world';
 import { contextOf } from '../explain/ensemble';
 import { diskFiles } from '../model/data/log-files';
 import type { ZooKeeper } from '../model/state';

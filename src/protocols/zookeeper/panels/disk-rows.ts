@@ -1,4 +1,4 @@
-import type { Disk } from '../../../kernel/world';
+import type { Disk } from '../../../engine/kernel/world';
 import { lastZxidOf } from '../model/data/database';
 import type { ServerContext, Stable, ZooKeeper } from '../model/state';
 import { hexZxid, shortZxid, type Zxid } from '../model/zxid';

@@ -1,4 +1,4 @@
-import type { ProtocolPanel } from '../../../views/inspector/panel';
+import type { ProtocolPanel } from '../../../ui/panels/panel';
 import { DiskPanel } from './disk-panel';
 import { LogPanel } from './log-panel';
 import { VotesPanel } from './votes-panel';

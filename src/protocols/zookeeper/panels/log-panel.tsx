@@ -1,5 +1,5 @@
 import { type JSX, useMemo } from 'react';
-import { LogTable } from '../../../views/inspector/log-table';
+import { LogTable } from '../../../ui/panels/log-table';
 import { logSource } from './log-source';
 import type { ZooKeeperPanelProps } from './zookeeper-panel';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { vectorOf } from '../../../kernel/vector';
-import type { Process, World } from '../../../kernel/world';
+import { vectorOf } from '../../../engine/kernel/vector';
+import type { Process, World } from '../../../engine/kernel/world';
 import { contextOf } from '../explain/ensemble';
 import type { ZooKeeper } from '../model/state';
 import { zxidOf } from '../model/zxid';

@@ -1,6 +1,6 @@
-import { at, type Vector } from '../../../kernel/vector';
-import type { Process } from '../../../kernel/world';
-import type { LogSource } from '../../../views/inspector/log-table';
+import { at, type Vector } from '../../../engine/kernel/vector';
+import type { Process } from '../../../engine/kernel/world';
+import type { LogSource } from '../../../ui/panels/log-table';
 import { contextOf } from '../explain/ensemble';
 import { cellOf } from '../explain/portrait';
 import type { Transaction } from '../model/messages';

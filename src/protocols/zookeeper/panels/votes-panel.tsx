@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../i18n/use-words';
-import type { ProcessId } from '../../../kernel/ids';
-import type { Contest } from '../../../kernel/story';
-import { nameIn, processOf, type World } from '../../../kernel/world';
-import { TokenSign } from '../../../views/events/token-sign';
-import { ContestTable } from '../../../views/story/talk/contest-table';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Contest } from '../../../engine/kernel/story';
+import { nameIn, processOf, type World } from '../../../engine/kernel/world';
+import { TokenSign } from '../../../ui/panels/token-sign';
+import { ContestTable } from '../../../ui/story/talk/contest-table';
 import { contextOf } from '../explain/ensemble';
 import { contestIn } from '../explain/story/election-claims';
 import { beats } from '../explain/story/overview';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../i18n/use-words';
+import { useWords } from '../../../engine/i18n/use-words';
 import { type DataNode, type Stat, statOf } from '../model/data/data-tree';
 import { ZxidText } from './zxid-text';
 

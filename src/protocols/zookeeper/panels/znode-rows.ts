@@ -1,4 +1,4 @@
-import { mapEntries, mapGet, mapSize } from '../../../kernel/persistent-map';
+import { mapEntries, mapGet, mapSize } from '../../../engine/kernel/persistent-map';
 import type { DataNode, DataTree } from '../model/data/data-tree';
 import { childPath } from '../model/data/znode-path';
 

@@ -1,8 +1,8 @@
 import { type JSX, type KeyboardEvent, type MouseEvent, useMemo, useRef, useState } from 'react';
-import { useWords } from '../../../i18n/use-words';
-import { processOf } from '../../../kernel/world';
-import { useViewport } from '../../../views/events/use-viewport';
-import { rowWindow, scrollToRow } from '../../../views/events/windowing';
+import { useWords } from '../../../engine/i18n/use-words';
+import { processOf } from '../../../engine/kernel/world';
+import { useViewport } from '../../../ui/panels/use-viewport';
+import { rowWindow, scrollToRow } from '../../../ui/panels/windowing';
 import { contextOf } from '../explain/ensemble';
 import type { DataNode, DataTree } from '../model/data/data-tree';
 import { ZnodeDetail } from './znode-detail';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { PanelProps, ProtocolPanel } from '../../../views/inspector/panel';
+import type { PanelProps, ProtocolPanel } from '../../../ui/panels/panel';
 import type { ZooKeeper } from '../model/state';
 
 export type ZooKeeperPanelProps = PanelProps<ZooKeeper>;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { perform } from '../../../scenario/play';
+import { perform } from '../../../engine/scenario/play';
 import { decisionOf, secondCopy } from '../../shared/test/decided';
 import { scriptOf } from '../../shared/test/script';
 import { models } from '../check';

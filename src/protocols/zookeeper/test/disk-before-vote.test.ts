@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../test/scenarios/entry';
-import { processId } from '../../../kernel/ids';
-import { toArray } from '../../../kernel/vector';
-import { tell } from '../../../story/telling';
+import { processId } from '../../../engine/kernel/ids';
+import { toArray } from '../../../engine/kernel/vector';
+import { tell } from '../../../engine/story/telling';
 import { explainer } from '../explain/explainer';
 import { story } from '../explain/story/story';
 import { earlyVotesIn } from './properties/early-votes';

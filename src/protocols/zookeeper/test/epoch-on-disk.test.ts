@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { processId } from '../../../kernel/ids';
-import { worldAt } from '../../../kernel/run';
-import { toArray } from '../../../kernel/vector';
-import { processOf } from '../../../kernel/world';
-import { playerOf } from '../../../player/player-fixture';
-import { currentTrace } from '../../../runs/selectors';
+import { processId } from '../../../engine/kernel/ids';
+import { worldAt } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
+import { processOf } from '../../../engine/kernel/world';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { playerOf } from '../../../state/player/player-fixture';
 import type { ZooKeeperTrace } from './properties/chaos';
 
 const newEpoch = 'run settled\ncrash S3\nrun until S1 sends ACKEPOCH\n';

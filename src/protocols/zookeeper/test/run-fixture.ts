@@ -1,8 +1,8 @@
-import type { Act } from '../../../kernel/act';
-import { instant, processId } from '../../../kernel/ids';
-import { advanceTo, begin, intervene, worldAt } from '../../../kernel/run';
-import type { Trace } from '../../../kernel/trace';
-import { type Process, processOf, type World } from '../../../kernel/world';
+import type { Act } from '../../../engine/kernel/act';
+import { instant, processId } from '../../../engine/kernel/ids';
+import { advanceTo, begin, intervene, worldAt } from '../../../engine/kernel/run';
+import type { Trace } from '../../../engine/kernel/trace';
+import { type Process, processOf, type World } from '../../../engine/kernel/world';
 import { dialect } from '../explain/dialect/dialect';
 import { zookeeper } from '../model/protocol';
 import type { ZooKeeper, ZooKeeperRequest } from '../model/state';

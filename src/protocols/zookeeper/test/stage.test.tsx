@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { instant } from '../../../kernel/ids';
-import { handoutInput } from '../../../pictures/picture-fixture';
-import { playerOf } from '../../../player/player-fixture';
-import { endOf } from '../../../runs/timeline';
-import { PrintedStage } from '../../../views/story/stage/printed-stage';
+import { instant } from '../../../engine/kernel/ids';
+import { endOf } from '../../../engine/runs/timeline';
+import { handoutInput } from '../../../features/share/pictures/picture-fixture';
+import { playerOf } from '../../../state/player/player-fixture';
+import { PrintedStage } from '../../../ui/story/stage/printed-stage';
 
 /** The stage at an instant of a run, or at its end. */
 function stageOf(script: string, at: number | null = null): string {

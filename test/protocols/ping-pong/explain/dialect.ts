@@ -1,4 +1,4 @@
-import { processId } from '../../../kernel/ids';
+import { processId } from '../../../engine/kernel/ids';
 import { plainDialect } from '../../shared/plain';
 import { definition, type PingPong } from '../model/protocol';
 

@@ -1,6 +1,6 @@
-import { type ProcessId, processId, type RequestId } from '../../../kernel/ids';
-import type { BootInput, Effect, Protocol } from '../../../kernel/protocol';
-import { isRunning, type World } from '../../../kernel/world';
+import { type ProcessId, processId, type RequestId } from '../../../engine/kernel/ids';
+import type { BootInput, Effect, Protocol } from '../../../engine/kernel/protocol';
+import { isRunning, type World } from '../../../engine/kernel/world';
 import { chartEvent, chartOf, type Place, start, step } from '../../shared/machine';
 import type { PlainProtocol } from '../../shared/plain';
 

@@ -1,4 +1,4 @@
-import type { Parts } from '../../../scenario/parts';
+import type { Parts } from '../../../engine/scenario/parts';
 
 /** The groups that scenarios name in their front matter. */
 export const groups: readonly string[] = ['start'];

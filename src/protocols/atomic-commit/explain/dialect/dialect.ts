@@ -1,4 +1,4 @@
-import type { Dialect, Samples } from '../../../../kernel/dialect';
+import type { Dialect, Samples } from '../../../../engine/kernel/dialect';
 import { coordinatorNow } from '../../model/processes';
 import { chartFor, threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
 import type { AtomicCommit } from '../../model/state';

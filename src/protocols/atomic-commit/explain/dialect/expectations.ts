@@ -1,8 +1,8 @@
-import type { Expectation, ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import type { ProcessId } from '../../../../kernel/ids';
-import { ownValue } from '../../../../kernel/own-value';
-import type { Trace } from '../../../../kernel/trace';
-import { processOf, type Setup } from '../../../../kernel/world';
+import type { Expectation, ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { processOf, type Setup } from '../../../../engine/kernel/world';
 import { atEnd, fail, helpIn, meant, processCalled, readNumber, same, type Words } from '../../../shared/words';
 import { isBlocked, participantOf, placeOf, stableOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';

@@ -1,5 +1,5 @@
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import {
   type CommitProcess,

@@ -1,6 +1,6 @@
-import { unreachable } from '../../../../kernel/assert';
-import type { ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import { processId } from '../../../../kernel/ids';
+import { unreachable } from '../../../../engine/kernel/assert';
+import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import { processId } from '../../../../engine/kernel/ids';
 import { fail, helpIn, type Words } from '../../../shared/words';
 import type { CommitRequest } from '../../model/state';
 

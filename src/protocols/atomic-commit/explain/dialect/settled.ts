@@ -1,5 +1,5 @@
-import type { Trace } from '../../../../kernel/trace';
-import type { Running, World } from '../../../../kernel/world';
+import type { Trace } from '../../../../engine/kernel/trace';
+import type { Running, World } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';
 import { canReach, isBlocked } from '../../model/processes';
 import type { AtomicCommit, CoordinatorContext } from '../../model/state';

@@ -1,7 +1,7 @@
-import type { Read } from '../../../../kernel/dialect';
-import { duration, type ProcessId, processId } from '../../../../kernel/ids';
-import type { Rule } from '../../../../kernel/protocol';
-import type { Setup } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { Rule } from '../../../../engine/kernel/protocol';
+import type { Setup } from '../../../../engine/kernel/world';
 import {
   checkKeys,
   elements,

@@ -1,4 +1,4 @@
-import type { Setup } from '../../../../kernel/world';
+import type { Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
 import { openingBalance } from '../../model/account';
 import type { AtomicCommit, CommitConfig } from '../../model/state';

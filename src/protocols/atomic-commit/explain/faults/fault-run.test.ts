@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { at, toArray } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { isBlocked } from '../../model/processes';
 import { commitPerformanceOf } from '../run-fixture';
 import { faultRun, momentsFor, transferIn, type VariantName } from './fault-run';

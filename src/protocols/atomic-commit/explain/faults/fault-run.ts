@@ -1,9 +1,16 @@
-import type { Act } from '../../../../kernel/act';
-import { assert } from '../../../../kernel/assert';
-import { type Instant, instant, milliseconds, type ProcessId, type StepIndex, stepIndex } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import { advanceTo, begin, extend, intervene, rewind } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
+import type { Act } from '../../../../engine/kernel/act';
+import { assert } from '../../../../engine/kernel/assert';
+import {
+  type Instant,
+  instant,
+  milliseconds,
+  type ProcessId,
+  type StepIndex,
+  stepIndex,
+} from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import { advanceTo, begin, extend, intervene, rewind } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
 import { threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
 import type { AtomicCommit } from '../../model/state';
 import { threePhaseDialect, twoPhaseDialect } from '../dialect/dialect';

@@ -1,7 +1,7 @@
-import { type Duration, duration, type ProcessId } from '../../../../kernel/ids';
-import { actorOf, worldAfter, worldAt } from '../../../../kernel/run';
-import { at, slice } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { type Duration, duration, type ProcessId } from '../../../../engine/kernel/ids';
+import { actorOf, worldAfter, worldAt } from '../../../../engine/kernel/run';
+import { at, slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { Decision, MessageType } from '../../model/messages';
 import type { CommitProcess } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';

@@ -1,7 +1,7 @@
-import type { ProcessId, StepIndex } from '../../../../kernel/ids';
-import { actorOf } from '../../../../kernel/run';
-import type { Step, Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import { actorOf } from '../../../../engine/kernel/run';
+import type { Step, Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
 import type { MessageType } from '../../model/messages';
 import type { RecordType } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';

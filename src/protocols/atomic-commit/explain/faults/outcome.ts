@@ -1,9 +1,9 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { rewind } from '../../../../kernel/run';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { rewind } from '../../../../engine/kernel/run';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { type Decision, transactionId } from '../../model/messages';
 import { type CommitProcess, isBlocked, isParticipant } from '../../model/processes';
 import { decisionIn } from '../../model/records';

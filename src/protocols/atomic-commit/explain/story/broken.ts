@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { actorOf, newlyBroken } from '../../../../kernel/run';
-import { slice, toArray } from '../../../../kernel/vector';
-import { hasCutLink, isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { actorOf, newlyBroken } from '../../../../engine/kernel/run';
+import { slice, toArray } from '../../../../engine/kernel/vector';
+import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
 import { sumOf } from '../../model/processes';

@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts, RuleId } from '../../../../kernel/protocol';
-import type { WhatIf } from '../../../../kernel/story';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
+import type { WhatIf } from '../../../../engine/kernel/story';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { claim, news } from '../../../shared/story';
 import type { CommitPast } from './course';
 import type { Claim, ClaimKind } from './kinds';

@@ -1,10 +1,10 @@
-import type { ProcessId, StepIndex } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { actorOf } from '../../../../kernel/run';
-import type { Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { at } from '../../../../kernel/vector';
-import type { Reached } from '../../../../kernel/world';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { actorOf } from '../../../../engine/kernel/run';
+import type { Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at } from '../../../../engine/kernel/vector';
+import type { Reached } from '../../../../engine/kernel/world';
 import type { CommitMessage, Decision, MessageType } from '../../model/messages';
 import type { AtomicCommit } from '../../model/state';
 

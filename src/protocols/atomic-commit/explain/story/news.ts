@@ -1,6 +1,6 @@
-import { processId, type StepIndex } from '../../../../kernel/ids';
-import { at } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import { processId, type StepIndex } from '../../../../engine/kernel/ids';
+import { at } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { participantOf } from '../../model/processes';
 import { isTwoPhase } from '../../model/variants';

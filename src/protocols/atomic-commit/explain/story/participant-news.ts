@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { arrivalIn } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
-import { at } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { arrivalIn } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
 import { type CommitProcess, isInDoubt } from '../../model/processes';

@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import type { Token } from '../../../../kernel/story';
-import { nameIn } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Token } from '../../../../engine/kernel/story';
+import { nameIn } from '../../../../engine/kernel/world';
 
 /** A text of the story. */
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `atomic-commit.story.${id}`, values });

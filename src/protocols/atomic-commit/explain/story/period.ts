@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../kernel/describe';
-import { isRunning, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { isRunning, type World } from '../../../../engine/kernel/world';
 import { coordinatorOf, isInDoubt, isParticipant, participantOf, placeOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { say } from './parts';

@@ -1,5 +1,5 @@
-import { lifeOf, type Place } from '../../../../kernel/story';
-import type { World } from '../../../../kernel/world';
+import { lifeOf, type Place } from '../../../../engine/kernel/story';
+import type { World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { TransactionId } from '../../model/messages';
 import {

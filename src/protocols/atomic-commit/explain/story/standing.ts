@@ -1,8 +1,8 @@
-import type { Question } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { isEventful } from '../../../../kernel/story';
-import { at, slice } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Question } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { isEventful } from '../../../../engine/kernel/story';
+import { at, slice } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import type { Decision, MessageType, TransactionId } from '../../model/messages';
 import {

@@ -1,5 +1,5 @@
-import type { Story } from '../../../../kernel/story';
-import { nameIn } from '../../../../kernel/world';
+import type { Story } from '../../../../engine/kernel/story';
+import { nameIn } from '../../../../engine/kernel/world';
 import type { AtomicCommit } from '../../model/state';
 import { lastActClaims } from './acts';
 import { brokenClaims, lastingDamage } from './broken';

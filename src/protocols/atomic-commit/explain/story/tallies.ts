@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Tally } from '../../../../kernel/story';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Tally } from '../../../../engine/kernel/story';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { CommitMessage } from '../../model/messages';
 import { coordinatorOf, participantOf, placeOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';

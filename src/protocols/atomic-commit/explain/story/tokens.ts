@@ -1,4 +1,4 @@
-import type { Token } from '../../../../kernel/story';
+import type { Token } from '../../../../engine/kernel/story';
 import type { CommitMessage, LocalState } from '../../model/messages';
 import { decisionToken, precommitToken, say, token } from './parts';
 

@@ -1,6 +1,6 @@
-import { entries } from '../../../../kernel/agenda';
-import type { ProcessId } from '../../../../kernel/ids';
-import { positionOf, type World } from '../../../../kernel/world';
+import { entries } from '../../../../engine/kernel/agenda';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { positionOf, type World } from '../../../../engine/kernel/world';
 import type { CommitMessage } from '../../model/messages';
 import { contextOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { AtomicCommit } from '../../model/state';
 import { coordinatorId } from '../dialect/setup-reader';
 

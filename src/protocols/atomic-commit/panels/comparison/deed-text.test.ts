@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type LanguageTag, languages } from '../../../../i18n/languages';
-import { createTranslator } from '../../../../i18n/translator';
+import { type LanguageTag, languages } from '../../../../engine/i18n/languages';
+import { createTranslator } from '../../../../engine/i18n/translator';
 import type { FaultName, VariantName } from '../../explain/faults/fault-run';
 import { type Lane, lanesOf } from '../../explain/faults/lanes';
 import { type Moment, sameMoment } from '../../explain/faults/moments';

@@ -1,4 +1,4 @@
-import type { Translate } from '../../../../i18n/translator';
+import type { Translate } from '../../../../engine/i18n/translator';
 import type { FaultName } from '../../explain/faults/fault-run';
 import type { Lane } from '../../explain/faults/lanes';
 import type { Moment } from '../../explain/faults/moments';

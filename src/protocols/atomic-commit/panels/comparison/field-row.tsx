@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { useWords } from '../../../../i18n/use-words';
+import { useWords } from '../../../../engine/i18n/use-words';
 import type { FaultName, VariantName } from '../../explain/faults/fault-run';
 import type { Moment } from '../../explain/faults/moments';
 import { deedText } from './deed-text';

@@ -1,6 +1,6 @@
 import { type JSX, useMemo } from 'react';
-import { useWords } from '../../../../i18n/use-words';
-import { durationText } from '../../../../player/duration-text';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { durationText } from '../../../../state/player/duration-text';
 import {
   afterRepair,
   type FaultName,

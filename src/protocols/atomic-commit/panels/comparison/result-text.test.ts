@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
+import { createTranslator } from '../../../../engine/i18n/translator';
 import { type FaultRun, faultNames, untilRepair, type VariantName, variants } from '../../explain/faults/fault-run';
 import { type Lane, lanesOf, type Span } from '../../explain/faults/lanes';
 import { resultOf } from '../../explain/faults/outcome';

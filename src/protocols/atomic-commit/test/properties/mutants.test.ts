@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { advanceTo, begin, intervene } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
+import { advanceTo, begin, intervene } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
 import { switchesIn } from '../../../shared/rules';
 import { commitScriptOf } from '../../explain/run-fixture';
 import { rulesOfThreePhase, rulesOfTwoPhase, type SafetyRule } from '../../model/rules';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { BootInput, ProcessEvent, Reaction } from '../../../../kernel/protocol';
+import type { BootInput, ProcessEvent, Reaction } from '../../../../engine/kernel/protocol';
 import { chartEvent } from '../../../shared/machine';
 import type { RecordType } from '../../model/records';
 import type { AtomicCommit, CommitContext, CommitEvent, CommitSnapshot, Variant } from '../../model/state';

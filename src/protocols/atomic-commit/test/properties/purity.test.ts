@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { freeze, type Recorded, recording } from '../../../../../test/properties/recorded-steps';
-import type { Protocol } from '../../../../kernel/protocol';
-import { eventName } from '../../../../kernel/run';
+import type { Protocol } from '../../../../engine/kernel/protocol';
+import { eventName } from '../../../../engine/kernel/run';
 import { chartEvent, step } from '../../../shared/machine';
 import { publicMachine } from '../../../shared/test/public-machine';
 import { addressed, chartFor } from '../../model/protocol';

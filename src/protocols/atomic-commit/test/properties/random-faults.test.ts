@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isFullRun, seedsOf } from '../../../../../test/share';
-import { inFlight } from '../../../../kernel/intervene';
-import { extend, replay, worldAt } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import { processOf } from '../../../../kernel/world';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import { extend, replay, worldAt } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import { processOf } from '../../../../engine/kernel/world';
 import { coordinatorId } from '../../explain/dialect/setup-reader';
 import { placeOf } from '../../model/processes';
 import type { Variant } from '../../model/state';

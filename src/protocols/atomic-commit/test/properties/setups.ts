@@ -1,4 +1,4 @@
-import type { Setup } from '../../../../kernel/world';
+import type { Setup } from '../../../../engine/kernel/world';
 import type { Dice } from '../../../shared/test/dice';
 import { threePhaseDialect, twoPhaseDialect } from '../../explain/dialect/dialect';
 import type { AtomicCommit, Variant } from '../../model/state';

@@ -1,4 +1,4 @@
-import { toArray } from '../../../../kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { mend, run } from '../../../shared/test/chaos';
 import { isSettled } from '../../explain/dialect/settled';
 import { isBlocked, isInDoubt } from '../../model/processes';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
-import { actorOf } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
+import { actorOf } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
 import { type CommitTrace, chaos } from '../properties/chaos';
 import { allVariants } from '../properties/setups';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import type { Sentence } from '../../../../kernel/describe';
-import { instant } from '../../../../kernel/ids';
-import { advanceTo } from '../../../../kernel/run';
-import { last, toArray } from '../../../../kernel/vector';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { instant } from '../../../../engine/kernel/ids';
+import { advanceTo } from '../../../../engine/kernel/run';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { tell } from '../../../../engine/story/telling';
 import { commitPerformanceOf } from '../../explain/run-fixture';
 import { story } from '../../explain/story/story';
 import type { CommitTrace } from '../properties/chaos';

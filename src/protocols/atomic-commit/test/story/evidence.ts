@@ -1,8 +1,8 @@
-import { instant, type ProcessId } from '../../../../kernel/ids';
-import { advanceTo, worldAfter, worldAt } from '../../../../kernel/run';
-import { type Claim, isWhatIf } from '../../../../kernel/story';
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning, processOf } from '../../../../kernel/world';
+import { instant, type ProcessId } from '../../../../engine/kernel/ids';
+import { advanceTo, worldAfter, worldAt } from '../../../../engine/kernel/run';
+import { type Claim, isWhatIf } from '../../../../engine/kernel/story';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning, processOf } from '../../../../engine/kernel/world';
 import { tryAct } from '../../../shared/test/chaos';
 import { coordinatorId } from '../../explain/dialect/setup-reader';
 import type { CommitMessage, Decision } from '../../model/messages';

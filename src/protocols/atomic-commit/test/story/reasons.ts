@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { actorOf } from '../../../../kernel/run';
-import type { Claim } from '../../../../kernel/story';
-import { at, toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { actorOf } from '../../../../engine/kernel/run';
+import type { Claim } from '../../../../engine/kernel/story';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { story } from '../../explain/story/story';
 import type { CommitTrace } from '../properties/chaos';
 import { statesOf } from './evidence';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import type { Sentence } from '../../../../kernel/describe';
-import { stepIndex } from '../../../../kernel/ids';
-import { worldAt } from '../../../../kernel/run';
-import { together } from '../../../../kernel/together';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { stepIndex } from '../../../../engine/kernel/ids';
+import { worldAt } from '../../../../engine/kernel/run';
+import { together } from '../../../../engine/kernel/together';
 import { commitPerformanceOf } from '../../explain/run-fixture';
 import { story } from '../../explain/story/story';
 

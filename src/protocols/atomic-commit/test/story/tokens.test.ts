@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { languages } from '../../../../i18n/languages';
-import { createTranslator } from '../../../../i18n/translator';
-import { toArray } from '../../../../kernel/vector';
-import { tell } from '../../../../story/telling';
+import { languages } from '../../../../engine/i18n/languages';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { toArray } from '../../../../engine/kernel/vector';
+import { tell } from '../../../../engine/story/telling';
 import { commitPerformanceOf } from '../../explain/run-fixture';
 import { story } from '../../explain/story/story';
 

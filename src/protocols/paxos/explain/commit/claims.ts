@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { at, last, slice } from '../../../../kernel/vector';
-import { hasCutLink, isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { at, last, slice } from '../../../../engine/kernel/vector';
+import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { isTwoPhase } from '../../model/commit/participant';

@@ -1,7 +1,7 @@
-import type { ProcessId, StepIndex } from '../../../../kernel/ids';
-import type { Past } from '../../../../kernel/story';
-import { slice } from '../../../../kernel/vector';
-import { isRunning, type Process, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import type { Past } from '../../../../engine/kernel/story';
+import { slice } from '../../../../engine/kernel/vector';
+import { isRunning, type Process, processOf, type World } from '../../../../engine/kernel/world';
 import type {
   CommitContext,
   CommitStable,

@@ -1,6 +1,6 @@
-import type { Cell, Place } from '../../../../kernel/story';
-import { lifeOf } from '../../../../kernel/story';
-import { isRunning, type World } from '../../../../kernel/world';
+import type { Cell, Place } from '../../../../engine/kernel/story';
+import { lifeOf } from '../../../../engine/kernel/story';
+import { isRunning, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { Decision, PaxosCommit, Value } from '../../model/commit/state';
 import { chosenFrom } from '../../model/commit/votes';

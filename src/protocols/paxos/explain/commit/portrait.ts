@@ -1,5 +1,5 @@
-import type { ProcessFigure } from '../../../../kernel/describe';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { ProcessFigure } from '../../../../engine/kernel/describe';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { drawChart } from '../../../shared/chart';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../../shared/portrait';
 import { definitions } from '../../model/commit/charts';

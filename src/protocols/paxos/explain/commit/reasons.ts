@@ -1,6 +1,6 @@
-import type { Finding, Question } from '../../../../kernel/describe';
-import type { Facts } from '../../../../kernel/protocol';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Finding, Question } from '../../../../engine/kernel/describe';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { isTwoPhase } from '../../model/commit/participant';
 import type { PaxosCommit } from '../../model/commit/state';
 import { countedAt } from '../explainer';

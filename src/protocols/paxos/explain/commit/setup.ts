@@ -1,6 +1,6 @@
-import type { Read } from '../../../../kernel/dialect';
-import { duration, processId } from '../../../../kernel/ids';
-import type { Setup } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import { duration, processId } from '../../../../engine/kernel/ids';
+import type { Setup } from '../../../../engine/kernel/world';
 import {
   checkKeys,
   type Field,

@@ -1,5 +1,5 @@
-import type { Story, Token } from '../../../../kernel/story';
-import { nameIn } from '../../../../kernel/world';
+import type { Story, Token } from '../../../../engine/kernel/story';
+import { nameIn } from '../../../../engine/kernel/world';
 import { firstBalance } from '../../model/commit/protocol';
 import type { CommitMessage, PaxosCommit, Votes } from '../../model/commit/state';
 import { withBallotColours } from '../story/ballot-colours';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Tally } from '../../../../kernel/story';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Tally } from '../../../../engine/kernel/story';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { newestOf } from '../../model/ballots';
 import { isTwoPhase } from '../../model/commit/participant';
 import type { CommitStable, PaxosCommit, Vote } from '../../model/commit/state';

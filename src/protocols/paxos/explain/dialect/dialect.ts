@@ -1,7 +1,7 @@
-import type { Dialect, Expectation, ReadWords } from '../../../../kernel/dialect';
-import { ownValue } from '../../../../kernel/own-value';
-import type { Trace } from '../../../../kernel/trace';
-import { isRunning, processOf, type Setup } from '../../../../kernel/world';
+import type { Dialect, Expectation, ReadWords } from '../../../../engine/kernel/dialect';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { isRunning, processOf, type Setup } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, processCalled, same, type Words } from '../../../shared/words';
 import { definitions } from '../../model/charts';

@@ -1,6 +1,6 @@
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import { nameIn } from '../../../../kernel/world';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn } from '../../../../engine/kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import type { Paxos } from '../../model/state';
 import { chosenIn, contextOf, hasRole, type Member, phaseOf, stableOf } from '../group';

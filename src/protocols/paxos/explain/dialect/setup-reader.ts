@@ -1,7 +1,7 @@
-import type { Read } from '../../../../kernel/dialect';
-import { duration, type ProcessId, processId } from '../../../../kernel/ids';
-import type { Rule, RuleId } from '../../../../kernel/protocol';
-import type { Setup, Timing } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { Rule, RuleId } from '../../../../engine/kernel/protocol';
+import type { Setup, Timing } from '../../../../engine/kernel/world';
 import {
   checkKeys,
   type Field,

@@ -1,5 +1,5 @@
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import type { Setup } from '../../../../kernel/world';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
 import { namedQuorums, type Quorums } from '../../model/quorums';
 import type { Paxos } from '../../model/state';

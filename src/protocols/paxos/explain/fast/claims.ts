@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { newlyBroken } from '../../../../kernel/run';
-import type { Past, WhatIf } from '../../../../kernel/story';
-import { at, last, slice } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { newlyBroken } from '../../../../engine/kernel/run';
+import type { Past, WhatIf } from '../../../../engine/kernel/story';
+import { at, last, slice } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, ifDies } from '../../../shared/story';
 import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';

@@ -1,5 +1,5 @@
-import type { Dialect, Read } from '../../../../kernel/dialect';
-import type { Setup } from '../../../../kernel/world';
+import type { Dialect, Read } from '../../../../engine/kernel/dialect';
+import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
 import { definitions } from '../../model/fast/charts';
 import { doFastMeet, namedSizes } from '../../model/fast/quorums';

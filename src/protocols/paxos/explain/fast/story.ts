@@ -1,5 +1,5 @@
-import type { Story } from '../../../../kernel/story';
-import { isRunning } from '../../../../kernel/world';
+import type { Story } from '../../../../engine/kernel/story';
+import { isRunning } from '../../../../engine/kernel/world';
 import type { FastPaxos } from '../../model/fast/state';
 import { withBallotColours } from '../story/ballot-colours';
 import { say } from '../story/parts';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { isRunning, type Process, type Reached, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { isRunning, type Process, type Reached, type World } from '../../../../engine/kernel/world';
 import { isEnough } from '../../model/is-enough';
 import { type Command, type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';

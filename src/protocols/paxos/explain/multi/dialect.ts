@@ -1,7 +1,7 @@
-import type { Dialect, Expectation, ReadWords } from '../../../../kernel/dialect';
-import type { Trace } from '../../../../kernel/trace';
-import { slice, toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type Setup } from '../../../../kernel/world';
+import type { Dialect, Expectation, ReadWords } from '../../../../engine/kernel/dialect';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type Setup } from '../../../../engine/kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import { upcoming } from '../../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, same, type Words } from '../../../shared/words';

@@ -1,6 +1,6 @@
-import type { Explainer, Finding } from '../../../../kernel/describe';
-import type { Facts } from '../../../../kernel/protocol';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { Explainer, Finding } from '../../../../engine/kernel/describe';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { brief } from '../../../shared/answer';
 import type { MultiPaxos } from '../../model/multi/state';
 import { countedAt, countedIn, explainerOf } from '../explainer';

@@ -1,5 +1,5 @@
-import type { LogEntry, LogRow, Logs } from '../../../../kernel/story';
-import type { World } from '../../../../kernel/world';
+import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
+import type { World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import { nothing } from '../../model/multi/server';
 import { isSame, type Vote, voteIn, votesFrom } from '../../model/multi/slots';

@@ -1,5 +1,5 @@
-import type { LogCell, ProcessFigure } from '../../../../kernel/describe';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { LogCell, ProcessFigure } from '../../../../engine/kernel/describe';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { drawChart } from '../../../shared/chart';
 import { arrowTo, fieldsOf, figureOf, portraitOf, tag } from '../../../shared/portrait';
 import { textOf } from '../../model/ballots';

@@ -1,5 +1,5 @@
-import type { Read } from '../../../../kernel/dialect';
-import type { Setup } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, readCommon, wholeNumber } from '../../../shared/fields';
 import { rules } from '../../model/multi/rules';
 import { noSlots, slotsFrom, withVote } from '../../model/multi/slots';

@@ -1,10 +1,18 @@
-import { unreachable } from '../../../../kernel/assert';
-import { processId } from '../../../../kernel/ids';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { type Cell, lifeOf, type Past, type Place, type Story, type Tally, type Token } from '../../../../kernel/story';
-import { at, last, slice } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { unreachable } from '../../../../engine/kernel/assert';
+import { processId } from '../../../../engine/kernel/ids';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import {
+  type Cell,
+  lifeOf,
+  type Past,
+  type Place,
+  type Story,
+  type Tally,
+  type Token,
+} from '../../../../engine/kernel/story';
+import { at, last, slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news, placeCache, plainPlace } from '../../../shared/story';
 import type { MultiRule } from '../../model/multi/rules';
 import { nothing } from '../../model/multi/server';

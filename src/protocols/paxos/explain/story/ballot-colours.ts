@@ -1,6 +1,6 @@
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { type Era, eraColours, isToken, type Place, type Story } from '../../../../kernel/story';
-import type { World } from '../../../../kernel/world';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { type Era, eraColours, isToken, type Place, type Story } from '../../../../engine/kernel/story';
+import type { World } from '../../../../engine/kernel/world';
 
 /**
  * Gives each proposer colours of its own, so that the ballots of two proposers never look alike. Each new attempt takes the next of

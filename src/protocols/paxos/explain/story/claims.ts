@@ -1,10 +1,10 @@
-import type { Sentence, Subject } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
-import { actorOf, worldAt } from '../../../../kernel/run';
-import type { Past, WhatIf } from '../../../../kernel/story';
-import { at, last, slice } from '../../../../kernel/vector';
-import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../kernel/world';
+import type { Sentence, Subject } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { actorOf, worldAt } from '../../../../engine/kernel/run';
+import type { Past, WhatIf } from '../../../../engine/kernel/story';
+import { at, last, slice } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf, textOf } from '../../model/ballots';
 import type { FastPaxos } from '../../model/fast/state';

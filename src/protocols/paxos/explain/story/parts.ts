@@ -1,10 +1,10 @@
-import type { Finding, Sentence } from '../../../../kernel/describe';
-import type { ProcessId, StepIndex } from '../../../../kernel/ids';
-import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
-import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../kernel/run';
-import type { Era, Past, Place, Tally, Token } from '../../../../kernel/story';
-import { at, last, slice } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../kernel/world';
+import type { Finding, Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../engine/kernel/run';
+import type { Era, Past, Place, Tally, Token } from '../../../../engine/kernel/story';
+import { at, last, slice } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';

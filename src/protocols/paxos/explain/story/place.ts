@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { type Cell, lifeOf, type Place } from '../../../../kernel/story';
-import type { Process, World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
+import type { Process, World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { textOf } from '../../model/ballots';
 import { isQuorum, quorumsIn } from '../../model/quorums';

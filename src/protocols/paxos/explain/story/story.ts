@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Story, Tally, Token } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Story, Tally, Token } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import type { Paxos, PaxosMessage } from '../../model/state';
 import { contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';

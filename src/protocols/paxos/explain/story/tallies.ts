@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Tally } from '../../../../kernel/story';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Tally } from '../../../../engine/kernel/story';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { sendersTo } from '../../../shared/upcoming';
 import { quorumsIn } from '../../model/quorums';
 import type { Paxos, PaxosContext } from '../../model/state';

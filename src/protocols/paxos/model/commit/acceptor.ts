@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../../kernel/ids';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import { holds } from './rules';
 import type { Arrival, CommitMessage } from './state';
 import { because, reach, send, sendOnceSaved, type Turn, write } from './turn';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Invariant } from '../../../../kernel/protocol';
-import type { Referee } from '../../../../kernel/referee';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Invariant } from '../../../../engine/kernel/protocol';
+import type { Referee } from '../../../../engine/kernel/referee';
 import { auditorOf, withFacts } from '../../../shared/audit';
 import { isEnough } from '../is-enough';
 import { hasVote, noVotes, type PastVotes, rivalOf, withVote } from '../votes';

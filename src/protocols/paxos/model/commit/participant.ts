@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../../kernel/ids';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import { needed } from '../quorums';
 import { holds } from './rules';
 import type { Arrival, CommitContext, CommitEvent, CommitRequest, CommitStable, Decision, Value } from './state';

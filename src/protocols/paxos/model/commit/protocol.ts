@@ -1,4 +1,4 @@
-import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../../kernel/protocol';
+import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../../engine/kernel/protocol';
 import { chartEvent } from '../../../shared/machine';
 import { startCharts, stepCharts } from '../roles';
 import { charts } from './charts';

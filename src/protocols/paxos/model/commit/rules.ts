@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../../kernel/protocol';
+import type { RuleId } from '../../../../engine/kernel/protocol';
 import { rulesOf } from '../../../shared/rules';
 
 /** GL: Gray and Lamport 2006, "Consensus on Transaction Commit". The names in brackets are those of its specification. */

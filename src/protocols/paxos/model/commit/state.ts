@@ -1,4 +1,4 @@
-import type { ProcessId, RequestId } from '../../../../kernel/ids';
+import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import type { ChartEvent } from '../../../shared/machine';
 import type { Knowledge } from '../../../shared/turn';
 import type { Quorums } from '../quorums';

@@ -1,4 +1,4 @@
-import type { Facts } from '../../../../kernel/protocol';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import * as shared from '../../../shared/turn';
 import type { CommitRule } from './rules';
 import type { CommitContext, CommitEvent, PaxosCommit } from './state';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { RuleId } from '../../../../kernel/protocol';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { RuleId } from '../../../../engine/kernel/protocol';
 import { isEnough } from '../is-enough';
 import { holds } from './rules';
 import type { CommitConfig, Decision, Reports, Value, Vote } from './state';

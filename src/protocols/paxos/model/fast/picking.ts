@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import { newestOf } from '../ballots';
 import { needed, type Quorums, quorumsIn } from '../quorums';
 import type { Proposal } from '../state';

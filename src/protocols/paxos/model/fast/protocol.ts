@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../../kernel/protocol';
+import type { Protocol } from '../../../../engine/kernel/protocol';
 import { auditor } from '../invariants';
 import { paxos } from '../protocol';
 import { behaviourOfRoles } from '../roles';

@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../../kernel/protocol';
+import type { RuleId } from '../../../../engine/kernel/protocol';
 import { rulesOf } from '../../../shared/rules';
 import { decisions, safety } from '../rules';
 

@@ -1,4 +1,4 @@
-import type { Facts } from '../../../../kernel/protocol';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import * as shared from '../../../shared/turn';
 import type { FastRule } from './rules';
 import type { FastContext, FastPaxos } from './state';

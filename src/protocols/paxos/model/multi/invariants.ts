@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Referee } from '../../../../kernel/referee';
-import { milestoneOf } from '../../../../kernel/run';
-import { at, emptyVector, push, set, type Vector } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Referee } from '../../../../engine/kernel/referee';
+import { milestoneOf } from '../../../../engine/kernel/run';
+import { at, emptyVector, push, set, type Vector } from '../../../../engine/kernel/vector';
 import { auditorOf, withFacts } from '../../../shared/audit';
 import { isEnough } from '../is-enough';
 import type { Proposal } from '../state';

@@ -1,4 +1,4 @@
-import type { BootInput, Protocol } from '../../../../kernel/protocol';
+import type { BootInput, Protocol } from '../../../../engine/kernel/protocol';
 import { behaviourOf } from '../../../shared/machine';
 import { type Acts, chartOfTurns, knownAtStart } from '../../../shared/turn';
 import { auditor } from './invariants';

@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../../kernel/protocol';
+import type { RuleId } from '../../../../engine/kernel/protocol';
 import { rulesOf } from '../../../shared/rules';
 
 /** PMS: Lamport 2001, "Paxos Made Simple". PSUM: Ongaro and Ousterhout 2013, the Paxos of the Raft user study. */

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { mapGet, mapSet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { mapGet, mapSet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import * as shared from '../../../shared/turn';
 import { ballotAfter, newestOf } from '../ballots';
 import { isEnough } from '../is-enough';

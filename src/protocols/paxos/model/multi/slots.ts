@@ -1,5 +1,5 @@
-import type { RequestId } from '../../../../kernel/ids';
-import { at, emptyVector, push, set, slice, type Vector } from '../../../../kernel/vector';
+import type { RequestId } from '../../../../engine/kernel/ids';
+import { at, emptyVector, push, set, slice, type Vector } from '../../../../engine/kernel/vector';
 
 /** What a slot decides. Two clients can ask for the same value, so it names its request. A no-op has none, nor has a starting disk. */
 export interface Command {

@@ -1,5 +1,5 @@
-import type { ProcessId, RequestId } from '../../../../kernel/ids';
-import type { PersistentMap } from '../../../../kernel/persistent-map';
+import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
+import type { PersistentMap } from '../../../../engine/kernel/persistent-map';
 import type { ChartEvent } from '../../../shared/machine';
 import type { Knowledge } from '../../../shared/turn';
 import type { Quorums } from '../quorums';

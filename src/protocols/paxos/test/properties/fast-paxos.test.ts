@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedsOf, shareOf } from '../../../../../test/share';
-import { replay } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
+import { replay } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
 import { switchesIn } from '../../../shared/rules';
 import { mend, run, tryAct } from '../../../shared/test/chaos';
 import { scriptOf } from '../../../shared/test/script';

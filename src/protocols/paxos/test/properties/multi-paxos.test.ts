@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf, shareOf } from '../../../../../test/share';
-import { replay } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import { replay } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import { mend, run } from '../../../shared/test/chaos';
 import { untilWritten } from '../../../shared/test/liveness';
 import { leaderOf } from '../../explain/multi/cluster';

@@ -1,10 +1,10 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { actorOf, worldAfter, worldAt } from '../../../../kernel/run';
-import type { Story } from '../../../../kernel/story';
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import { isRunning, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { actorOf, worldAfter, worldAt } from '../../../../engine/kernel/run';
+import type { Story } from '../../../../engine/kernel/story';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import { isRunning, type World } from '../../../../engine/kernel/world';
 import { story as commitStory } from '../../explain/commit/story';
 import { story as fastStory } from '../../explain/fast/story';
 import { story as multiStory } from '../../explain/multi/story';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { isRunning } from '../../../../kernel/world';
+import { isRunning } from '../../../../engine/kernel/world';
 import { explanations } from '../../explain';
 import { outcomeIn } from '../../explain/commit/group';
 import type { CommitTrace } from '../commit-fixture';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { last } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { last } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import { sendersTo } from '../../../shared/upcoming';
 import type { PaxosCommit } from '../../model/commit/state';
 import { isQuorum, type Phase } from '../../model/quorums';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts, ProtocolTypes } from '../../../../kernel/protocol';
-import type { Trace } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import { isQuorum } from '../../model/quorums';
 import type { PaxosConfig } from '../../model/state';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { worldAt } from '../../../../kernel/run';
-import { isToken } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
-import { shownTally } from '../../../../views/story/talk/places-of';
+import { worldAt } from '../../../../engine/kernel/run';
+import { isToken } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
+import { shownTally } from '../../../../ui/story/talk/places-of';
 import { fastPaxosEntry } from '../../entries';
 import { story } from '../../explain/fast/story';
 import { disturbed, drawn, type FastTrace } from '../fast-fixture';

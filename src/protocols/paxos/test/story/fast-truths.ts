@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import type { FastTrace } from '../fast-fixture';
 import { idOf, knownBy, processNamed, reached, type Value } from './evidence';
 

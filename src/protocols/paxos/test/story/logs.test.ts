@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { perform } from '../../../../scenario/play';
+import { perform } from '../../../../engine/scenario/play';
 import { logText, looksOf } from '../../../shared/test/log-text';
 import { scriptOf } from '../../../shared/test/script';
 import { multiPaxosEntry, paxosEntry } from '../../entries';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import type { World } from '../../../../kernel/world';
+import type { World } from '../../../../engine/kernel/world';
 import { story } from '../../explain/multi/story';
 import type { MultiPaxos } from '../../model/multi/state';
 import { chaos } from '../multi-fixture';

@@ -1,4 +1,4 @@
-import { toArray } from '../../../../kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { chosenValue, contextOf, stateOf } from '../../explain/multi/cluster';
 import { story } from '../../explain/multi/story';
 import type { MultiPaxos } from '../../model/multi/state';

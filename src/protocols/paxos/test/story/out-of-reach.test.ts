@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Subject } from '../../../../kernel/describe';
-import { processId } from '../../../../kernel/ids';
+import type { Subject } from '../../../../engine/kernel/describe';
+import { processId } from '../../../../engine/kernel/ids';
 import { explanations } from '../../explain';
 import { portrait } from '../../explain/multi/portrait';
 import { told, translate } from './told';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { perform } from '../../../../scenario/play';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { paxosCommitEntry } from '../../entries';
 import { answersIn } from './commit-reasons';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { worldAt } from '../../../../kernel/run';
-import { isRunning, processOf } from '../../../../kernel/world';
-import { perform } from '../../../../scenario/play';
+import { worldAt } from '../../../../engine/kernel/run';
+import { isRunning, processOf } from '../../../../engine/kernel/world';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { paxosCommitEntry } from '../../entries';
 import { outcomeIn } from '../../explain/commit/group';

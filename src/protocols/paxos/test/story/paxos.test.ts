@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import type { Setup } from '../../../../kernel/world';
+import type { Setup } from '../../../../engine/kernel/world';
 import type { Dice } from '../../../shared/test/dice';
 import { saidIn } from '../../../shared/test/said';
 import { claimKinds } from '../../explain/story/kinds';

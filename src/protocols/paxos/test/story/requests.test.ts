@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { last, toArray } from '../../../../kernel/vector';
-import { nameIn } from '../../../../kernel/world';
-import { perform } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { nameIn } from '../../../../engine/kernel/world';
+import { perform } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { scriptOf } from '../../../shared/test/script';
 import { entries } from '../../entries';
 

@@ -1,8 +1,8 @@
 import { entries } from '../../../../cli/entries';
-import { createTranslator } from '../../../../i18n/translator';
-import { toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { scriptOf } from '../../../shared/test/script';
 
 export const translate = createTranslator('en');

@@ -1,8 +1,8 @@
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { advanceTo, begin } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import type { Setup } from '../../../../kernel/world';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { advanceTo, begin } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import type { Setup } from '../../../../engine/kernel/world';
 import { run, tryAct, withOneWayCuts } from '../../../shared/test/chaos';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 

@@ -1,4 +1,4 @@
-import { last, toArray } from '../../../../kernel/vector';
+import { last, toArray } from '../../../../engine/kernel/vector';
 import { isQuorum } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { isOutOfReach, knownBy, processNamed, reached, type Value } from './evidence';

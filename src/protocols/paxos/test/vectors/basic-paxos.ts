@@ -1,4 +1,4 @@
-import { type ProcessId, processId } from '../../../../kernel/ids';
+import { type ProcessId, processId } from '../../../../engine/kernel/ids';
 import { alone } from '../../../shared/test/alone';
 import { outside, type Row } from '../../../shared/test/report';
 import { row } from '../../../shared/test/vectors';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { type ProcessId, processId } from '../../../../kernel/ids';
-import { toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
+import { type ProcessId, processId } from '../../../../engine/kernel/ids';
+import { toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
 import { alone } from '../../../shared/test/alone';
 import type { Row } from '../../../shared/test/report';
 import { scriptOf } from '../../../shared/test/script';

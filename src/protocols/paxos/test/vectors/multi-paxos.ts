@@ -1,4 +1,4 @@
-import { processId } from '../../../../kernel/ids';
+import { processId } from '../../../../engine/kernel/ids';
 import { alone } from '../../../shared/test/alone';
 import { outside, type Row } from '../../../shared/test/report';
 import { row } from '../../../shared/test/vectors';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { StepIndex } from '../../../../kernel/ids';
-import { actorOf } from '../../../../kernel/run';
-import { at, toArray } from '../../../../kernel/vector';
-import { nameIn } from '../../../../kernel/world';
-import { perform } from '../../../../scenario/play';
+import type { StepIndex } from '../../../../engine/kernel/ids';
+import { actorOf } from '../../../../engine/kernel/run';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import { nameIn } from '../../../../engine/kernel/world';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { paxosCommitEntry } from '../../entries';
 import type { CommitTrace } from '../commit-fixture';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { processId } from '../../../../kernel/ids';
+import { processId } from '../../../../engine/kernel/ids';
 import { alone } from '../../../shared/test/alone';
 import { outside, type Row } from '../../../shared/test/report';
 import { row } from '../../../shared/test/vectors';

@@ -1,9 +1,9 @@
-import type { Dialect } from '../../../../kernel/dialect';
-import type { ProcessId } from '../../../../kernel/ids';
-import { isEventful } from '../../../../kernel/story';
-import type { Trace } from '../../../../kernel/trace';
-import { at, slice } from '../../../../kernel/vector';
-import { positionOf, processOf, type World } from '../../../../kernel/world';
+import type { Dialect } from '../../../../engine/kernel/dialect';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { isEventful } from '../../../../engine/kernel/story';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { at, slice } from '../../../../engine/kernel/vector';
+import { positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';
 import { mayCampaign } from '../../model/election';
 import { lastIndex } from '../../model/log';

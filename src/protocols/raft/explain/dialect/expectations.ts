@@ -1,10 +1,10 @@
-import type { Expectation, ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import type { ProcessId } from '../../../../kernel/ids';
-import { ownValue } from '../../../../kernel/own-value';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, processOf, type Setup } from '../../../../kernel/world';
+import type { Expectation, ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type Setup } from '../../../../engine/kernel/world';
 import { atEnd, fail, helpIn, meant, processCalled, readNumber, same, type Words } from '../../../shared/words';
 import type { Raft } from '../../model/state';
 import { committedIndex, contextOf, leaderOf, newestTerm, type Server, stableOf, stateOf } from '../cluster';

@@ -1,7 +1,7 @@
-import { mapEntries } from '../../../../kernel/persistent-map';
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import { nameIn } from '../../../../kernel/world';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn } from '../../../../engine/kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import { membersIn } from '../../model/log';
 import type { Raft } from '../../model/state';

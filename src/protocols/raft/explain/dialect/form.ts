@@ -1,4 +1,4 @@
-import type { SetupForm } from '../../../../kernel/setup-form';
+import type { SetupForm } from '../../../../engine/kernel/setup-form';
 import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/rules';
 import { backOffs, defaults, most, readPaths } from './setup-reader';

@@ -1,8 +1,8 @@
-import { unreachable } from '../../../../kernel/assert';
-import type { ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import { type ProcessId, processId } from '../../../../kernel/ids';
-import { ownValue } from '../../../../kernel/own-value';
-import type { Setup } from '../../../../kernel/world';
+import { unreachable } from '../../../../engine/kernel/assert';
+import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import { type ProcessId, processId } from '../../../../engine/kernel/ids';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import type { Setup } from '../../../../engine/kernel/world';
 import { atEnd, fail, helpIn, processCalled, type Words } from '../../../shared/words';
 import type { Write } from '../../model/commands';
 import type { Change } from '../../model/members';

@@ -1,6 +1,6 @@
-import type { Read } from '../../../../kernel/dialect';
-import { duration, milliseconds, type ProcessId, processId } from '../../../../kernel/ids';
-import type { Setup } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import { duration, milliseconds, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { Setup } from '../../../../engine/kernel/world';
 import {
   checkKeys,
   elements,

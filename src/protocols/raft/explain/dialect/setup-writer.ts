@@ -1,6 +1,6 @@
-import { milliseconds } from '../../../../kernel/ids';
-import { slice } from '../../../../kernel/vector';
-import type { Setup } from '../../../../kernel/world';
+import { milliseconds } from '../../../../engine/kernel/ids';
+import { slice } from '../../../../engine/kernel/vector';
+import type { Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeSpan, writeTiming } from '../../../shared/fields';
 import type { Raft } from '../../model/state';
 

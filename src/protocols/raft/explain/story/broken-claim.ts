@@ -1,11 +1,11 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId, StepIndex } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import type { Facts, Violation } from '../../../../kernel/protocol';
-import { actorOf, newlyBroken, worldAt } from '../../../../kernel/run';
-import type { Past } from '../../../../kernel/story';
-import { at, slice, toArray } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import type { Facts, Violation } from '../../../../engine/kernel/protocol';
+import { actorOf, newlyBroken, worldAt } from '../../../../engine/kernel/run';
+import type { Past } from '../../../../engine/kernel/story';
+import { at, slice, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about, alarm, claim } from '../../../shared/story';
 import { type Command, writeIn } from '../../model/commands';
 import {

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Effect } from '../../../../kernel/protocol';
-import { arrivalIn, worldAt } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Effect } from '../../../../engine/kernel/protocol';
+import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { agreeAt, lastIndex, termAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';

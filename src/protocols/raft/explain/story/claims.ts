@@ -1,8 +1,8 @@
-import { rewind } from '../../../../kernel/run';
-import { isEventful, type Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { at, last } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import { rewind } from '../../../../engine/kernel/run';
+import { isEventful, type Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at, last } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';

@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { actorOf, arrivalIn, worldAt } from '../../../../kernel/run';
-import { lifeOf } from '../../../../kernel/story';
-import { at, slice, toArray } from '../../../../kernel/vector';
-import { hasCutLink, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import { lifeOf } from '../../../../engine/kernel/story';
+import { at, slice, toArray } from '../../../../engine/kernel/vector';
+import { hasCutLink, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';

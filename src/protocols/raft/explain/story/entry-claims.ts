@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId, RequestId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { arrivalIn, worldAt } from '../../../../kernel/run';
-import type { Past, WhatIf } from '../../../../kernel/story';
-import { at, toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import type { Past, WhatIf } from '../../../../engine/kernel/story';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { isWrite } from '../../model/commands';

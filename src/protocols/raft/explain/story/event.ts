@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { RuleId } from '../../../../kernel/protocol';
-import type { Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { RuleId } from '../../../../engine/kernel/protocol';
+import type { Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
 import { say } from './say';

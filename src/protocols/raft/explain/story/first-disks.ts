@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { Past } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
 import { agreeAt, type Log, lastPosition } from '../../model/log';
 import type { Raft, Stable } from '../../model/state';
 import { areEnough } from './overview';

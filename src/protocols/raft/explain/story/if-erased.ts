@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { WhatIf } from '../../../../kernel/story';
-import { hasCutLink, isRunning, nameIn, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { WhatIf } from '../../../../engine/kernel/story';
+import { hasCutLink, isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { isUpToDate, type Log, lastPosition, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { type Server, stableOf } from '../cluster';

@@ -1,5 +1,5 @@
-import type { Claim as AnyClaim } from '../../../../kernel/story';
-import type { World } from '../../../../kernel/world';
+import type { Claim as AnyClaim } from '../../../../engine/kernel/story';
+import type { World } from '../../../../engine/kernel/world';
 import type { ActKind } from '../../../shared/act-claims';
 import type { Raft } from '../../model/state';
 

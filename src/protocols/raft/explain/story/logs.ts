@@ -1,6 +1,6 @@
-import { unreachable } from '../../../../kernel/assert';
-import type { LogEntry, LogRow, Logs } from '../../../../kernel/story';
-import { nameIn, type World } from '../../../../kernel/world';
+import { unreachable } from '../../../../engine/kernel/assert';
+import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import type { Command } from '../../model/commands';
 import { agreeAt, entryAt, lastIndex } from '../../model/log';

@@ -1,6 +1,6 @@
-import { worldAt } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import { worldAt } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
 import { hasEntry, type Log } from '../../model/log';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import type { RaftRule } from '../../model/rules';
 import type { Raft } from '../../model/state';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { oncePer } from '../../../../kernel/once-per';
-import { processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
+import { processOf, type World } from '../../../../engine/kernel/world';
 import {
   agreeAt,
   isUpToDate,

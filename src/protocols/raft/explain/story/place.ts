@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import { type Cell, lifeOf, type Place } from '../../../../kernel/story';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';

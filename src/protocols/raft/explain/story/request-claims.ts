@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Effect } from '../../../../kernel/protocol';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Effect } from '../../../../engine/kernel/protocol';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { everyone } from '../../model/members';
 import type { Raft, RaftRequest } from '../../model/state';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { actorOf, arrivalIn } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
-import { at } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { mayCampaign } from '../../model/election';
 import { everyone } from '../../model/members';

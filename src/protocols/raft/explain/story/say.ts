@@ -1,6 +1,6 @@
-import type { Finding, Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts, RuleId } from '../../../../kernel/protocol';
+import type { Finding, Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
 import { claim, news } from '../../../shared/story';
 import type { Claim, ClaimKind } from './kinds';
 

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Effect, Facts } from '../../../../kernel/protocol';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Effect, Facts } from '../../../../engine/kernel/protocol';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { type Command, type Numbered, writeIn } from '../../model/commands';
 import type { Raft, RaftRequest } from '../../model/state';

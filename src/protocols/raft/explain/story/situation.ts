@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import type { WhatIf } from '../../../../kernel/story';
-import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import type { WhatIf } from '../../../../engine/kernel/story';
+import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { about, ifDies } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { processOf, type World } from '../../../../engine/kernel/world';
 import type { Raft } from '../../model/state';
 import { contextOf, stateOf } from '../cluster';
 import { overviewOf } from './overview';

@@ -1,6 +1,6 @@
-import type { OwnVerb, Story } from '../../../../kernel/story';
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, type World } from '../../../../kernel/world';
+import type { OwnVerb, Story } from '../../../../engine/kernel/story';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { writeIn } from '../../model/commands';
 import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';

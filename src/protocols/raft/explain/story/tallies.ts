@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { oncePer } from '../../../../kernel/once-per';
-import type { Tally } from '../../../../kernel/story';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
+import type { Tally } from '../../../../engine/kernel/story';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { sendersTo } from '../../../shared/upcoming';
 import { entryAt, lastIndex, termAt } from '../../model/log';

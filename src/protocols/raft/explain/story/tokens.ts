@@ -1,6 +1,6 @@
-import { unreachable } from '../../../../kernel/assert';
-import type { Token } from '../../../../kernel/story';
-import { nameIn, type World } from '../../../../kernel/world';
+import { unreachable } from '../../../../engine/kernel/assert';
+import type { Token } from '../../../../engine/kernel/story';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { sendersTo } from '../../../shared/upcoming';
 import { type Entry, entryAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';

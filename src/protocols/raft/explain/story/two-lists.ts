@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { arrivalIn, worldAt } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { votersOf } from '../../model/members';

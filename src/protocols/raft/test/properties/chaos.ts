@@ -1,10 +1,10 @@
-import type { Act } from '../../../../kernel/act';
-import { milliseconds, type ProcessId } from '../../../../kernel/ids';
-import type { Protocol } from '../../../../kernel/protocol';
-import { begin } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
+import type { Protocol } from '../../../../engine/kernel/protocol';
+import { begin } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import { drawFault, run, tryAct, without } from '../../../shared/test/chaos';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 import { membersIn } from '../../model/log';

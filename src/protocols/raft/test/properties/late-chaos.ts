@@ -1,8 +1,8 @@
-import type { Act } from '../../../../kernel/act';
-import { duration, milliseconds, type ProcessId } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import type { Protocol } from '../../../../kernel/protocol';
-import { begin } from '../../../../kernel/run';
+import type { Act } from '../../../../engine/kernel/act';
+import { duration, milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import type { Protocol } from '../../../../engine/kernel/protocol';
+import { begin } from '../../../../engine/kernel/run';
 import { run, tryAct, without } from '../../../shared/test/chaos';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 import { leaderOf } from '../../explain/cluster';

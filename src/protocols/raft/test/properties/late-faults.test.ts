@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { toArray } from '../../../../kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { raft } from '../../model/protocol';
 import { lateChaos } from './late-chaos';
 import { watched } from './watched';

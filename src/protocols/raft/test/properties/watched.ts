@@ -1,5 +1,5 @@
-import { instant, requestId } from '../../../../kernel/ids';
-import type { ProcessEvent, Protocol } from '../../../../kernel/protocol';
+import { instant, requestId } from '../../../../engine/kernel/ids';
+import type { ProcessEvent, Protocol } from '../../../../engine/kernel/protocol';
 import type { Raft, RaftSnapshot } from '../../model/state';
 
 interface Move {

@@ -1,5 +1,5 @@
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import { isCut, isCutFrom, leads, named, upVoters } from './observed';
 import { inWorld, isDown, type Truth } from './truths';
 

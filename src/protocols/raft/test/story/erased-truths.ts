@@ -1,4 +1,4 @@
-import { last, toArray } from '../../../../kernel/vector';
+import { last, toArray } from '../../../../engine/kernel/vector';
 import { lastIndex, lastPosition, termAt } from '../../model/log';
 import { contextOf, knownBy, named, onDisks, type RaftWorld, stateOf, suffices } from './observed';
 import { inWorld, milestones, type Truth } from './truths';

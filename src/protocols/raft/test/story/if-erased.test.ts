@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shippedScenarios } from '../../../../cli/shipped';
-import { toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { scriptOf } from '../../../shared/test/script';
 import { raftEntry } from '../../entries';
 import { explanations } from '../../explain';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { advanceTo } from '../../../../kernel/run';
+import { advanceTo } from '../../../../engine/kernel/run';
 import { logText, looksOf } from '../../../shared/test/log-text';
 import { story } from '../../explain/story/story';
 import { played } from '../played';

@@ -1,9 +1,9 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { rewind, worldAfter, worldAt } from '../../../../kernel/run';
-import { isToken, type Past, type Place } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
+import { isToken, type Past, type Place } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { story } from '../../explain/story/story';
 import { lastPosition } from '../../model/log';
 import type { Raft } from '../../model/state';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { arrivalIn, worldAt } from '../../../../kernel/run';
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import { termAt } from '../../model/log';
 import { contextOf, isChanging, knownBy, membersNow, named, type RaftWorld, reachesEnough, votersIn } from './observed';
 import { inWorld, relyOn, type Truth } from './truths';

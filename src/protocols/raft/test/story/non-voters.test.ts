@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { processId } from '../../../../kernel/ids';
-import { toArray } from '../../../../kernel/vector';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { processId } from '../../../../engine/kernel/ids';
+import { toArray } from '../../../../engine/kernel/vector';
+import { tell } from '../../../../engine/story/telling';
 import { answer, questions } from '../../explain/questions';
 import { story } from '../../explain/story/story';
 import { played } from '../played';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import type { Past } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Past } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning, type World } from '../../../../engine/kernel/world';
 import { lastPosition, membersIn, termAt } from '../../model/log';
 import type { Raft, RaftContext, Stable } from '../../model/state';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import type { Sentence } from '../../../../kernel/describe';
-import { inFlight } from '../../../../kernel/intervene';
-import { toArray } from '../../../../kernel/vector';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import { toArray } from '../../../../engine/kernel/vector';
+import { tell } from '../../../../engine/story/telling';
 import { raftEntry } from '../../entries';
 import { played } from '../played';
 

@@ -1,4 +1,4 @@
-import { begin } from '../../../../kernel/run';
+import { begin } from '../../../../engine/kernel/run';
 import { mend, run, tryAct, withOneWayCuts } from '../../../shared/test/chaos';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 import { append } from '../../model/log';

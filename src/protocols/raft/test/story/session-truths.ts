@@ -1,6 +1,6 @@
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { toArray } from '../../../../kernel/vector';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { toArray } from '../../../../engine/kernel/vector';
 import type { Numbered } from '../../model/commands';
 import { contextOf, type RaftWorld } from './observed';
 import { inWorld, type Truth } from './truths';

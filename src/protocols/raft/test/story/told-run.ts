@@ -1,10 +1,10 @@
-import { createTranslator } from '../../../../i18n/translator';
-import type { Sentence } from '../../../../kernel/describe';
-import { rewind, worldAfter, worldAt } from '../../../../kernel/run';
-import { type Claim, isEventful, type Past, type Tally } from '../../../../kernel/story';
-import { slice } from '../../../../kernel/vector';
-import { isRunning, nameIn } from '../../../../kernel/world';
-import { type Speech, silence, speak } from '../../../../story/speech';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
+import { type Claim, isEventful, type Past, type Tally } from '../../../../engine/kernel/story';
+import { slice } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn } from '../../../../engine/kernel/world';
+import { type Speech, silence, speak } from '../../../../engine/story/speech';
 import { wrongLabels } from '../../../shared/test/labels';
 import { impossibleIn } from '../../../shared/test/what-if';
 import { tooFew } from '../../explain/story/situation';

@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import type { Command } from '../../model/commands';
 import { lastIndex, lastPosition, termAt } from '../../model/log';
 import { type SafetyRule, safetyRules } from '../../model/rules';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { toArray } from '../../../../kernel/vector';
-import { finish } from '../../../../runs/finish';
-import { perform } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { toArray } from '../../../../engine/kernel/vector';
+import { finish } from '../../../../engine/runs/finish';
+import { perform } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { scriptOf } from '../../../shared/test/script';
 import { entries } from '../../entries';
 import { story } from '../../explain/story/story';

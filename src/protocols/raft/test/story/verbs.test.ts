@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { last } from '../../../../kernel/vector';
-import { tell } from '../../../../story/telling';
+import { last } from '../../../../engine/kernel/vector';
+import { tell } from '../../../../engine/story/telling';
 import { story } from '../../explain/story/story';
 import { played } from '../played';
 

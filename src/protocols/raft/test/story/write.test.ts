@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { processId } from '../../../../kernel/ids';
-import { intervene } from '../../../../kernel/run';
-import { perform } from '../../../../scenario/play';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { processId } from '../../../../engine/kernel/ids';
+import { intervene } from '../../../../engine/kernel/run';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { raftEntry } from '../../entries';
 import { story } from '../../explain/story/story';

@@ -1,5 +1,5 @@
-import { processId } from '../../../../kernel/ids';
-import { slice, vectorOf } from '../../../../kernel/vector';
+import { processId } from '../../../../engine/kernel/ids';
+import { slice, vectorOf } from '../../../../engine/kernel/vector';
 import { alone } from '../../../shared/test/alone';
 import { readRequest } from '../../explain/dialect/request-words';
 import type { Hint } from '../../model/back-off';

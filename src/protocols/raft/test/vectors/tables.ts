@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type ProcessId, processId } from '../../../../kernel/ids';
+import { type ProcessId, processId } from '../../../../engine/kernel/ids';
 import { alone } from '../../../shared/test/alone';
 import type { Row } from '../../../shared/test/report';
 import { row } from '../../../shared/test/vectors';

@@ -1,4 +1,4 @@
-import { begin } from '../../../../kernel/run';
+import { begin } from '../../../../engine/kernel/run';
 import { majority } from '../../../shared/quorum';
 import { run } from '../../../shared/test/chaos';
 import type { Row } from '../../../shared/test/report';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/describe';
 import { isWord } from '../../model/server/four-letter-words';
 import { clipped } from '../overview';
 

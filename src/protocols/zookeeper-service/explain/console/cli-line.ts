@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import { ownValue } from '../../../../kernel/own-value';
-import { halfWidth } from '../../../../text/typed-signs';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import { halfWidth } from '../../../../engine/text/typed-signs';
 import { meant, type Words } from '../../../shared/words';
 import { optionFormsOf, readCommand, verbNames } from '../../model/shell/commands';
 import { askedBy } from '../call-text';

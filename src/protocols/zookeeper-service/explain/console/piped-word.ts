@@ -1,4 +1,4 @@
-import { halfWidth } from '../../../../text/typed-signs';
+import { halfWidth } from '../../../../engine/text/typed-signs';
 
 /** A four-letter word as run books send it. */
 export interface PipedWord {

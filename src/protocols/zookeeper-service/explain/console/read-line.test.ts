@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hasText } from '../../../../i18n/translator';
-import { perform } from '../../../../scenario/play';
+import { hasText } from '../../../../engine/i18n/translator';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { serviceEntry } from '../../entries';
 import { readLine } from './read-line';

@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Typed } from '../../../../kernel/shell';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
-import { halfWidth } from '../../../../text/typed-signs';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Typed } from '../../../../engine/kernel/shell';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { halfWidth } from '../../../../engine/text/typed-signs';
 import { isWord } from '../../model/server/four-letter-words';
 import type { Service } from '../../model/state';
 import { portsOf } from '../../model/tree/members';

@@ -1,5 +1,5 @@
-import type { Dialect } from '../../../../kernel/dialect';
-import type { World } from '../../../../kernel/world';
+import type { Dialect } from '../../../../engine/kernel/dialect';
+import type { World } from '../../../../engine/kernel/world';
 import { dialect as ensemble } from '../../../zookeeper/explain/dialect/dialect';
 import { serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';

@@ -1,5 +1,5 @@
-import { milestoneOf } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
+import { milestoneOf } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
 import { recipeLimits } from '../../model/recipes/limits';
 import type { Service } from '../../model/state';
 

@@ -1,6 +1,6 @@
-import type { Trace } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import { type ClientRequest, nameIn, type Process } from '../../../../kernel/world';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { type ClientRequest, nameIn, type Process } from '../../../../engine/kernel/world';
 import { requestFacts } from '../../../shared/facts';
 import { ensembleFacts, statFacts } from '../../../zookeeper/explain/dialect/facts';
 import { type Acl, type Stat, statOf } from '../../../zookeeper/model/data/data-tree';

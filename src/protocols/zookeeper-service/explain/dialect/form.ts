@@ -1,4 +1,4 @@
-import type { FormField, SetupForm } from '../../../../kernel/setup-form';
+import type { FormField, SetupForm } from '../../../../engine/kernel/setup-form';
 import { choiceField, numberField, rulesGroup } from '../../../shared/form';
 import { form as ensemble } from '../../../zookeeper/explain/dialect/form';
 import { service } from '../../model/protocol';

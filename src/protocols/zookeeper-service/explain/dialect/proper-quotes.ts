@@ -1,4 +1,4 @@
-import { typedQuoteAt } from '../../../../text/typed-quotes';
+import { typedQuoteAt } from '../../../../engine/text/typed-quotes';
 import { isRecord } from '../../../shared/fields';
 
 type Fields = Readonly<Record<string, unknown>>;

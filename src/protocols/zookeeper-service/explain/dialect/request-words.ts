@@ -1,6 +1,6 @@
-import type { ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import { ownValue } from '../../../../kernel/own-value';
-import type { Setup } from '../../../../kernel/world';
+import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import type { Setup } from '../../../../engine/kernel/world';
 import { spanIn } from '../../../shared/fields';
 import { atEnd, fail, helpIn, meant, type Words } from '../../../shared/words';
 import { parametersOf, waits } from '../../model/recipes/program';

@@ -1,6 +1,6 @@
-import { mapEntries } from '../../../../kernel/persistent-map';
-import type { Trace } from '../../../../kernel/trace';
-import { isRunning, processOf, type World } from '../../../../kernel/world';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { isSettled as isEnsembleSettled } from '../../../zookeeper/explain/dialect/settled';
 import { hasEnded, isConnected } from '../../model/client/state';
 import { linkAt, servingOf } from '../../model/server/turn';

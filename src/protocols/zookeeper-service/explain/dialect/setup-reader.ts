@@ -1,7 +1,7 @@
-import type { Read } from '../../../../kernel/dialect';
-import { milliseconds, type ProcessId, processId } from '../../../../kernel/ids';
-import { slice } from '../../../../kernel/vector';
-import type { Setup } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import { milliseconds, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import { slice } from '../../../../engine/kernel/vector';
+import type { Setup } from '../../../../engine/kernel/world';
 import {
   checkKeys,
   elements,

@@ -1,4 +1,4 @@
-import type { Setup } from '../../../../kernel/world';
+import type { Setup } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
 import { serverName } from '../../../zookeeper/explain/dialect/server-names';
 import { writeSetup as writeEnsemble } from '../../../zookeeper/explain/dialect/setup-writer';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { oncePer } from '../../../../kernel/once-per';
-import { actorOf, arrivalIn } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
+import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
 import { applyTxn, findNode, type Stat, type TxnBody } from '../../../zookeeper/model/data/data-tree';
 import { parentPath } from '../../../zookeeper/model/data/znode-path';
 import type { Transaction } from '../../../zookeeper/model/messages';

@@ -1,9 +1,9 @@
-import type { Act } from '../../../../kernel/act';
-import type { Effect, Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import type { Effect, Facts } from '../../../../engine/kernel/protocol';
+import { worldAt } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn } from '../../../../engine/kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import { whyNobodyCanLead } from '../../../zookeeper/explain/story/election-claims';
 import { failedJoin, whyStillOutside } from '../../../zookeeper/explain/story/join-claims';

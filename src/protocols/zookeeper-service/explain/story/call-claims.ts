@@ -1,8 +1,8 @@
-import type { RequestId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { actorOf } from '../../../../kernel/run';
-import { at } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { RequestId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { actorOf } from '../../../../engine/kernel/run';
+import { at } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import type { Words } from '../../../shared/words';
 import { shortZxid } from '../../../zookeeper/model/zxid';

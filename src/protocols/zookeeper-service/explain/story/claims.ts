@@ -1,10 +1,10 @@
-import type { Act } from '../../../../kernel/act';
-import type { ProcessId } from '../../../../kernel/ids';
-import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../kernel/run';
-import type { Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { at } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../engine/kernel/run';
+import type { Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { linksAtOnce } from '../../../shared/links-at-once';
 import { about, alarm, claim, news } from '../../../shared/story';

@@ -1,9 +1,9 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
-import { at, slice } from '../../../../kernel/vector';
-import { type Process, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { worldAt } from '../../../../engine/kernel/run';
+import { at, slice } from '../../../../engine/kernel/vector';
+import { type Process, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { shortZxid } from '../../../zookeeper/model/zxid';

@@ -1,9 +1,9 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import type { Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { at } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, news } from '../../../shared/story';
 import type { ClientContext } from '../../model/client/state';
 import { clientOf } from '../../model/servers-only';

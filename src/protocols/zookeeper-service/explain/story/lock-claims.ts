@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../kernel/describe';
-import { mapEntries } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { clientOf, clientsIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';

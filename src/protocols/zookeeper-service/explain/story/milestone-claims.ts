@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { isConnected } from '../../model/client/state';

@@ -1,6 +1,6 @@
-import type { Facts } from '../../../../kernel/protocol';
-import type { WhatIf } from '../../../../kernel/story';
-import { nameIn, type Process, type World } from '../../../../kernel/world';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { WhatIf } from '../../../../engine/kernel/story';
+import { nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { withoutChroot } from '../../model/client/paths';
 import { hasEnded } from '../../model/client/state';

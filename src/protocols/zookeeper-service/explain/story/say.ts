@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { Facts } from '../../../../kernel/protocol';
-import type { World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { World } from '../../../../engine/kernel/world';
 import type { Running } from '../../model/recipes/program';
 import type { Service } from '../../model/state';
 import { clipped, shortPath, withoutZeros } from '../overview';

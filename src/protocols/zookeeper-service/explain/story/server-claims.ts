@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { worldAt } from '../../../../engine/kernel/run';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { isQuorum } from '../../../zookeeper/model/quorum-verifier';
 import { type ClientContext, isConnected } from '../../model/client/state';
 import { obeys } from '../../model/rules';

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import type { Stable } from '../../../zookeeper/model/state';
 import { shortZxid } from '../../../zookeeper/model/zxid';

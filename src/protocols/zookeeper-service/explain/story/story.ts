@@ -1,6 +1,6 @@
-import type { Place, Story, Token } from '../../../../kernel/story';
-import { lifeOf } from '../../../../kernel/story';
-import { isRunning, nameIn, type Process, type World } from '../../../../kernel/world';
+import type { Place, Story, Token } from '../../../../engine/kernel/story';
+import { lifeOf } from '../../../../engine/kernel/story';
+import { isRunning, nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { logs } from '../../../zookeeper/explain/story/logs';
 import { story as ensemble } from '../../../zookeeper/explain/story/story';

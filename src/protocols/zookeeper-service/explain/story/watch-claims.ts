@@ -1,9 +1,9 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { Instant } from '../../../../kernel/ids';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { at, slice } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Instant } from '../../../../engine/kernel/ids';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { at, slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';
 import { parentPath } from '../../../zookeeper/model/data/znode-path';
 import { shortZxid } from '../../../zookeeper/model/zxid';

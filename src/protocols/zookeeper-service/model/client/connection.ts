@@ -1,5 +1,5 @@
-import { type ConnectionId, milliseconds, type ProcessId } from '../../../../kernel/ids';
-import { seeded } from '../../../../kernel/random';
+import { type ConnectionId, milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
+import { seeded } from '../../../../engine/kernel/random';
 import { know, reach, startTimer, stopTimer } from '../../../shared/turn';
 import type { ErrorCode } from '../../../zookeeper/model/data/errors';
 import { noZxid, shortZxid, unsetZxid, type Zxid } from '../../../zookeeper/model/zxid';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { advance, between, type RandomState, uniform } from '../../../../kernel/random';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { advance, between, type RandomState, uniform } from '../../../../engine/kernel/random';
 
 export function shuffled<T>(items: readonly T[], seed: RandomState): readonly T[] {
   let random = seed;

@@ -1,5 +1,5 @@
-import { mapDelete, mapGet, mapSet } from '../../../../kernel/persistent-map';
-import { emptyVector, push, toArray } from '../../../../kernel/vector';
+import { mapDelete, mapGet, mapSet } from '../../../../engine/kernel/persistent-map';
+import { emptyVector, push, toArray } from '../../../../engine/kernel/vector';
 import { know, reach, reply, startTimer } from '../../../shared/turn';
 import { shortZxid, type Zxid } from '../../../zookeeper/model/zxid';
 import { type Answer, type Call, pathOf } from '../calls';

@@ -1,5 +1,5 @@
-import { assert } from '../../../../kernel/assert';
-import type { ConnectionId, ProcessId, RequestId } from '../../../../kernel/ids';
+import { assert } from '../../../../engine/kernel/assert';
+import type { ConnectionId, ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import type { Chart, ChartState } from '../../../shared/machine';
 import { type Acts, chartOfTurns, know, reply } from '../../../shared/turn';
 import { release, runProgram, startProgram, wake } from '../recipes/run';

@@ -1,7 +1,7 @@
-import type { ConnectionId, ProcessId, RequestId } from '../../../../kernel/ids';
-import type { PersistentMap } from '../../../../kernel/persistent-map';
-import type { Facts, RuleId } from '../../../../kernel/protocol';
-import type { Vector } from '../../../../kernel/vector';
+import type { ConnectionId, ProcessId, RequestId } from '../../../../engine/kernel/ids';
+import type { PersistentMap } from '../../../../engine/kernel/persistent-map';
+import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
+import type { Vector } from '../../../../engine/kernel/vector';
 import type { Turn } from '../../../shared/turn';
 import type { Zxid } from '../../../zookeeper/model/zxid';
 import type { Answer, Call, NodeEventType, WatchKind } from '../calls';

@@ -1,4 +1,4 @@
-import { mapDelete, mapEntries, mapGet, mapSet } from '../../../../kernel/persistent-map';
+import { mapDelete, mapEntries, mapGet, mapSet } from '../../../../engine/kernel/persistent-map';
 import { know } from '../../../shared/turn';
 import { parentPath } from '../../../zookeeper/model/data/znode-path';
 import type { Zxid } from '../../../zookeeper/model/zxid';

@@ -1,4 +1,4 @@
-import { oncePer } from '../../../../kernel/once-per';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import { spanIn } from '../../../shared/fields';
 import { meant, type Words } from '../../../shared/words';
 import type { ClientEvent } from '../client/state';

@@ -1,4 +1,4 @@
-import { ownValue } from '../../../../kernel/own-value';
+import { ownValue } from '../../../../engine/kernel/own-value';
 import { spanIn } from '../../../shared/fields';
 import { know, reach, startTimer, stopTimer } from '../../../shared/turn';
 import type { Words } from '../../../shared/words';

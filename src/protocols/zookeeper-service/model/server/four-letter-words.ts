@@ -1,5 +1,5 @@
-import { mapEntries, mapSize } from '../../../../kernel/persistent-map';
-import { toArray } from '../../../../kernel/vector';
+import { mapEntries, mapSize } from '../../../../engine/kernel/persistent-map';
+import { toArray } from '../../../../engine/kernel/vector';
 import { type TxnBody, utf8Length } from '../../../zookeeper/model/data/data-tree';
 import { handlers } from '../../../zookeeper/model/leader-role';
 import type { ServerContext } from '../../../zookeeper/model/state';

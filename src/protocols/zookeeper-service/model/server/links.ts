@@ -1,5 +1,5 @@
-import type { ConnectionId, ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
+import type { ConnectionId, ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import { hear } from '../../../zookeeper/model/leader-role';
 import { hearLeader } from '../../../zookeeper/model/learner-role';
 import type { Arrival } from '../../../zookeeper/model/messages';

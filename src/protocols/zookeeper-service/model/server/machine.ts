@@ -1,4 +1,4 @@
-import type { BootInput } from '../../../../kernel/protocol';
+import type { BootInput } from '../../../../engine/kernel/protocol';
 import { type Chart, type ChartEvent, type ChartState, chartOf } from '../../../shared/machine';
 import { actions as agreement } from '../../../zookeeper/model/actions';
 import { guards as agreementGuards, firstContext, serverFigure } from '../../../zookeeper/model/machine';

@@ -1,4 +1,4 @@
-import type { ProcessId, RequestId } from '../../../../kernel/ids';
+import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import { propose } from '../../../zookeeper/model/broadcast/leader';
 import { applyTxn, type DataTree, type TxnBody, utf8Length } from '../../../zookeeper/model/data/data-tree';
 import type { ErrorCode } from '../../../zookeeper/model/data/errors';

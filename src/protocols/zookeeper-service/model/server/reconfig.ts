@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { at, last } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { at, last } from '../../../../engine/kernel/vector';
 import { applyInform, commitProposal } from '../../../zookeeper/model/broadcast/learner';
 import { findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';
 import { configPath } from '../../../zookeeper/model/data/znode-path';

@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../kernel/assert';
+import { unreachable } from '../../../../engine/kernel/assert';
 import { shortZxid, unsetZxid, type Zxid } from '../../../zookeeper/model/zxid';
 import { type Answer, done, isWrite, pathOf, type Read, type Setting } from '../calls';
 import { resultOf } from '../shell/output';

@@ -1,6 +1,6 @@
-import type { RequestId } from '../../../../kernel/ids';
-import { mapEntries } from '../../../../kernel/persistent-map';
-import { at } from '../../../../kernel/vector';
+import type { RequestId } from '../../../../engine/kernel/ids';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
+import { at } from '../../../../engine/kernel/vector';
 import { actions as agreement } from '../../../zookeeper/model/actions';
 import { fastForward } from '../../../zookeeper/model/data/database';
 import { firstLead } from '../../../zookeeper/model/discovery/leader';

@@ -1,4 +1,4 @@
-import { mapEntries, mapSet } from '../../../../kernel/persistent-map';
+import { mapEntries, mapSet } from '../../../../engine/kernel/persistent-map';
 import { type DataTree, findNode, replaceNode } from '../../../zookeeper/model/data/data-tree';
 import { snapshotNow } from '../../../zookeeper/model/data/database';
 import { childPath, parentPath, znodeName } from '../../../zookeeper/model/data/znode-path';

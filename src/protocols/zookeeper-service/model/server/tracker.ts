@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { mapDelete, mapGet, mapSet } from '../../../../kernel/persistent-map';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { mapDelete, mapGet, mapSet } from '../../../../engine/kernel/persistent-map';
 import type { ErrorCode } from '../../../zookeeper/model/data/errors';
 import type { ServerContext } from '../../../zookeeper/model/state';
 import { obeys } from '../rules';

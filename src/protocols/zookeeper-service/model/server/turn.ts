@@ -1,6 +1,6 @@
-import { type ConnectionId, milliseconds, type ProcessId, type RequestId } from '../../../../kernel/ids';
-import { mapDelete, mapEntries, mapGet, mapSet, type PersistentMap } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
+import { type ConnectionId, milliseconds, type ProcessId, type RequestId } from '../../../../engine/kernel/ids';
+import { mapDelete, mapEntries, mapGet, mapSet, type PersistentMap } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import type { DataTree } from '../../../zookeeper/model/data/data-tree';
 import { learnerOf } from '../../../zookeeper/model/learner-role';
 import type { ServerContext, Stable } from '../../../zookeeper/model/state';

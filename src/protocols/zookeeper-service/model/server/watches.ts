@@ -1,4 +1,4 @@
-import { mapDelete, mapEntries, mapGet, mapSet } from '../../../../kernel/persistent-map';
+import { mapDelete, mapEntries, mapGet, mapSet } from '../../../../engine/kernel/persistent-map';
 import { type Acl, type DataTree, findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';
 import { parentPath } from '../../../zookeeper/model/data/znode-path';
 import type { Turn } from '../../../zookeeper/model/turn';

@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../kernel/assert';
+import { unreachable } from '../../../../engine/kernel/assert';
 import { type Data, openAcl } from '../../../zookeeper/model/data/data-tree';
 import { childPath, parentPath } from '../../../zookeeper/model/data/znode-path';
 import { type Answer, type Call, type Create, done } from '../calls';

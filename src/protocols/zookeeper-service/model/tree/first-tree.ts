@@ -1,4 +1,4 @@
-import { oncePer } from '../../../../kernel/once-per';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import {
   applyTxn,
   type DataTree,

@@ -1,4 +1,4 @@
-import { processId } from '../../../../kernel/ids';
+import { processId } from '../../../../engine/kernel/ids';
 import { type DataTree, findNode, type TxnBody, withConfig } from '../../../zookeeper/model/data/data-tree';
 import { configPath } from '../../../zookeeper/model/data/znode-path';
 import { noZxid, startsEpoch, type Zxid } from '../../../zookeeper/model/zxid';

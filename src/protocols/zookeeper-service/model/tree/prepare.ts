@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../kernel/assert';
+import { unreachable } from '../../../../engine/kernel/assert';
 import {
   applyTxn,
   type DataNode,

@@ -1,4 +1,4 @@
-import { mapEntries } from '../../../../kernel/persistent-map';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import { type DataTree, findNode, statOf, utf8Length } from '../../../zookeeper/model/data/data-tree';
 import { type Answer, done, type Read } from '../calls';
 import { isAllowed, masked, permissions } from './acl';

@@ -1,5 +1,5 @@
-import { oncePer } from '../../../../kernel/once-per';
-import { type MapFilter, mapEntries, mapFilter } from '../../../../kernel/persistent-map';
+import { oncePer } from '../../../../engine/kernel/once-per';
+import { type MapFilter, mapEntries, mapFilter } from '../../../../engine/kernel/persistent-map';
 import type { DataNode, DataTree } from '../../../zookeeper/model/data/data-tree';
 import { childPath } from '../../../zookeeper/model/data/znode-path';
 

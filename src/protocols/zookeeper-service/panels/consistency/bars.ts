@@ -1,5 +1,5 @@
-import type { Trace } from '../../../../kernel/trace';
-import { nameIn } from '../../../../kernel/world';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { nameIn } from '../../../../engine/kernel/world';
 import { txnText } from '../../../zookeeper/model/data/txn-text';
 import { answerText, callText } from '../../explain/call-text';
 import { staleReads } from '../../explain/history/consistency';

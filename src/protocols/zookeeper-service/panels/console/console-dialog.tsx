@@ -9,14 +9,14 @@ import {
   useRef,
   useState,
 } from 'react';
-import { useWords } from '../../../../i18n/use-words';
-import { nameIn } from '../../../../kernel/world';
-import { usePresenting } from '../../../../page/talk/presenting';
-import { useOpenDialog } from '../../../../page/use-page';
-import { usePlayer } from '../../../../player/use-player';
-import { type Recall, recalled } from '../../../../views/command-box/recall';
-import { Button, Check, Select, verbatim } from '../../../../views/controls';
-import { useMeasures } from '../../../../views/story/measures';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { nameIn } from '../../../../engine/kernel/world';
+import { usePresenting } from '../../../../state/page/talk/presenting';
+import { useOpenDialog } from '../../../../state/page/use-page';
+import { usePlayer } from '../../../../state/player/use-player';
+import { Button, Check, Select, verbatim } from '../../../../ui/controls';
+import { type Recall, recalled } from '../../../../ui/panels/recall';
+import { useMeasures } from '../../../../ui/story/measures';
 import { clipped } from '../../explain/overview';
 import { type Console, useConsole } from './use-console';
 import { pasteLimits, usePaste } from './use-paste';

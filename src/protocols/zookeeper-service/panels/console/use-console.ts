@@ -1,18 +1,15 @@
 import { useMemo, useState } from 'react';
-import type { Translate } from '../../../../i18n/translator';
-import { useWords } from '../../../../i18n/use-words';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { rewind } from '../../../../kernel/run';
-import type { Printed, Screen, Shell } from '../../../../kernel/shell';
-import { last } from '../../../../kernel/vector';
-import { nameIn } from '../../../../kernel/world';
-import { useOpenDialog } from '../../../../page/use-page';
-import type { PlayerState } from '../../../../player/contract';
-import { useCalmPlayer, usePlayerStore } from '../../../../player/use-player';
-import type { AnyTrace } from '../../../../runs/any-trace';
-import { currentTrace, runUpTo } from '../../../../runs/selectors';
-import { withFaults } from '../../../../runs/shell-faults';
+import type { Translate } from '../../../../engine/i18n/translator';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { rewind } from '../../../../engine/kernel/run';
+import type { Printed, Screen, Shell } from '../../../../engine/kernel/shell';
+import { last } from '../../../../engine/kernel/vector';
+import { nameIn } from '../../../../engine/kernel/world';
+import type { AnyTrace } from '../../../../engine/runs/any-trace';
+import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
+import { withFaults } from '../../../../engine/runs/shell-faults';
 import {
   completedLine,
   type Memory,
@@ -21,7 +18,10 @@ import {
   type ShellLine,
   shownOf,
   untilAnswered,
-} from '../../../../runs/shell-line';
+} from '../../../../engine/runs/shell-line';
+import { useOpenDialog } from '../../../../state/page/use-page';
+import type { PlayerState } from '../../../../state/player/contract';
+import { useCalmPlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { withoutZeros } from '../../explain/overview';
 import { shell as zkCli } from '../../explain/shell';
 import { isConnected } from '../../model/client/state';

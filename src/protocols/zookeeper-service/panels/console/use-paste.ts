@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { useWords } from '../../../../i18n/use-words';
-import { usePlayer } from '../../../../player/use-player';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { usePlayer } from '../../../../state/player/use-player';
 import type { Console } from './use-console';
 
 /** A tutorial has some dozens of short lines. */

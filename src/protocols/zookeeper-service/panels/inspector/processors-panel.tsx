@@ -1,9 +1,9 @@
 import { type JSX, useEffect } from 'react';
-import { nameIn, type World } from '../../../../kernel/world';
-import { usePageStore } from '../../../../page/use-page';
-import { usePlayerStore } from '../../../../player/use-player';
-import { worldAtPlayhead } from '../../../../runs/selectors';
-import { chosenTab } from '../../../../views/inspector/panel';
+import { nameIn, type World } from '../../../../engine/kernel/world';
+import { worldAtPlayhead } from '../../../../engine/runs/selectors';
+import { usePageStore } from '../../../../state/page/use-page';
+import { usePlayerStore } from '../../../../state/player/use-player';
+import { chosenTab } from '../../../../ui/panels/panel';
 import { tellerIn, withoutZeros } from '../../explain/overview';
 import type { Service } from '../../model/state';
 import { usePanelWords } from '../use-panel-words';

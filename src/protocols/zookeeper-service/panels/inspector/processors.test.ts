@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { processId } from '../../../../kernel/ids';
-import { worldAt } from '../../../../kernel/run';
-import { processOf } from '../../../../kernel/world';
-import { perform } from '../../../../scenario/play';
-import { readScript } from '../../../../scenario/read-script';
+import { processId } from '../../../../engine/kernel/ids';
+import { worldAt } from '../../../../engine/kernel/run';
+import { processOf } from '../../../../engine/kernel/world';
+import { perform } from '../../../../engine/scenario/play';
+import { readScript } from '../../../../engine/scenario/read-script';
 import { serviceEntry } from '../../entries';
 import { serverOf } from '../../model/servers-only';
 import { processorsOf } from './processors';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { slice } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { slice } from '../../../../engine/kernel/vector';
 import { txnText } from '../../../zookeeper/model/data/txn-text';
 import type { Transaction } from '../../../zookeeper/model/messages';
 import type { ServerContext } from '../../../zookeeper/model/state';

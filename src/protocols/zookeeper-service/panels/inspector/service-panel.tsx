@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
-import { processOf } from '../../../../kernel/world';
-import type { PanelProps, ProtocolPanel } from '../../../../views/inspector/panel';
+import { processOf } from '../../../../engine/kernel/world';
+import type { PanelProps, ProtocolPanel } from '../../../../ui/panels/panel';
 import type { ServerContext } from '../../../zookeeper/model/state';
 import type { ClientContext } from '../../model/client/state';
 import { clientOf, serverOf, serversIn } from '../../model/servers-only';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { mapEntries } from '../../../../kernel/persistent-map';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import { ownerOf } from '../../explain/overview';
 import { linksOf, servingOf } from '../../model/server/turn';
 import { usePanelWords } from '../use-panel-words';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { isRunning } from '../../../../kernel/world';
+import { isRunning } from '../../../../engine/kernel/world';
 import { servingOf } from '../../model/server/turn';
 import { serverOf } from '../../model/servers-only';
 import { isStandalone } from '../../model/tree/members';

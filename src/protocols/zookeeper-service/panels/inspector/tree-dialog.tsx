@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
-import { nameIn, type World } from '../../../../kernel/world';
-import { useCalmPlayer } from '../../../../player/use-player';
-import { worldAtPlayhead } from '../../../../runs/selectors';
-import { Modal } from '../../../../views/modal/modal';
+import { nameIn, type World } from '../../../../engine/kernel/world';
+import { worldAtPlayhead } from '../../../../engine/runs/selectors';
+import { useCalmPlayer } from '../../../../state/player/use-player';
+import { Modal } from '../../../../ui/modal/modal';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { ZnodeTree } from '../../../zookeeper/panels/znodes-panel';
 import { tellerAmong, tellerIn } from '../../explain/overview';

@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
-import { mapGet } from '../../../../kernel/persistent-map';
-import type { Facts } from '../../../../kernel/protocol';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import type { DataNode, TxnBody } from '../../../zookeeper/model/data/data-tree';
 import type { ServerContext } from '../../../zookeeper/model/state';
 import { shortZxid } from '../../../zookeeper/model/zxid';

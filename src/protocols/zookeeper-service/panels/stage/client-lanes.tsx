@@ -1,15 +1,15 @@
 import { type JSX, useMemo } from 'react';
-import { useWords } from '../../../../i18n/use-words';
-import { isToken, type Place } from '../../../../kernel/story';
-import type { Trace } from '../../../../kernel/trace';
-import { usePlayer } from '../../../../player/use-player';
-import { currentTrace } from '../../../../runs/selectors';
-import { textWidth } from '../../../../views/story/text-width';
-import { partsOf } from '../../../../views/story/time/lane-words';
-import { roundedBar, short } from '../../../../views/story/time/lanes';
-import type { LanesProps } from '../../../../views/story/time/past-time';
-import { laneTop } from '../../../../views/story/time/time-layout';
-import { instantUnder, positionOf } from '../../../../views/story/time/time-scale';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { isToken, type Place } from '../../../../engine/kernel/story';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { usePlayer } from '../../../../state/player/use-player';
+import { textWidth } from '../../../../ui/story/text-width';
+import { partsOf } from '../../../../ui/story/time/lane-words';
+import { roundedBar, short } from '../../../../ui/story/time/lanes';
+import type { LanesProps } from '../../../../ui/story/time/past-time';
+import { laneTop } from '../../../../ui/story/time/time-layout';
+import { instantUnder, positionOf } from '../../../../ui/story/time/time-scale';
 import type { Service } from '../../model/state';
 import { type Countdown, countdownsIn } from './countdowns';
 

@@ -1,8 +1,8 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { mapEntries, mapGet, mapSet, type PersistentMap } from '../../../../kernel/persistent-map';
-import { actorOf } from '../../../../kernel/run';
-import type { Step, Trace } from '../../../../kernel/trace';
-import { at, emptyVector, last, push, set, slice, type Vector } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { mapEntries, mapGet, mapSet, type PersistentMap } from '../../../../engine/kernel/persistent-map';
+import { actorOf } from '../../../../engine/kernel/run';
+import type { Step, Trace } from '../../../../engine/kernel/trace';
+import { at, emptyVector, last, push, set, slice, type Vector } from '../../../../engine/kernel/vector';
 import type { Service } from '../../model/state';
 
 /** From one instant to another, a server meant to end a session at `end`. */

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { textWidth } from '../../../../views/story/text-width';
+import { textWidth } from '../../../../ui/story/text-width';
 
 /** As much of a text as fits into a width. */
 export function cutTo(text: string, room: number, size: number, isBold = false): string {

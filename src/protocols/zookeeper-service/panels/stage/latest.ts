@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Trace } from '../../../../kernel/trace';
-import { at, lowerBound } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { at, lowerBound } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import { verbOf } from '../../explain/call-text';
 import { clipped, shortPath, withoutZeros } from '../../explain/overview';
 import type { Service } from '../../model/state';

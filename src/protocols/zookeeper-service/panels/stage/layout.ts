@@ -1,6 +1,6 @@
-import type { Kind, Measures } from '../../../../views/story/measures';
-import type { Box, Row, Seat } from '../../../../views/story/stage/row';
-import type { TimeLayout } from '../../../../views/story/time/time-layout';
+import type { Kind, Measures } from '../../../../ui/story/measures';
+import type { Box, Row, Seat } from '../../../../ui/story/stage/row';
+import type { TimeLayout } from '../../../../ui/story/time/time-layout';
 
 export interface Area {
   readonly x: number;

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../kernel/describe';
-import { mapEntries, mapGet } from '../../../../kernel/persistent-map';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { mapEntries, mapGet } from '../../../../engine/kernel/persistent-map';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { type DataNode, emptyTree, findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';
 import { childPath, parentPath } from '../../../zookeeper/model/data/znode-path';
 import type { Transaction } from '../../../zookeeper/model/messages';

@@ -1,8 +1,8 @@
 import { type JSX, type KeyboardEvent, useMemo } from 'react';
-import type { Trace } from '../../../../kernel/trace';
-import { useOpenDialog, usePair } from '../../../../page/use-page';
-import { usePlayer } from '../../../../player/use-player';
-import { currentTrace } from '../../../../runs/selectors';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { useOpenDialog, usePair } from '../../../../state/page/use-page';
+import { usePlayer } from '../../../../state/player/use-player';
 import { staleReads } from '../../explain/history/consistency';
 import { operationsIn } from '../../explain/history/operations';
 import type { Service } from '../../model/state';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Memory, noMemory } from '../../../../page/memory';
+import { type Memory, noMemory } from '../../../../state/page/memory';
 import { draftIn } from './draft';
 
 it('a draft survives a reload, and belongs to its cluster once it has started one', () => {

@@ -1,4 +1,4 @@
-import type { Memory } from '../../../../page/memory';
+import type { Memory } from '../../../../state/page/memory';
 
 /** What the user has typed. It outlives the dialog and the page. */
 export interface Draft {

@@ -1,4 +1,4 @@
-import type { Facts } from '../../../../kernel/protocol';
+import type { Facts } from '../../../../engine/kernel/protocol';
 
 /** A value that ZooKeeper refuses. `line` counts from 1. `expected` is as in the problems of a scenario. */
 export interface Mistake {

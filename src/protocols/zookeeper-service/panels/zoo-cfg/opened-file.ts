@@ -1,4 +1,4 @@
-import type { OverviewId } from '../../../../page/contract';
+import type { OverviewId } from '../../../../state/page/contract';
 
 /** A file goes to the editor, which may not be open yet. It does not replace the user's draft until they change or start it. */
 let waiting: string | null = null;

@@ -1,4 +1,4 @@
-import { halfWidth } from '../../../../text/typed-signs';
+import { halfWidth } from '../../../../engine/text/typed-signs';
 import { containerProperties } from './container';
 import type { Findings } from './findings';
 import { isKnown, keyLike, namesByKey } from './keys';

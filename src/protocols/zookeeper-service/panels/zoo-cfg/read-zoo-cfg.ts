@@ -1,5 +1,5 @@
-import type { Problem } from '../../../../kernel/dialect';
-import type { Setup } from '../../../../kernel/world';
+import type { Problem } from '../../../../engine/kernel/dialect';
+import type { Setup } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
 import { defaults } from '../../../zookeeper/explain/dialect/setup-reader';
 import { readSetup } from '../../explain/dialect/setup-reader';

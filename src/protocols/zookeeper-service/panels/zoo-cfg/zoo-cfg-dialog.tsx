@@ -1,11 +1,11 @@
 import { type FormEvent, type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Setup } from '../../../../kernel/world';
-import { memoryOver } from '../../../../page/memory';
-import type { PlayerState } from '../../../../player/contract';
-import { usePlayerStore } from '../../../../player/use-player';
-import { currentTrace, runUpTo } from '../../../../runs/selectors';
-import { Button, verbatim } from '../../../../views/controls';
-import { Modal } from '../../../../views/modal/modal';
+import type { Setup } from '../../../../engine/kernel/world';
+import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
+import { memoryOver } from '../../../../state/page/memory';
+import type { PlayerState } from '../../../../state/player/contract';
+import { usePlayerStore } from '../../../../state/player/use-player';
+import { Button, verbatim } from '../../../../ui/controls';
+import { Modal } from '../../../../ui/modal/modal';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import { tellerIn } from '../../explain/overview';
 import { servingOf } from '../../model/server/turn';

@@ -1,4 +1,4 @@
-import { noMemory, readShellLine, type Seat, shownOf } from '../../../../runs/shell-line';
+import { noMemory, readShellLine, type Seat, shownOf } from '../../../../engine/runs/shell-line';
 import { serviceEntry } from '../../entries';
 import { shell } from '../../explain/shell';
 import { ensembleWith, open, play } from './ensemble';

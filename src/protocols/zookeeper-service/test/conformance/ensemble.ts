@@ -1,10 +1,10 @@
-import type { Instant } from '../../../../kernel/ids';
-import { oncePer } from '../../../../kernel/once-per';
-import { begin } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { last } from '../../../../kernel/vector';
-import { execute } from '../../../../scenario/execute';
-import { readerFor, readLine } from '../../../../scenario/read-command';
+import type { Instant } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
+import { begin } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { last } from '../../../../engine/kernel/vector';
+import { execute } from '../../../../engine/scenario/execute';
+import { readerFor, readLine } from '../../../../engine/scenario/read-command';
 import type { RecordedConfig } from '../../../zookeeper/test/conformance/recording';
 import { serviceEntry } from '../../entries';
 import type { Service } from '../../model/state';

@@ -1,4 +1,4 @@
-import { slice } from '../../../../kernel/vector';
+import { slice } from '../../../../engine/kernel/vector';
 import { errorNumber } from '../../../zookeeper/model/data/errors';
 import { hexZxid, unsetZxid } from '../../../zookeeper/model/zxid';
 import { byLink, type RecordedPacket } from '../../../zookeeper/test/conformance/packets';

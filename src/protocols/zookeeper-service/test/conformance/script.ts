@@ -1,4 +1,4 @@
-import { toArray } from '../../../../kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { errorNumber } from '../../../zookeeper/model/data/errors';
 import type { Transaction } from '../../../zookeeper/model/messages';
 import { hexZxid } from '../../../zookeeper/model/zxid';

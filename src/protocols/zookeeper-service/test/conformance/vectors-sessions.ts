@@ -1,6 +1,6 @@
-import { processId } from '../../../../kernel/ids';
-import { seeded } from '../../../../kernel/random';
-import { slice } from '../../../../kernel/vector';
+import { processId } from '../../../../engine/kernel/ids';
+import { seeded } from '../../../../engine/kernel/random';
+import { slice } from '../../../../engine/kernel/vector';
 import { rebalanced } from '../../model/client/hosts';
 import { bucketOf } from '../../model/server/tracker';
 import { digestOf } from '../../model/tree/acl';

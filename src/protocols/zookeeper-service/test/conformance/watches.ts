@@ -1,4 +1,4 @@
-import { slice } from '../../../../kernel/vector';
+import { slice } from '../../../../engine/kernel/vector';
 import {
   clientIn,
   codeOf,

@@ -1,5 +1,5 @@
-import { begin, runTo } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
+import { begin, runTo } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
 import { run, tryAct } from '../../../shared/test/chaos';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 import { service } from '../../model/protocol';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
-import { hasText } from '../../../../i18n/translator';
-import type { Sentence, Subject } from '../../../../kernel/describe';
-import { rewind, worldAfter, worldAt } from '../../../../kernel/run';
-import { isEventful } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { slice, toArray } from '../../../../kernel/vector';
+import { hasText } from '../../../../engine/i18n/translator';
+import type { Sentence, Subject } from '../../../../engine/kernel/describe';
+import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
+import { isEventful } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { slice, toArray } from '../../../../engine/kernel/vector';
 import { run, withOneWayCuts } from '../../../shared/test/chaos';
 import { diceOf } from '../../../shared/test/dice';
 import { wrongLabels } from '../../../shared/test/labels';

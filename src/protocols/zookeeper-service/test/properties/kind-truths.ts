@@ -1,6 +1,6 @@
-import type { Facts } from '../../../../kernel/protocol';
-import { last, toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf } from '../../../../kernel/world';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import type { claimKinds } from '../../explain/story/kinds';
 import { servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';

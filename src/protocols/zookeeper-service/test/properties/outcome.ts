@@ -1,5 +1,5 @@
-import type { Protocol } from '../../../../kernel/protocol';
-import { perform } from '../../../../scenario/play';
+import type { Protocol } from '../../../../engine/kernel/protocol';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { serviceEntry } from '../../entries';
 import { service } from '../../model/protocol';

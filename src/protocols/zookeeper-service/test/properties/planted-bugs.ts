@@ -1,4 +1,4 @@
-import type { ProcessEvent, Protocol } from '../../../../kernel/protocol';
+import type { ProcessEvent, Protocol } from '../../../../engine/kernel/protocol';
 import type { Zxid } from '../../../zookeeper/model/zxid';
 import type { Call } from '../../model/calls';
 import { service } from '../../model/protocol';

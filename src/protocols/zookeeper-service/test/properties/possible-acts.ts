@@ -1,7 +1,7 @@
-import type { Act } from '../../../../kernel/act';
-import { duration, type ProcessId } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import { isRunning, type Process, type World } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { duration, type ProcessId } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import { isRunning, type Process, type World } from '../../../../engine/kernel/world';
 import type { Dice } from '../../../shared/test/dice';
 import { hasEnded } from '../../model/client/state';
 import { fourLetterWords } from '../../model/server/four-letter-words';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isFullRun, shareOf } from '../../../../../test/share';
-import { replay } from '../../../../kernel/run';
-import { slice, toArray } from '../../../../kernel/vector';
+import { replay } from '../../../../engine/kernel/run';
+import { slice, toArray } from '../../../../engine/kernel/vector';
 import { scenarioIn, shrink } from '../../../zookeeper/test/properties/shrink';
 import { meetsKnownBug } from '../../../zookeeper/test/properties/verdict';
 import { serviceEntry } from '../../entries';

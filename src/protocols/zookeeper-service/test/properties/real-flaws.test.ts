@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { perform } from '../../../../scenario/play';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { violationsIn } from '../../../zookeeper/test/properties/verdict';
 import { serviceEntry } from '../../entries';

@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { Facts } from '../../../../kernel/protocol';
-import { rewind, worldAt } from '../../../../kernel/run';
-import type { Claim } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
-import { tell } from '../../../../story/telling';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { rewind, worldAt } from '../../../../engine/kernel/run';
+import type { Claim } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
+import { tell } from '../../../../engine/story/telling';
 import { story } from '../../explain/story/story';
 import { servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';

@@ -1,6 +1,6 @@
-import { mapEntries, mapGet } from '../../../../kernel/persistent-map';
-import { at, slice, toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { mapEntries, mapGet } from '../../../../engine/kernel/persistent-map';
+import { at, slice, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { mend, run, tryAct } from '../../../shared/test/chaos';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { meetsKnownBug, violationsIn } from '../../../zookeeper/test/properties/verdict';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { vectorOf } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { vectorOf } from '../../../../engine/kernel/vector';
 import { checkKeys, elements, type Field, fieldOf, isRecord, refuse, wholeNumber } from '../../../shared/fields';
 import { applyTxn, emptyTree } from '../../model/data/data-tree';
 import { emptyStable } from '../../model/data/database';

@@ -1,9 +1,9 @@
-import type { Expectation, ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import type { ProcessId } from '../../../../kernel/ids';
-import { ownValue } from '../../../../kernel/own-value';
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, processOf, type Setup, type World } from '../../../../kernel/world';
+import type { Expectation, ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { ownValue } from '../../../../engine/kernel/own-value';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type Setup, type World } from '../../../../engine/kernel/world';
 import { atEnd, fail, helpIn, processCalled, readNumber, same, type Words } from '../../../shared/words';
 import { type DataNode, findNode } from '../../model/data/data-tree';
 import type { Stable, ZooKeeper } from '../../model/state';

@@ -1,6 +1,6 @@
-import type { Trace } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import { type ClientRequest, isRunning, nameIn, type World } from '../../../../kernel/world';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import { type ClientRequest, isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import { nodes, type Stat } from '../../model/data/data-tree';
 import { diskFiles } from '../../model/data/log-files';

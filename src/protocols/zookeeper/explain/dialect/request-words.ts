@@ -1,5 +1,5 @@
-import type { ReadWords, VerbHelp } from '../../../../kernel/dialect';
-import { ownValue } from '../../../../kernel/own-value';
+import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import { ownValue } from '../../../../engine/kernel/own-value';
 import { fail, helpIn, type Words } from '../../../shared/words';
 import type { ZooKeeperRequest } from '../../model/state';
 

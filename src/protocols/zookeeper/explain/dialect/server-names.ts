@@ -1,4 +1,4 @@
-import { type ProcessId, processId } from '../../../../kernel/ids';
+import { type ProcessId, processId } from '../../../../engine/kernel/ids';
 import { type Field, isRecord, refuse } from '../../../shared/fields';
 
 const maxServerId = 65_535;

@@ -1,7 +1,7 @@
-import type { AgendaItem } from '../../../../kernel/agenda';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Trace } from '../../../../kernel/trace';
-import { positionOf, processOf, type Running, type World } from '../../../../kernel/world';
+import type { AgendaItem } from '../../../../engine/kernel/agenda';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { positionOf, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';
 import { isQuorum, isVoter } from '../../model/quorum-verifier';
 import type { ServerContext, ZooKeeper } from '../../model/state';

@@ -1,6 +1,6 @@
-import type { Read } from '../../../../kernel/dialect';
-import { duration, type ProcessId, processId } from '../../../../kernel/ids';
-import type { ProcessSetup, Setup } from '../../../../kernel/world';
+import type { Read } from '../../../../engine/kernel/dialect';
+import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { ProcessSetup, Setup } from '../../../../engine/kernel/world';
 import {
   anyNumber,
   checkKeys,

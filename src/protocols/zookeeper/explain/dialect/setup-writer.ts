@@ -1,5 +1,5 @@
-import { slice } from '../../../../kernel/vector';
-import { nameIn, type Setup } from '../../../../kernel/world';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
 import { entriesOf } from '../../model/data/log-files';
 import type { Transaction } from '../../model/messages';

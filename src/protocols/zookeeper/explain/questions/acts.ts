@@ -1,8 +1,8 @@
-import type { Act } from '../../../../kernel/act';
-import type { ProcessId, StepIndex } from '../../../../kernel/ids';
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import type { Trace } from '../../../../kernel/trace';
-import { at, slice } from '../../../../kernel/vector';
+import type { Act } from '../../../../engine/kernel/act';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { at, slice } from '../../../../engine/kernel/vector';
 
 /** The user's acts up to a step. */
 function* actsUpTo<P extends ProtocolTypes>(

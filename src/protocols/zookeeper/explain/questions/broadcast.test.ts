@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { instant, type ProcessId, processId, requestId } from '../../../../kernel/ids';
-import { slice } from '../../../../kernel/vector';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { instant, type ProcessId, processId, requestId } from '../../../../engine/kernel/ids';
+import { slice } from '../../../../engine/kernel/vector';
 import { isQuorum } from '../../model/quorum-verifier';
 import { advanceUntil, reaching } from '../../test/properties/chaos';
 import { ask, create, cutOff, goOn, kill, runOf, startUp } from '../../test/run-fixture';

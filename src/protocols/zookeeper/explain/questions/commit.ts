@@ -1,8 +1,8 @@
-import { unordered } from '../../../../kernel/agenda';
-import type { Finding } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { at, lowerBound } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import { unordered } from '../../../../engine/kernel/agenda';
+import type { Finding } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { at, lowerBound } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import { isQuorum, isVoter, quorumSize } from '../../model/quorum-verifier';
 import type { Proposal, ServerContext, ZooKeeper } from '../../model/state';
 import { shortZxid, type Zxid } from '../../model/zxid';

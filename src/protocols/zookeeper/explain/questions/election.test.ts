@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { isRunning, type Timer } from '../../../../kernel/world';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { isRunning, type Timer } from '../../../../engine/kernel/world';
 import type { ServerContext } from '../../model/state';
 import { cutOff, goOn, kill, runOf, startUp } from '../../test/run-fixture';
 import { placeOf } from '../ensemble';

@@ -1,7 +1,7 @@
-import type { Finding } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { rewind } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
+import type { Finding } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { rewind } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
 import { commonFirst } from '../../../shared/answer';
 import { supporters } from '../../model/election/vote';
 import type { Arrival, Notification, Vote } from '../../model/messages';

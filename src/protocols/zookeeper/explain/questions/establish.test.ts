@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { messageId, type ProcessId, processId } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import { rewind } from '../../../../kernel/run';
+import { messageId, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import { rewind } from '../../../../engine/kernel/run';
 import { create, cutOff, goOn, kill, runOf, startUp } from '../../test/run-fixture';
 import { awaitedBy } from './establish';
 import { answersAlong, contextIn, idsOf, server, situationAt, situationNow, the } from './questions-fixture';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
+import type { Finding } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import { hasEpochQuorum } from '../../model/leader-role';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { LeaderRole, LearnerRole, ServerContext } from '../../model/state';

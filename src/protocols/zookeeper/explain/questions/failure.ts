@@ -1,7 +1,7 @@
-import type { Finding } from '../../../../kernel/describe';
-import { mapGet, mapSize } from '../../../../kernel/persistent-map';
-import { actorOf, worldAt } from '../../../../kernel/run';
-import type { ClientRequest, Outcome } from '../../../../kernel/world';
+import type { Finding } from '../../../../engine/kernel/describe';
+import { mapGet, mapSize } from '../../../../engine/kernel/persistent-map';
+import { actorOf, worldAt } from '../../../../engine/kernel/run';
+import type { ClientRequest, Outcome } from '../../../../engine/kernel/world';
 import { isRead } from '../../model/broadcast/requests';
 import { findNode } from '../../model/data/data-tree';
 import type { ErrorCode } from '../../model/data/errors';

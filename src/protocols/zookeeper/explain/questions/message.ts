@@ -1,9 +1,9 @@
-import type { InFlight } from '../../../../kernel/agenda';
-import type { Finding, Question } from '../../../../kernel/describe';
-import type { MessageId, ProcessId, StepIndex } from '../../../../kernel/ids';
-import { findInFlight } from '../../../../kernel/intervene';
-import { at } from '../../../../kernel/vector';
-import { isRunning, positionOf, type World } from '../../../../kernel/world';
+import type { InFlight } from '../../../../engine/kernel/agenda';
+import type { Finding, Question } from '../../../../engine/kernel/describe';
+import type { MessageId, ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import { findInFlight } from '../../../../engine/kernel/intervene';
+import { at } from '../../../../engine/kernel/vector';
+import { isRunning, positionOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { narrate } from '../narrate';
 import { cutBy } from './acts';

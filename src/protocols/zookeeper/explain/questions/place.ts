@@ -1,8 +1,8 @@
-import type { Finding } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { worldAt } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
-import { isRunning, processOf, type World } from '../../../../kernel/world';
+import type { Finding } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { worldAt } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
+import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { lastZxidOf } from '../../model/data/database';
 import type { ServerPlace, ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';

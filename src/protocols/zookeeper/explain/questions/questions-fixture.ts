@@ -1,8 +1,8 @@
-import type { Finding, Question, Subject } from '../../../../kernel/describe';
-import { processId } from '../../../../kernel/ids';
-import { worldAt } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import type { World } from '../../../../kernel/world';
+import type { Finding, Question, Subject } from '../../../../engine/kernel/describe';
+import { processId } from '../../../../engine/kernel/ids';
+import { worldAt } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import type { World } from '../../../../engine/kernel/world';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { serverIn } from '../../test/run-fixture';
 import { contextOf } from '../ensemble';

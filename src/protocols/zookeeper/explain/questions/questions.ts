@@ -1,9 +1,9 @@
-import { unreachable } from '../../../../kernel/assert';
-import type { Explainer, Finding, Question, Subject } from '../../../../kernel/describe';
-import type { ProcessId, RequestId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { at, last, slice } from '../../../../kernel/vector';
-import { type ClientRequest, isRunning, processOf, type Running, type World } from '../../../../kernel/world';
+import { unreachable } from '../../../../engine/kernel/assert';
+import type { Explainer, Finding, Question, Subject } from '../../../../engine/kernel/describe';
+import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { at, last, slice } from '../../../../engine/kernel/vector';
+import { type ClientRequest, isRunning, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { brief } from '../../../shared/answer';
 import { isRead } from '../../model/broadcast/requests';
 import { isQuorum } from '../../model/quorum-verifier';

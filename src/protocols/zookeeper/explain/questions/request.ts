@@ -1,7 +1,7 @@
-import type { Finding } from '../../../../kernel/describe';
-import type { Step } from '../../../../kernel/trace';
-import { slice } from '../../../../kernel/vector';
-import type { ClientRequest, Outcome } from '../../../../kernel/world';
+import type { Finding } from '../../../../engine/kernel/describe';
+import type { Step } from '../../../../engine/kernel/trace';
+import { slice } from '../../../../engine/kernel/vector';
+import type { ClientRequest, Outcome } from '../../../../engine/kernel/world';
 import { isRead } from '../../model/broadcast/requests';
 import type { ZooKeeper } from '../../model/state';
 import { parseZxid, shortZxid, type Zxid } from '../../model/zxid';

@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { RuleId } from '../../../../kernel/protocol';
-import type { Setup } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { RuleId } from '../../../../engine/kernel/protocol';
+import type { Setup } from '../../../../engine/kernel/world';
 import type { Switch } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';
 import { say } from './say';

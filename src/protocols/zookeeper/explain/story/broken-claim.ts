@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { newlyBroken, worldAt } from '../../../../kernel/run';
-import type { Claim, Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { newlyBroken, worldAt } from '../../../../engine/kernel/run';
+import type { Claim, Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, alarm, claim } from '../../../shared/story';
 import type { ZooKeeper } from '../../model/state';
 import { parseZxid, shortZxid } from '../../model/zxid';

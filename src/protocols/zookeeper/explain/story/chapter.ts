@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { overviewOf } from './overview';

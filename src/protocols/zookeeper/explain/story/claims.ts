@@ -1,9 +1,9 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { rewind, worldAt } from '../../../../kernel/run';
-import { isEventful, type Past } from '../../../../kernel/story';
-import type { Step } from '../../../../kernel/trace';
-import { at, last } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { rewind, worldAt } from '../../../../engine/kernel/run';
+import { isEventful, type Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at, last } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { actClaim } from './act-claim';
 import { brokenClaim } from './broken-claim';

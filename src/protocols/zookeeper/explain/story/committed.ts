@@ -1,7 +1,7 @@
-import { unordered } from '../../../../kernel/agenda';
-import type { ProcessId } from '../../../../kernel/ids';
-import { at, last, lowerBound, slice, type Vector } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import { unordered } from '../../../../engine/kernel/agenda';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { at, last, lowerBound, slice, type Vector } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import type { Transaction } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';

@@ -1,9 +1,9 @@
-import { unordered } from '../../../../kernel/agenda';
-import type { Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import { type Contest, lifeOf, type Past } from '../../../../kernel/story';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import { unordered } from '../../../../engine/kernel/agenda';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { type Contest, lifeOf, type Past } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { lastZxidOf } from '../../model/data/database';
 import { isBetter } from '../../model/election/vote';

@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { StepIndex } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
-import type { Past } from '../../../../kernel/story';
-import { slice } from '../../../../kernel/vector';
-import { nameIn, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { StepIndex } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { worldAt } from '../../../../engine/kernel/run';
+import type { Past } from '../../../../engine/kernel/story';
+import { slice } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
 import type { Transaction } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
 import { epochOf, shortZxid } from '../../model/zxid';

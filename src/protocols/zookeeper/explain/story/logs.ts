@@ -1,6 +1,6 @@
-import type { LogEntry, LogRow, Logs } from '../../../../kernel/story';
-import { at, toArray } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import type { TxnBody } from '../../model/data/data-tree';
 import { savedPart } from '../../model/data/log-files';

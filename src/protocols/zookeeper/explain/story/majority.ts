@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../kernel/describe';
-import type { Facts } from '../../../../kernel/protocol';
-import { isRunning, processOf, type World } from '../../../../kernel/world';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
 import { isCut, overviewOf } from './overview';

@@ -1,4 +1,4 @@
-import type { World } from '../../../../kernel/world';
+import type { World } from '../../../../engine/kernel/world';
 import { type DataTree, nodes as znodes } from '../../model/data/data-tree';
 import type { ZooKeeper } from '../../model/state';
 import { contextOf } from '../ensemble';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { at, lowerBound, slice, type Vector } from '../../../../kernel/vector';
-import { positionOf, processOf, sidesOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { at, lowerBound, slice, type Vector } from '../../../../engine/kernel/vector';
+import { positionOf, processOf, sidesOf, type World } from '../../../../engine/kernel/world';
 import { isBetter, isLarger } from '../../model/election/vote';
 import type { Transaction, Vote } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';

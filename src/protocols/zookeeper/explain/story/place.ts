@@ -1,6 +1,6 @@
-import { type Cell, lifeOf, type Place, type Token } from '../../../../kernel/story';
-import { at, last, type Vector } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import { type Cell, lifeOf, type Place, type Token } from '../../../../engine/kernel/story';
+import { at, last, type Vector } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { savedPart } from '../../model/data/log-files';
 import type { Transaction } from '../../model/messages';

@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Effect, Facts } from '../../../../kernel/protocol';
-import { at, slice } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Effect, Facts } from '../../../../engine/kernel/protocol';
+import { at, slice } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { isRead, readIn } from '../../model/broadcast/requests';
 import type { ReadRequest } from '../../model/data/data-tree';

@@ -1,5 +1,5 @@
-import type { Past } from '../../../../kernel/story';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { Past } from '../../../../engine/kernel/story';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { counterOf } from '../../model/zxid';
 import { isSettled } from '../dialect/settled';

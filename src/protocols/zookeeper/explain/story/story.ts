@@ -1,5 +1,5 @@
-import type { Story } from '../../../../kernel/story';
-import { nameIn } from '../../../../kernel/world';
+import type { Story } from '../../../../engine/kernel/story';
+import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { claimsWithJoins } from './join-claims';
 import { logs } from './logs';

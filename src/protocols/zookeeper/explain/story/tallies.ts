@@ -1,10 +1,10 @@
-import { unordered } from '../../../../kernel/agenda';
-import type { Finding, Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import type { Tally } from '../../../../kernel/story';
-import { lowerBound } from '../../../../kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import { unordered } from '../../../../engine/kernel/agenda';
+import type { Finding, Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Tally } from '../../../../engine/kernel/story';
+import { lowerBound } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeperMessage } from '../../model/messages';
 import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';

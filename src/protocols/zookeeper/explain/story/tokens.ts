@@ -1,8 +1,8 @@
-import { unordered } from '../../../../kernel/agenda';
-import { unreachable } from '../../../../kernel/assert';
-import type { Token } from '../../../../kernel/story';
-import { at, emptyVector, last, lowerBound } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import { unordered } from '../../../../engine/kernel/agenda';
+import { unreachable } from '../../../../engine/kernel/assert';
+import type { Token } from '../../../../engine/kernel/story';
+import { at, emptyVector, last, lowerBound } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { Transaction, ZooKeeperMessage } from '../../model/messages';
 import type { ZooKeeper, ZooKeeperRequest } from '../../model/state';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';

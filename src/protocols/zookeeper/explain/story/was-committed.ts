@@ -1,7 +1,7 @@
-import { worldAt } from '../../../../kernel/run';
-import type { Past } from '../../../../kernel/story';
-import { last, toArray, type Vector } from '../../../../kernel/vector';
-import { processOf, type Setup } from '../../../../kernel/world';
+import { worldAt } from '../../../../engine/kernel/run';
+import type { Past } from '../../../../engine/kernel/story';
+import { last, toArray, type Vector } from '../../../../engine/kernel/vector';
+import { processOf, type Setup } from '../../../../engine/kernel/world';
 import type { Transaction } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { Stable, ZooKeeper } from '../../model/state';

@@ -1,9 +1,9 @@
-import type { Question, Sentence } from '../../../../kernel/describe';
-import type { ProcessId } from '../../../../kernel/ids';
-import type { RuleId } from '../../../../kernel/protocol';
-import type { WhatIf } from '../../../../kernel/story';
-import { last } from '../../../../kernel/vector';
-import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../kernel/world';
+import type { Question, Sentence } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { RuleId } from '../../../../engine/kernel/protocol';
+import type { WhatIf } from '../../../../engine/kernel/story';
+import { last } from '../../../../engine/kernel/vector';
+import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { isSame } from '../../model/memory';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { toArray } from '../../../../kernel/vector';
-import { nameIn, processOf, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { leaderOf } from '../ensemble';
 import { nodes } from './nodes';

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { slice } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { slice } from '../../../../engine/kernel/vector';
 import type { WriteRequest } from '../data/data-tree';
 import { append, applyNext } from '../data/database';
 import { type Prepared, prepare, settle } from '../data/prepare-request';

@@ -1,4 +1,4 @@
-import { at, slice } from '../../../../kernel/vector';
+import { at, slice } from '../../../../engine/kernel/vector';
 import { append, applyNext } from '../data/database';
 import { changeRole, hearLeader, impossible, learnerOf, send } from '../learner-role';
 import type { Arrival } from '../messages';

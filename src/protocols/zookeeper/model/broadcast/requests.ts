@@ -1,4 +1,4 @@
-import type { ProcessEvent } from '../../../../kernel/protocol';
+import type { ProcessEvent } from '../../../../engine/kernel/protocol';
 import { type DataTree, type ReadRequest, read, type WriteRequest } from '../data/data-tree';
 import type { Transaction } from '../messages';
 import type { ZooKeeper, ZooKeeperResult } from '../state';

@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../kernel/assert';
+import { unreachable } from '../../../../engine/kernel/assert';
 import {
   emptyMap,
   mapDelete,
@@ -7,7 +7,7 @@ import {
   mapSet,
   mapSize,
   type PersistentMap,
-} from '../../../../kernel/persistent-map';
+} from '../../../../engine/kernel/persistent-map';
 import { noZxid, type Zxid } from '../zxid';
 import type { ErrorCode } from './errors';
 import { childPath, configPath, namesOnPath, parentPath, znodeName } from './znode-path';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { processId } from '../../../../kernel/ids';
-import { at, toArray } from '../../../../kernel/vector';
+import { processId } from '../../../../engine/kernel/ids';
+import { at, toArray } from '../../../../engine/kernel/vector';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import type { Transaction } from '../messages';
 import { zookeeper } from '../protocol';

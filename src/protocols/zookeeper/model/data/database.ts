@@ -1,4 +1,4 @@
-import { at, emptyVector, last, lowerBound, push, slice, take } from '../../../../kernel/vector';
+import { at, emptyVector, last, lowerBound, push, slice, take } from '../../../../engine/kernel/vector';
 import type { Snapshot, Transaction } from '../messages';
 import type { ServerContext, Stable, ZooKeeperConfig } from '../state';
 import { because, know, own, type Turn } from '../turn';

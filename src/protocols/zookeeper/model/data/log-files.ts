@@ -1,4 +1,4 @@
-import { at, lowerBound, slice, vectorOf } from '../../../../kernel/vector';
+import { at, lowerBound, slice, vectorOf } from '../../../../engine/kernel/vector';
 import type { Transaction } from '../messages';
 import type { LogFile, Stable } from '../state';
 import { hexZxid, noZxid, type Zxid } from '../zxid';

@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../kernel/assert';
+import { unreachable } from '../../../../engine/kernel/assert';
 import type { Transaction } from '../messages';
 
 /** A transaction as text, in the form of its request. A refused one shows its error. */

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../../kernel/ids';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import { snapshotNow } from '../data/database';
 import { emptyOutstanding } from '../data/prepare-request';
 import {

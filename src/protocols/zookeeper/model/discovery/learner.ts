@@ -1,5 +1,5 @@
-import { milliseconds, type ProcessId } from '../../../../kernel/ids';
-import type { ConnectionEvent } from '../../../../kernel/protocol';
+import { milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
+import type { ConnectionEvent } from '../../../../engine/kernel/protocol';
 import { oldestCut } from '../data/log-files';
 import { changeRole, hearLeader, learnerOf, leave, owe, send } from '../learner-role';
 import type { Arrival, Packet } from '../messages';

@@ -1,5 +1,5 @@
-import { type ConnectionId, milliseconds, type ProcessId } from '../../../../kernel/ids';
-import type { ConnectionEvent } from '../../../../kernel/protocol';
+import { type ConnectionId, milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
+import type { ConnectionEvent } from '../../../../engine/kernel/protocol';
 import type { Notification } from '../messages';
 import type { ElectionPeer } from '../state';
 import { because, know, type Turn } from '../turn';

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../../kernel/ids';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Arrival, Notification, ServerState, Vote } from '../messages';
 import { isQuorum, isVoter, quorumSize } from '../quorum-verifier';
 import type { Ballot, Election, ServerContext } from '../state';

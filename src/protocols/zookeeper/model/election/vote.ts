@@ -1,4 +1,4 @@
-import { type ProcessId, processId } from '../../../../kernel/ids';
+import { type ProcessId, processId } from '../../../../engine/kernel/ids';
 import type { Vote } from '../messages';
 import { weightOf } from '../quorum-verifier';
 import type { Ballot, ZooKeeperConfig } from '../state';

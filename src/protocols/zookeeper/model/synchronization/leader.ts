@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { at, slice, vectorOf } from '../../../../kernel/vector';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { at, slice, vectorOf } from '../../../../engine/kernel/vector';
 import { nodes } from '../data/data-tree';
 import { shipment } from '../data/database';
 import { entriesOf, filesFrom } from '../data/log-files';

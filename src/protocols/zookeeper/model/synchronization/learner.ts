@@ -1,4 +1,4 @@
-import { at, lowerBound, slice } from '../../../../kernel/vector';
+import { at, lowerBound, slice } from '../../../../engine/kernel/vector';
 import { commitNext } from '../broadcast/learner';
 import { addToHistory, append, applyNext, receiveSnapshot, snapshotNow, takeBack, truncate } from '../data/database';
 import { adoptEpoch } from '../election/election';

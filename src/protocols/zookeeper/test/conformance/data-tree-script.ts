@@ -1,4 +1,4 @@
-import { unreachable } from '../../../../kernel/assert';
+import { unreachable } from '../../../../engine/kernel/assert';
 import { type ReadRequest, read, type WriteRequest } from '../../model/data/data-tree';
 import { hexZxid, nextZxid } from '../../model/zxid';
 import { type Reply, recordedStat, type Server, serve, write } from './data-tree-server';

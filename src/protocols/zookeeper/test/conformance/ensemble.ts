@@ -1,10 +1,10 @@
-import type { Act } from '../../../../kernel/act';
-import { type Instant, instant, processId } from '../../../../kernel/ids';
-import { seeded, uniform } from '../../../../kernel/random';
-import { advanceTo, begin, intervene } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { at, last, toArray } from '../../../../kernel/vector';
-import type { Setup } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { type Instant, instant, processId } from '../../../../engine/kernel/ids';
+import { seeded, uniform } from '../../../../engine/kernel/random';
+import { advanceTo, begin, intervene } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { at, last, toArray } from '../../../../engine/kernel/vector';
+import type { Setup } from '../../../../engine/kernel/world';
 import { isSettled } from '../../explain/dialect/settled';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import { logged } from '../../model/data/log-files';

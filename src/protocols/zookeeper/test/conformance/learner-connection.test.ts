@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { connectionId, processId } from '../../../../kernel/ids';
+import { connectionId, processId } from '../../../../engine/kernel/ids';
 import { boot, configOf, connect, disconnect, follow, hand, look, packets, ring, roleOf } from './machine-driver';
 
 // Server 0 follows server 1. An earlier connection attempt to the same leader succeeds late.

@@ -1,6 +1,6 @@
-import { connectionId, type ProcessId, processId } from '../../../../kernel/ids';
-import type { ProcessEvent } from '../../../../kernel/protocol';
-import type { Setup } from '../../../../kernel/world';
+import { connectionId, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { ProcessEvent } from '../../../../engine/kernel/protocol';
+import type { Setup } from '../../../../engine/kernel/world';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import { emptyStable } from '../../model/data/database';
 import type { Notification, Packet, Vote, ZooKeeperMessage } from '../../model/messages';

@@ -1,8 +1,8 @@
-import { processId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import type { Step } from '../../../../kernel/trace';
-import { slice, toArray } from '../../../../kernel/vector';
-import { processOf } from '../../../../kernel/world';
+import { processId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Step } from '../../../../engine/kernel/trace';
+import { slice, toArray } from '../../../../engine/kernel/vector';
+import { processOf } from '../../../../engine/kernel/world';
 import { contextOf, logOf, placeOf, type Server } from '../../explain/ensemble';
 import { lastSyncMode } from '../../explain/leaderships';
 import { findNode, nodeCount, nodes } from '../../model/data/data-tree';

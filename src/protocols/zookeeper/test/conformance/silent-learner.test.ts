@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { instant, processId } from '../../../../kernel/ids';
-import type { Step } from '../../../../kernel/trace';
-import { toArray } from '../../../../kernel/vector';
+import { instant, processId } from '../../../../engine/kernel/ids';
+import type { Step } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
 import type { ZooKeeper } from '../../model/state';
 import { advanceUntil, type ZooKeeperTrace } from '../properties/chaos';
 import { create, goOn, kill, runOf, startUp } from '../run-fixture';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { instant, processId, requestId } from '../../../../kernel/ids';
+import { instant, processId, requestId } from '../../../../engine/kernel/ids';
 import type { Packet } from '../../model/messages';
 import { noZxid, unsetZxid, zxidOf } from '../../model/zxid';
 import {

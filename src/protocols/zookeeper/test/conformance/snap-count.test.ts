@@ -1,5 +1,5 @@
-import { processId } from '../../../../kernel/ids';
-import { processOf } from '../../../../kernel/world';
+import { processId } from '../../../../engine/kernel/ids';
+import { processOf } from '../../../../engine/kernel/world';
 import { type Pair, reproduced, type Sighting } from './case-row';
 import { ensembleOf, kill, type Run, settle, start, startTogether } from './ensemble';
 import { leaderOf, statesOf, syncModeOf } from './observation';

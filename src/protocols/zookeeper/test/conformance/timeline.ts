@@ -1,5 +1,5 @@
-import { actorOf, eventName } from '../../../../kernel/run';
-import type { Step } from '../../../../kernel/trace';
+import { actorOf, eventName } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
 import type { ZooKeeper } from '../../model/state';
 import type { ZooKeeperEffect } from '../../model/turn';
 import { hexZxid, parseZxid } from '../../model/zxid';

@@ -1,4 +1,4 @@
-import { last } from '../../../../kernel/vector';
+import { last } from '../../../../engine/kernel/vector';
 import { type Pair, reproduced, type Sighting } from './case-row';
 import { broken, ensembleOf, kill, now, type Run, settle, start, startTogether } from './ensemble';
 import { filesOf, leaderOf, listed, statesOf, syncChoices, topLevel } from './observation';

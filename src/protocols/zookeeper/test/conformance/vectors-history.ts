@@ -1,5 +1,5 @@
-import { eventName, extend } from '../../../../kernel/run';
-import { last, toArray } from '../../../../kernel/vector';
+import { eventName, extend } from '../../../../engine/kernel/run';
+import { last, toArray } from '../../../../engine/kernel/vector';
 import { append, isSnapshotDue, truncate } from '../../model/data/database';
 import type { Packet } from '../../model/messages';
 import { turnOf } from '../../model/turn';

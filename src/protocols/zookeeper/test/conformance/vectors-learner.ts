@@ -1,5 +1,5 @@
-import { processId } from '../../../../kernel/ids';
-import { vectorOf } from '../../../../kernel/vector';
+import { processId } from '../../../../engine/kernel/ids';
+import { vectorOf } from '../../../../engine/kernel/vector';
 import { applyTxn, emptyTree, findNode, type TxnBody } from '../../model/data/data-tree';
 import { load } from '../../model/data/database';
 import type { Packet, Snapshot, Transaction } from '../../model/messages';

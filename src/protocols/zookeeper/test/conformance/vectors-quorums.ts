@@ -1,5 +1,5 @@
-import { processId } from '../../../../kernel/ids';
-import { toArray } from '../../../../kernel/vector';
+import { processId } from '../../../../engine/kernel/ids';
+import { toArray } from '../../../../engine/kernel/vector';
 import { isQuorum } from '../../model/quorum-verifier';
 import { createMany, ensembleOf, openSession, outcomeOf, settle, startTogether } from './ensemble';
 import { configOf } from './machine-driver';

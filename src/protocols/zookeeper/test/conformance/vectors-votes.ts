@@ -1,4 +1,4 @@
-import { processId } from '../../../../kernel/ids';
+import { processId } from '../../../../engine/kernel/ids';
 import { isBetter, supporters } from '../../model/election/vote';
 import type { ServerState, Vote } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';

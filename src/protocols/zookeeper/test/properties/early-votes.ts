@@ -1,8 +1,8 @@
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { worldAt } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { last, toArray } from '../../../../kernel/vector';
-import { nameIn, processOf } from '../../../../kernel/world';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { worldAt } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import type { Stable } from '../../model/state';
 
 /** The servers that began an election while their disks were still writing an epoch or a log. */

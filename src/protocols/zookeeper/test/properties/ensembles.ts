@@ -1,6 +1,6 @@
-import { duration, type ProcessId, processId } from '../../../../kernel/ids';
-import { vectorOf } from '../../../../kernel/vector';
-import type { Setup, Timing } from '../../../../kernel/world';
+import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import { vectorOf } from '../../../../engine/kernel/vector';
+import type { Setup, Timing } from '../../../../engine/kernel/world';
 import type { Dice } from '../../../shared/test/dice';
 import { emptyStable } from '../../model/data/database';
 import type { Transaction } from '../../model/messages';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import type { Protocol } from '../../../../kernel/protocol';
-import { toArray } from '../../../../kernel/vector';
+import type { Protocol } from '../../../../engine/kernel/protocol';
+import { toArray } from '../../../../engine/kernel/vector';
 import { zookeeper } from '../../model/protocol';
 import { type SafetyRule, safetyRules } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';

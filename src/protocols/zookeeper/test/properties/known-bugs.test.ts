@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
-import { processId } from '../../../../kernel/ids';
-import { processOf, type Setup } from '../../../../kernel/world';
+import { processId } from '../../../../engine/kernel/ids';
+import { processOf, type Setup } from '../../../../engine/kernel/world';
 import { contextOf } from '../../explain/ensemble';
 import type { SafetyRule } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';

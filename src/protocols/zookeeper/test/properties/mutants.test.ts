@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../../kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { zookeeper } from '../../model/protocol';
 import { type SafetyRule, safetyRules } from '../../model/rules';
 import { carryOut, chaos } from './chaos';

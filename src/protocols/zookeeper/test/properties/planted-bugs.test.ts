@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { perform } from '../../../../scenario/play';
-import { readScript } from '../../../../scenario/read-script';
+import { perform } from '../../../../engine/scenario/play';
+import { readScript } from '../../../../engine/scenario/read-script';
 import { zookeeperEntry } from '../../entries';
 import { zookeeper } from '../../model/protocol';
 import { chaos } from './chaos';

@@ -1,6 +1,6 @@
-import type { ProcessEvent, Protocol } from '../../../../kernel/protocol';
-import { eventName } from '../../../../kernel/run';
-import { take } from '../../../../kernel/vector';
+import type { ProcessEvent, Protocol } from '../../../../engine/kernel/protocol';
+import { eventName } from '../../../../engine/kernel/run';
+import { take } from '../../../../engine/kernel/vector';
 import { isRead } from '../../model/broadcast/requests';
 import type { ServerEvent } from '../../model/machine';
 import { zookeeper } from '../../model/protocol';

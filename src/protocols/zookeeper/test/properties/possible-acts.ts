@@ -1,8 +1,8 @@
-import type { Act } from '../../../../kernel/act';
-import { entries } from '../../../../kernel/agenda';
-import { duration, type ProcessId } from '../../../../kernel/ids';
-import { inFlight } from '../../../../kernel/intervene';
-import type { World } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { entries } from '../../../../engine/kernel/agenda';
+import { duration, type ProcessId } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
+import type { World } from '../../../../engine/kernel/world';
 import type { Dice } from '../../../shared/test/dice';
 import { placeOf, type Server } from '../../explain/ensemble';
 import type { ZooKeeper, ZooKeeperConfig, ZooKeeperRequest } from '../../model/state';

@@ -1,5 +1,5 @@
-import { slice, toArray } from '../../../../kernel/vector';
-import type { ClientRequest } from '../../../../kernel/world';
+import { slice, toArray } from '../../../../engine/kernel/vector';
+import type { ClientRequest } from '../../../../engine/kernel/world';
 import { contextOf, leaderOf, logOf } from '../../explain/ensemble';
 import { isRead } from '../../model/broadcast/requests';
 import { applyTxn, type DataTree, emptyTree, nodes } from '../../model/data/data-tree';

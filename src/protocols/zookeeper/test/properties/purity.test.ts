@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { freeze, type Recorded, recording } from '../../../../../test/properties/recorded-steps';
-import { eventName } from '../../../../kernel/run';
+import { eventName } from '../../../../engine/kernel/run';
 import { chartEvent, start, step } from '../../../shared/machine';
 import { publicMachine } from '../../../shared/test/public-machine';
 import { serverChart } from '../../model/machine';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isFullRun, seedsOf } from '../../../../../test/share';
-import { replay } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
+import { replay } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
 import { zookeeper } from '../../model/protocol';
 import { chaos, type ZooKeeperTrace } from './chaos';
 import { earlyVotesIn } from './early-votes';

@@ -1,8 +1,8 @@
-import type { Act } from '../../../../kernel/act';
-import { instant, type ProcessId } from '../../../../kernel/ids';
-import { advanceTo, intervene } from '../../../../kernel/run';
-import { at, slice, type Vector } from '../../../../kernel/vector';
-import type { World } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { instant, type ProcessId } from '../../../../engine/kernel/ids';
+import { advanceTo, intervene } from '../../../../engine/kernel/run';
+import { at, slice, type Vector } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
 import { contextOf, leaderOf, logOf, placeOf, type Server } from '../../explain/ensemble';
 import { isSame } from '../../model/memory';
 import type { Transaction } from '../../model/messages';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
 import { seedsOf } from '../../../../../test/share';
-import { slice } from '../../../../kernel/vector';
+import { slice } from '../../../../engine/kernel/vector';
 import { zookeeper } from '../../model/protocol';
 import { toldRun } from '../story/told-run';
 import { chaos, type ZooKeeperTrace } from './chaos';

@@ -1,9 +1,9 @@
-import type { ProtocolEntry } from '../../../../kernel/entry';
-import type { Protocol, ProtocolTypes } from '../../../../kernel/protocol';
-import { rewind } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { at as elementAt, toArray } from '../../../../kernel/vector';
-import { commandFor } from '../../../../scenario/command-for';
+import type { ProtocolEntry } from '../../../../engine/kernel/entry';
+import type { Protocol, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { rewind } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { at as elementAt, toArray } from '../../../../engine/kernel/vector';
+import { commandFor } from '../../../../engine/scenario/command-for';
 import { zookeeperEntry } from '../../entries';
 import { carryOut, type Plan, type ZooKeeperTrace } from './chaos';
 

@@ -1,8 +1,8 @@
-import type { Act } from '../../../../kernel/act';
-import { instant, processId } from '../../../../kernel/ids';
-import { actorOf, advanceTo, begin } from '../../../../kernel/run';
-import { toArray } from '../../../../kernel/vector';
-import type { Setup } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { instant, processId } from '../../../../engine/kernel/ids';
+import { actorOf, advanceTo, begin } from '../../../../engine/kernel/run';
+import { toArray } from '../../../../engine/kernel/vector';
+import type { Setup } from '../../../../engine/kernel/world';
 import { zookeeper } from '../../model/protocol';
 import type { ZooKeeper } from '../../model/state';
 import { advanceUntil, type Moment, mustIntervene, receiving, type ZooKeeperTrace } from './chaos';

@@ -1,8 +1,8 @@
-import { instant } from '../../../../kernel/ids';
-import type { ProtocolTypes } from '../../../../kernel/protocol';
-import { advanceTo } from '../../../../kernel/run';
-import type { Trace } from '../../../../kernel/trace';
-import { at, toArray } from '../../../../kernel/vector';
+import { instant } from '../../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { advanceTo } from '../../../../engine/kernel/run';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { at, toArray } from '../../../../engine/kernel/vector';
 import { leaderOf } from '../../explain/ensemble';
 import type { ZooKeeperConfig } from '../../model/state';
 import { mustIntervene, type ZooKeeperTrace } from './chaos';

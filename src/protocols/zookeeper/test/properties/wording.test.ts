@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { shippedRun } from '../../../../../test/trace-formats/runs';
-import { worldAfter, worldAt } from '../../../../kernel/run';
-import { slice, toArray } from '../../../../kernel/vector';
-import { isRunning } from '../../../../kernel/world';
+import { worldAfter, worldAt } from '../../../../engine/kernel/run';
+import { slice, toArray } from '../../../../engine/kernel/vector';
+import { isRunning } from '../../../../engine/kernel/world';
 import english from '../../words/en.json' with { type: 'json' };
 import type { ZooKeeperWorld } from '../story/truths';
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
-import { createTranslator } from '../../../../i18n/translator';
-import type { Sentence } from '../../../../kernel/describe';
-import { toArray } from '../../../../kernel/vector';
-import { notesIn } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { toArray } from '../../../../engine/kernel/vector';
+import { notesIn } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { say } from '../../explain/story/say';
 import { story } from '../../explain/story/story';
 import { toldIn } from './told-in';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
 import { seedsOf } from '../../../../../test/share';
-import { createTranslator } from '../../../../i18n/translator';
-import { processId } from '../../../../kernel/ids';
-import { toArray } from '../../../../kernel/vector';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { processId } from '../../../../engine/kernel/ids';
+import { toArray } from '../../../../engine/kernel/vector';
+import { tell } from '../../../../engine/story/telling';
 import { explainer } from '../../explain/explainer';
 import { say } from '../../explain/story/say';
 import { story } from '../../explain/story/story';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
-import { createTranslator } from '../../../../i18n/translator';
+import { createTranslator } from '../../../../engine/i18n/translator';
 import { story } from '../../explain/story/story';
 
 it('says what a majority means if the servers vote in groups', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
-import { processId } from '../../../../kernel/ids';
+import { processId } from '../../../../engine/kernel/ids';
 import { diceOf } from '../../../shared/test/dice';
 import { placeOf } from '../../explain/ensemble';
 import { story } from '../../explain/story/story';

@@ -1,5 +1,5 @@
-import type { Facts } from '../../../../kernel/protocol';
-import { nameIn } from '../../../../kernel/world';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { nameIn } from '../../../../engine/kernel/world';
 import {
   answering,
   isOpen,

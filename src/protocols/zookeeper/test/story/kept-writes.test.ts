@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
-import { createTranslator } from '../../../../i18n/translator';
-import { toArray } from '../../../../kernel/vector';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { toArray } from '../../../../engine/kernel/vector';
 import { narrate } from '../../explain/narrate';
 import { story } from '../../explain/story/story';
 import { toldIn } from './told-in';

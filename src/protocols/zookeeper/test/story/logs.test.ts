@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { scriptOf } from '../../../../../test/scenarios/entry';
-import { perform } from '../../../../scenario/play';
+import { perform } from '../../../../engine/scenario/play';
 import { looksOf } from '../../../shared/test/log-text';
 import { story } from '../../explain/story/story';
 

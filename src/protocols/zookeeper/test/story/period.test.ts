@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../../i18n/translator';
-import { at, last, toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { at, last, toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { scriptOf } from '../../../shared/test/script';
 import { zookeeperEntry } from '../../entries';
 import { story } from '../../explain/story/story';

@@ -1,7 +1,7 @@
-import type { Act } from '../../../../kernel/act';
-import { instant } from '../../../../kernel/ids';
-import { begin, extend } from '../../../../kernel/run';
-import type { Setup } from '../../../../kernel/world';
+import type { Act } from '../../../../engine/kernel/act';
+import { instant } from '../../../../engine/kernel/ids';
+import { begin, extend } from '../../../../engine/kernel/run';
+import type { Setup } from '../../../../engine/kernel/world';
 import { withOneWayCuts } from '../../../shared/test/chaos';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 import { zookeeper } from '../../model/protocol';

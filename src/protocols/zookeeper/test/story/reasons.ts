@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { noZxid, shortZxid } from '../../model/zxid';
 import {
   answering,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { scriptOf } from '../../../../../test/scenarios/entry';
 import { shippedScenarios } from '../../../../cli/shipped';
-import { perform } from '../../../../scenario/play';
+import { perform } from '../../../../engine/scenario/play';
 
 /** The runs of all shipped scenarios of ZooKeeper. */
 export const shippedRuns = () =>

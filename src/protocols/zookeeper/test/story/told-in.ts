@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import { scriptOf } from '../../../../../test/scenarios/entry';
-import { createTranslator } from '../../../../i18n/translator';
-import { toArray } from '../../../../kernel/vector';
-import { perform } from '../../../../scenario/play';
-import { tell } from '../../../../story/telling';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { toArray } from '../../../../engine/kernel/vector';
+import { perform } from '../../../../engine/scenario/play';
+import { tell } from '../../../../engine/story/telling';
 import { story } from '../../explain/story/story';
 import { toldRun } from './told-run';
 

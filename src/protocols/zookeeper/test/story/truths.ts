@@ -1,7 +1,7 @@
-import type { ProcessId } from '../../../../kernel/ids';
-import type { Facts } from '../../../../kernel/protocol';
-import { toArray } from '../../../../kernel/vector';
-import { isRunning, nameIn, type World } from '../../../../kernel/world';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import type { LeaderRole, ZooKeeper } from '../../model/state';
 import { parseZxid, shortZxid } from '../../model/zxid';
 

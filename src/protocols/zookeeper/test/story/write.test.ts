@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { perform } from '../../../../scenario/play';
+import { perform } from '../../../../engine/scenario/play';
 import { scriptOf } from '../../../shared/test/script';
 import { zookeeperEntry } from '../../entries';
 import { story } from '../../explain/story/story';

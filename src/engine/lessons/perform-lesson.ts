@@ -1,0 +1,145 @@
+import { newStepCount } from '../questions/limits';
+import { fail, succeed, type Tried, tryEach } from '../questions/mistake';
+import type { Question } from '../questions/question';
+import type { Lesson, LessonHead, Stop } from './lesson';
+import {
+  type Goal,
+  type Library,
+  type Means,
+  type Picture,
+  type Stage,
+  type Staging,
+  type Stretch,
+  stageStop,
+  stretchTo,
+} from './staging';
+import { type StopText, stopText } from './stop-text';
+
+/** A lesson with its runs, its answers, and their values in its texts. */
+export interface PerformedLesson extends LessonHead {
+  readonly stops: readonly PerformedStop[];
+}
+
+export type PerformedStop = {
+  /** Missing in a stop that is not from a file. */
+  readonly id?: Stop['id'];
+  readonly texts: Readonly<Record<string, StopText>>;
+  readonly picture: Picture;
+  readonly stretch: Stretch;
+} & Sequel;
+
+/** What each kind of stop has besides its first stretch. */
+type Sequel =
+  | { readonly kind: 'watch' }
+  /** Without an answer, only playing the run reveals it. */
+  | {
+      readonly kind: 'predict';
+      readonly second: Stretch;
+      readonly answer: number | null;
+      readonly switches?: Staging['switches'];
+    }
+  | ({ readonly kind: 'try'; readonly second: Stretch } & Goal)
+  | { readonly kind: 'break'; readonly second: Stretch }
+  | { readonly kind: 'remember'; readonly question: Question | null };
+
+const emptyStage: Stage = { cursor: null, picture: 'disks', values: {}, marks: new Map(), replays: new Map() };
+
+/** Makes the runs of a lesson. It fails at the first moment, value or expectation that is not there. */
+export function performLesson({ stops, ...head }: Lesson, library: Library): Tried<PerformedLesson> {
+  const means = { library, count: newStepCount() };
+  let stage = emptyStage;
+  const performed = tryEach(stops, (stop) => {
+    const done = performStop(stop, stage, means);
+    if (done.ok) stage = done.value.stage;
+    return done.ok ? succeed(done.value.stop) : done;
+  });
+  return performed.ok ? succeed({ ...head, stops: performed.value }) : performed;
+}
+
+/** The same for a shipped lesson. A stop that needs a protocol which this build lacks is left out, with those that continue its run. */
+export function performShipped({ stops, ...head }: Lesson, library: Library): PerformedLesson {
+  const means = { library, count: newStepCount() };
+  let stage = emptyStage;
+  const performed = stops.flatMap((stop) => {
+    const done = performStop(stop, stage, means);
+    if (done.ok) stage = done.value.stage;
+    else if (stop.kind !== 'remember') stage = { ...stage, cursor: null };
+    return done.ok ? done.value.stop : [];
+  });
+  return { ...head, stops: performed };
+}
+
+function performStop(
+  stop: Stop,
+  before: Stage,
+  means: Means,
+): Tried<{ readonly stop: PerformedStop; readonly stage: Stage }> {
+  const staged = stageStop(stop, before, means);
+  if (!staged.ok) return staged;
+  const { cursor, from, turn, picture, values, marks } = staged.value;
+  if (cursor === null) return fail(stop.place, '', 'course.expected.open');
+  const last = stretchTo(cursor, from);
+  const sequel = sequelOf(stop, staged.value, last);
+  if (!sequel.ok) return sequel;
+  const texts = textsOf(stop, staged.value);
+  if (!texts.ok) return texts;
+  const replays = replaysAfter(stop, staged.value);
+  // The lesson goes on in the first run of the two.
+  const stage = { cursor: stop.kind === 'break' ? (turn?.cursor ?? cursor) : cursor, picture, values, marks, replays };
+  const stretch = turn?.stretch ?? last;
+  return succeed({ stop: { ...sequel.value, id: stop.id, texts: texts.value, picture, stretch }, stage });
+}
+
+function replaysAfter({ id, kind }: Stop, { replays, cursor, from, turn, picture }: Staging): Stage['replays'] {
+  if (id === null) return replays;
+  const last = { cursor, from, picture };
+  if (kind !== 'break' || turn === null) return new Map(replays).set(id, last);
+  return new Map(replays).set(id, { cursor: turn.cursor, from: turn.stretch.from, picture }).set(`${id} beside`, last);
+}
+
+function sequelOf(
+  { kind, place }: Stop,
+  { turn, options, answer, switches, goal, question }: Staging,
+  second: Stretch,
+): Tried<Sequel> {
+  switch (kind) {
+    case 'watch':
+      return succeed({ kind });
+    case 'remember':
+      return succeed({ kind, question });
+    case 'break':
+      return turn === null ? fail(place, '', 'course.expected.line beside') : succeed({ kind, second });
+    case 'try':
+      if (turn === null || goal === null) return fail(place, '', 'course.expected.line goal');
+      return !goal.isReached(turn.stretch.trace) && goal.isReached(second.trace)
+        ? succeed({ kind, second, ...goal })
+        : fail(place, '', 'course.expected.solution');
+    case 'predict': {
+      if (turn === null) return fail(place, '', 'course.expected.line ask');
+      if (options.length === 0) return succeed({ kind, second, answer, switches });
+      const right = options.flatMap((isTrue, i) => (isTrue ? i + 1 : []));
+      return options.length >= 2 && right.length === 1 && answer === null
+        ? succeed({ kind, second, answer: options.indexOf(true), switches })
+        : fail(place, right.join(', '), 'course.expected.oneOption');
+    }
+  }
+}
+
+/** Each option has a letter. */
+const mostOptions = 26;
+
+function textsOf({ kind, bodies }: Stop, staging: Staging): Tried<PerformedStop['texts']> {
+  const { turn, values, options, answer, question } = staging;
+  let choices = kind === 'break' ? 2 : options.length;
+  const texts = tryEach(Object.entries(bodies), ([language, body]) => {
+    if (body.headline === '' && question === null) return fail(body.place, '', 'course.expected.headline');
+    const text = stopText(kind, body, { early: turn?.values ?? values, late: values });
+    if (!text.ok) return text;
+    // Without conditions, the first list says how many options there are.
+    if (kind === 'predict') choices ||= Math.max(text.value.choices.length, 2, (answer ?? 0) + 1);
+    return text.value.choices.length === Math.min(choices, mostOptions)
+      ? succeed([language, text.value] as const)
+      : fail(body.place, '', `course.expected.list ${Math.min(choices, mostOptions)}`);
+  });
+  return texts.ok ? succeed(Object.fromEntries(texts.value)) : texts;
+}

@@ -1,0 +1,218 @@
+import type { ProtocolEntry } from '../kernel/entry';
+import type { Instant } from '../kernel/ids';
+import { countedFromNow } from '../questions/course';
+import type { StepCount } from '../questions/limits';
+import { fail, succeed, type Tried } from '../questions/mistake';
+import { readTest, type Test } from '../questions/probe';
+import type { Question } from '../questions/question';
+import type { Line } from '../questions/study-file';
+import { filled, type Values } from '../questions/values';
+import type { AnyTrace } from '../runs/any-trace';
+import type { Registry } from '../runs/registry';
+import { type Cursor, goToCommand, goUntil, obey, openScenario, openSetup, sameActsWith, takeSteps } from './cursor';
+import type { Direction, Stop } from './lesson';
+
+/** What a lesson can use. */
+export interface Library extends Registry {
+  readonly questions: readonly Question[];
+}
+
+/** What the picture has besides the cards: nothing, their disks, the disks and the time line, or the logs. */
+export const pictures = ['cards', 'disks', 'time', 'logs'] as const;
+export type Picture = (typeof pictures)[number];
+
+/** A run up to a moment. A stop shows it from the instant `from` on. */
+export interface Stretch {
+  readonly entry: ProtocolEntry;
+  readonly trace: AnyTrace;
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+/** What the stops so far leave to the next one. */
+export interface Stage {
+  readonly cursor: Cursor | null;
+  readonly picture: Picture;
+  readonly values: Values;
+  /** The moments that have a name. */
+  readonly marks: ReadonlyMap<string, Cursor>;
+  /** What the stops with an id have shown, by the words after `replay`. */
+  readonly replays: ReadonlyMap<string, Replay>;
+}
+
+export type Replay = Pick<Staging, 'cursor' | 'from' | 'picture'>;
+
+/** What the directions of one stop have done so far. */
+export interface Staging extends Stage {
+  readonly from: Instant | null;
+  /** Where the first stretch has ended: at `ask`, at `goal` or at `beside`. The lines after that make the second one. */
+  readonly turn: { readonly stretch: Stretch; readonly cursor: Cursor; readonly values: Values } | null;
+  /** Whether the condition of each option is true. */
+  readonly options: readonly boolean[];
+  /** The option that the author has marked, from 0. */
+  readonly answer: number | null;
+  /** By option: the rule whose switch makes that wrong answer true. */
+  readonly switches: Readonly<Record<number, string>>;
+  readonly goal: Goal | null;
+  readonly question: Question | null;
+}
+
+export interface Goal {
+  /** With its values filled in. */
+  readonly condition: string;
+  readonly isReached: Test;
+}
+
+export interface Means {
+  readonly library: Library;
+  readonly count: StepCount;
+}
+
+/** The words that only one kind of stop has. */
+const ownWords: Readonly<Record<string, Stop['kind']>> = {
+  ask: 'predict',
+  option: 'predict',
+  answer: 'predict',
+  switch: 'predict',
+  goal: 'try',
+  beside: 'break',
+  question: 'remember',
+};
+
+/** Follows the directions of a stop, from where the stop before has ended. */
+export function stageStop({ kind, directions }: Stop, stage: Stage, means: Means): Tried<Staging> {
+  const cursor = stage.cursor && countedFromHere(stage.cursor);
+  const from = cursor?.course.clock ?? null;
+  let staging: Staging = {
+    ...stage,
+    cursor,
+    from,
+    turn: null,
+    options: [],
+    answer: null,
+    switches: {},
+    goal: null,
+    question: null,
+  };
+  for (const direction of directions) {
+    const [word = ''] = direction.text.split(/\s/, 1);
+    const owner = Object.hasOwn(ownWords, word) ? ownWords[word] : kind;
+    if (owner !== kind) return fail(direction.place, word, `course.expected.inKind ${owner}`);
+    const rest = { ...direction, text: direction.text.slice(word.length).trim() };
+    const next = direct(staging, word, rest, means) ?? directRun(staging, word, rest, means);
+    if (!next.ok) return next;
+    staging = next.value;
+  }
+  return succeed(staging);
+}
+
+/** The directions that need no run. Null for the others. */
+function direct(staging: Staging, word: string, rest: Direction, means: Means): Tried<Staging> | null {
+  const { text, place } = rest;
+  switch (word) {
+    case 'open':
+      return begunWith(staging, open(staging, rest, means));
+    case 'show': {
+      const picture = pictures.find((each) => each === text);
+      return picture ? succeed({ ...staging, picture }) : fail(place, text, `scenario.oneOf ${pictures.join(', ')}`);
+    }
+    case 'back': {
+      const mark = staging.marks.get(text.replace(/^to\s+/, ''));
+      return begunWith(staging, mark ? succeed(mark) : fail(place, text, 'course.expected.mark'));
+    }
+    case 'replay': {
+      const replay = staging.replays.get(text.replace(/\s+/g, ' '));
+      return replay ? succeed({ ...staging, ...replay }) : fail(place, text, 'course.expected.replay');
+    }
+    case 'answer':
+      return /^[1-9]\d?$/.test(text)
+        ? succeed({ ...staging, answer: Number(text) - 1 })
+        : fail(place, text, 'scenario.numberIn 1..26');
+    case 'question': {
+      const question = means.library.questions.find(({ id }) => id === text);
+      return question ? succeed({ ...staging, question }) : fail(place, text, 'course.expected.question');
+    }
+    default:
+      return null;
+  }
+}
+
+function directRun(staging: Staging, word: string, rest: Direction, means: Means): Tried<Staging> {
+  const whole: Line = { ...rest, text: `${word} ${rest.text}`.trim() };
+  if (staging.cursor === null) return fail(rest.place, word, 'course.expected.open');
+  const cursor = { ...staging.cursor, course: { ...staging.cursor.course, values: staging.values } };
+  switch (word) {
+    case 'until':
+      return movedTo(staging, goUntil(cursor, rest));
+    case 'steps':
+      return movedTo(staging, takeSteps(cursor, rest));
+    case 'before':
+    case 'after':
+      return movedTo(staging, goToCommand(cursor, word, rest));
+    case 'from':
+      return rest.text === 'here'
+        ? begunWith(staging, succeed(cursor))
+        : fail(rest.place, rest.text, 'scenario.word here');
+    case 'mark':
+      return succeed({ ...staging, marks: new Map(staging.marks).set(rest.text, cursor) });
+    case 'switch': {
+      const [, rule = '', option = ''] = /^(\S+)\s+for\s+([1-9]\d?)$/.exec(rest.text) ?? [];
+      const rules = cursor.course.entry.protocol.rules.flatMap(({ id, isSwitch }) => (isSwitch ? id : []));
+      return rules.includes(rule)
+        ? succeed({ ...staging, switches: { ...staging.switches, [Number(option) - 1]: rule } })
+        : fail(rest.place, rest.text, `scenario.oneOf ${rules.map((id) => `${id} for N`).join(', ')}`);
+    }
+    case 'ask':
+      return turned(staging, cursor, whole);
+    case 'option':
+    case 'goal': {
+      const test = readTest(cursor.course, rest);
+      if (!test.ok) return test;
+      const goal = { condition: filled(rest.text, staging.values), isReached: test.value };
+      if (word === 'goal') return turned({ ...staging, goal }, cursor, whole);
+      return succeed({ ...staging, options: [...staging.options, test.value(cursor.course.trace)] });
+    }
+    case 'beside':
+      return besideIt(staging, cursor, rest, means);
+    default:
+      return movedTo(staging, obey(cursor, whole));
+  }
+}
+
+function open({ values }: Staging, { text, place, fields }: Direction, { library, count }: Means): Tried<Cursor> {
+  const beginning = { entries: library.entries, values, place, count };
+  if (fields !== undefined) return openSetup(fields, beginning);
+  const source = library.scenarios.find(({ id }) => id === text);
+  return source ? openScenario(source, beginning) : fail(place, text, 'course.expected.scenario');
+}
+
+function besideIt(staging: Staging, cursor: Cursor, rest: Direction, means: Means): Tried<Staging> {
+  const first = turned(staging, cursor, rest);
+  if (!first.ok || rest.text === '') return first;
+  if (rest.fields === undefined) return begunWith(first.value, open(staging, rest, means));
+  const beginning = { entries: means.library.entries, values: staging.values, place: rest.place, count: means.count };
+  return movedTo({ ...first.value, from: staging.from }, sameActsWith(rest.fields, cursor, beginning));
+}
+
+/** Ends the first stretch of the stop. */
+function turned(staging: Staging, cursor: Cursor, { text, place }: Line): Tried<Staging> {
+  if (staging.turn !== null) return fail(place, text, 'course.expected.oneTurn');
+  const turn = { stretch: stretchTo(cursor, staging.from), cursor, values: staging.values };
+  return begunWith({ ...staging, turn }, succeed(cursor));
+}
+
+export const stretchTo = ({ course: { entry, trace, clock } }: Cursor, from: Instant | null): Stretch => ({
+  entry,
+  trace,
+  from: from === null || from > clock ? clock : from,
+  to: clock,
+});
+
+/** The present stretch begins at this moment. */
+const begunWith = (staging: Staging, cursor: Tried<Cursor>): Tried<Staging> =>
+  cursor.ok ? succeed({ ...staging, cursor: countedFromHere(cursor.value), from: cursor.value.course.clock }) : cursor;
+
+const countedFromHere = (cursor: Cursor): Cursor => ({ ...cursor, course: countedFromNow(cursor.course) });
+
+const movedTo = (staging: Staging, cursor: Tried<Cursor>): Tried<Staging> =>
+  cursor.ok ? succeed({ ...staging, cursor: cursor.value, values: cursor.value.course.values }) : cursor;

@@ -1,0 +1,216 @@
+import { type JSX, useEffect, useMemo, useState } from 'react';
+import { askSentence, rulesText } from '../../../engine/findings/check-words';
+import { foundId } from '../../../engine/findings/found-id';
+import type { Inquiry } from '../../../engine/findings/inquiry';
+import {
+  inquiryAbout,
+  modelsWith,
+  planned,
+  type Subject,
+  subjectOf,
+  suitsRule,
+  whyNot,
+} from '../../../engine/findings/plan';
+import { ruleRows } from '../../../engine/findings/rule-rows';
+import { bugsText, ruleText, variantText } from '../../../engine/findings/words';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { RuleId } from '../../../engine/kernel/protocol';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { checkDialogs, checkRoute, goalDialog, openInquiry } from '../../../state/page/checking';
+import type { OverviewId } from '../../../state/page/contract';
+import { presenting } from '../../../state/page/talk/presenting';
+import { usePage, usePageStore } from '../../../state/page/use-page';
+import type { PlayerState } from '../../../state/player/contract';
+import { usePlayerStore } from '../../../state/player/use-player';
+import { Answer } from './answer';
+import { BoundsText, commonBounds, Link, LinkChoice } from './bounds-text';
+import type { Checker } from './checker-ports';
+import { chosenProtocol, keepProtocol, useKeptProtocol, withChosenVariant } from './chosen-protocol';
+import { NoModel } from './no-model';
+import { ProtocolChoice } from './protocol-choice';
+
+interface InquiryViewProps {
+  readonly dialog: OverviewId;
+  readonly checker: Checker;
+}
+
+/** One question, its bounds and its answer. */
+export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const page = usePageStore();
+  const [inquiry, setInquiry] = useInquiry(dialog, checker, () => firstInquiry(dialog, checker, player.getState()));
+  const { protocol, goal, rule, own } = inquiry;
+  useKeptProtocol(protocol, inquiry.variant);
+  useKeptScroll(inquiry);
+  const subject = useMemo(() => subjectOf(checker, protocol), [checker, protocol]);
+  const { entries } = checker.registry;
+  const entry = entries.find((each) => each.protocol.id === protocol);
+  const plan = useMemo(() => subject && planned(subject, inquiry), [subject, inquiry]);
+  const isSuited = useMemo(() => plan !== null && suitsRule(plan, inquiry), [plan, inquiry]);
+  const change = (changes: Partial<Inquiry>): void => setInquiry({ ...inquiry, ...changes });
+  const having = modelsWith(goal, checker.models);
+  const choose = (id: string): void =>
+    setInquiry({ ...inquiryAbout(goal, usersCluster(player.getState()), having, id), bounds: commonBounds(inquiry) });
+  const showRules = (id: string): void => {
+    keepProtocol(player.getState(), id);
+    page.getState().navigate(checkRoute(checkDialogs.rules));
+  };
+  const sought = plan?.question?.goal ?? goal;
+  const isAboutRule = rule !== null && goal === null;
+  const reason = subject && whyNot(subject.model, rule);
+  const asked = plan?.setup ? plan.rulesAsked : rule === null ? [] : [rule];
+  const off = inquiry.hasAllRules ? [] : asked;
+  const headline = (): string => {
+    if (isAboutRule && off.length > 0)
+      return (off.length === 1 && entry && bugsText(entry, off, t)) || t('check.show.rule');
+    return t(isAboutRule && sought === null ? 'check.show.rulesOn' : askSentence(sought));
+  };
+  return (
+    <>
+      <div className="checker-head">
+        <h1 tabIndex={-1}>{headline()}</h1>
+        <ProtocolChoice
+          entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
+          chosen={protocol}
+          isList={isAboutRule}
+          choose={isAboutRule ? showRules : choose}
+        />
+      </div>
+      {entry && (plan !== null || asked.length > 0) && (
+        <p className="checker-reason" data-testid="rules-off">
+          {t('check.ruleOff', { count: off.length })} <strong>{rulesText(entry, off, t)}</strong>{' '}
+          {isSuited && `${t('check.ownBounds')} `}
+          {plan !== null && asked.length > 0 && (
+            <Link
+              id={{ id: off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', values: { count: asked.length } }}
+              act={() => change({ hasAllRules: off.length > 0 })}
+            />
+          )}{' '}
+          {plan !== null && (
+            <RuleChoice
+              {...{ own, asked }}
+              subject={plan}
+              choose={(next) => change({ rule: next, variant: undefined, hasAllRules: false, isOwn: false })}
+            />
+          )}
+        </p>
+      )}
+      {plan !== null && dialog === checkDialogs.cluster && (
+        <p className="checker-reason checker-goals" data-testid="goals">
+          {plan.model.goals.map(({ id }) => (
+            <Link key={id} id={askSentence(id).id} act={() => page.getState().navigate(checkRoute(goalDialog(id)))} />
+          ))}
+        </p>
+      )}
+      {reason !== null && <p className="checker-reason">{t(reason)}</p>}
+      {plan === null ? (
+        entry && (
+          <NoModel
+            {...{ entry, checker, rule }}
+            choose={(plain) => setInquiry({ protocol: plain, own: null, goal, rule: null })}
+          />
+        )
+      ) : (
+        <>
+          <BoundsText {...{ plan, inquiry, change }} />
+          <Answer
+            {...{ plan, checker }}
+            ask={(next) => openInquiry(page, { ...inquiry, goal: next })}
+            bound={(changes) => change({ bounds: { ...inquiry.bounds, ...changes } })}
+          >
+            <Link id="check.to.rule" act={() => setInquiry({ protocol, goal: null, own, rule: off[0] ?? null })} />
+          </Answer>
+        </>
+      )}
+    </>
+  );
+}
+
+interface RuleChoiceProps extends Pick<Inquiry, 'own'> {
+  readonly subject: Subject;
+  readonly asked: readonly RuleId[];
+  choose(rule: RuleId): void;
+}
+
+/** The rules that are off in the user's cluster come first. */
+function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Element {
+  const t = useWords();
+  const { entry, model } = subject;
+  // Another variant may not have this rule. An engineer knows a bug by its number.
+  const nameOf = (id: RuleId): string => {
+    const [name, trial = {}] = [t(ruleText(entry, id)), model.trials[id]];
+    const variant =
+      model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : bugsText(entry, [id], t);
+    return name.includes(variant) ? name : t('check.variant', { name, variant });
+  };
+  const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);
+  const rules = [...new Set([...(own?.rulesOff ?? []), ...switches])];
+  return (
+    <LinkChoice
+      label={t('check.to.rules', { count: asked.length })}
+      names={rules.map(nameOf)}
+      choose={(position) => choose(rules[position] ?? '')}
+    />
+  );
+}
+
+/** The question belongs to the route, so that Back and the way back from a run return to it. */
+function useInquiry(
+  id: OverviewId,
+  checker: Checker,
+  usual: () => Inquiry,
+): readonly [Inquiry, (inquiry: Inquiry) => void] {
+  const page = usePageStore();
+  const named = usePage(({ where: { route } }) => (route.screen === 'check' && route.id === id ? route.inquiry : null));
+  const asked = named !== null && isKnown(named, checker.registry) ? named : null;
+  const [first] = useState(() => asked ?? usual());
+  useEffect(() => {
+    const { where, navigate } = page.getState();
+    const { route, dialog } = where;
+    if (asked === null && route.screen === 'check' && route.id === id)
+      navigate({ ...route, inquiry: first }, { dialog });
+  }, [page, id, asked, first]);
+  return [asked ?? first, (inquiry) => page.getState().navigate({ screen: 'check', id, inquiry })];
+}
+
+/** An address can name any protocol and any rule. */
+function isKnown({ protocol, rule }: Inquiry, { entries }: Checker['registry']): boolean {
+  const rules = entries.find((each) => each.protocol.id === protocol)?.protocol.rules ?? [];
+  return rule === null || rules.some(({ id, isSwitch }) => id === rule && isSwitch);
+}
+
+const scrolled = new WeakMap<Inquiry, number>();
+
+/** A reader who returns from a run goes on where they were. A talk returns to the headline. */
+function useKeptScroll(inquiry: Inquiry): void {
+  useEffect(() => {
+    const cover = document.querySelector('.cover');
+    const top = presenting.get().isOn ? 0 : scrolled.get(inquiry);
+    // The dialog opens only after this effect.
+    const frame = requestAnimationFrame(() => top && cover?.scrollTo({ top }));
+    const keep = (): void => void scrolled.set(inquiry, cover?.scrollTop ?? 0);
+    cover?.addEventListener('scroll', keep);
+    return () => {
+      cancelAnimationFrame(frame);
+      cover?.removeEventListener('scroll', keep);
+    };
+  }, [inquiry]);
+}
+
+function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerState): Inquiry {
+  const bug = ruleRows(models).find(({ id }) => id === dialog);
+  if (bug) return { protocol: bug.protocol, own: null, goal: null, rule: bug.rule };
+  const own = currentTrace(state).setup;
+  if (dialog === checkDialogs.rule) return { protocol: own.protocol, own, goal: null, rule: own.rulesOff[0] ?? null };
+  const goal = models.flatMap(({ goals }) => goals).find(({ id }) => goalDialog(id) === dialog);
+  const chosen = chosenProtocol(state);
+  // Without a model, the page explains why it cannot check the user's cluster.
+  if (goal === undefined && chosen === own.protocol)
+    return { protocol: chosen, own: usersCluster(state), goal: null, rule: null };
+  return withChosenVariant(inquiryAbout(goal?.id ?? null, usersCluster(state), models, chosen));
+}
+
+/** Null in a run that the checker has opened. Its missing rule must not creep into the next question. */
+const usersCluster = (state: PlayerState): Inquiry['own'] =>
+  state.scenario.id === foundId ? null : currentTrace(state).setup;

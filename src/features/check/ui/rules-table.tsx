@@ -1,0 +1,198 @@
+import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
+import { createStore } from 'zustand/vanilla';
+import type { Question } from '../../../engine/checker/check';
+import type { Inquiry } from '../../../engine/findings/inquiry';
+import { glance, patience, type Report, type StartJob } from '../../../engine/findings/job';
+import { type Planned, planned, type Subject, subjectOf, whyNot } from '../../../engine/findings/plan';
+import { givenText, harmText, linesOf, needsText, replayIn } from '../../../engine/findings/row-words';
+import type { RuleRow } from '../../../engine/findings/rule-rows';
+import { bugsText, dangerText, ownCheckText, ruleText } from '../../../engine/findings/words';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { RuleId } from '../../../engine/kernel/protocol';
+import { openInquiry } from '../../../state/page/checking';
+import { usePageStore } from '../../../state/page/use-page';
+import { usePlayerStore } from '../../../state/player/use-player';
+import { Chevron } from '../../../ui/story/talk/chevron';
+import type { Checker } from './checker-ports';
+import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { NoModel } from './no-model';
+import { ProtocolChoice } from './protocol-choice';
+import { knownFinding, startSearch } from './use-search';
+
+interface TableProps {
+  readonly checker: Checker;
+  /** The rule that the user has searched for. */
+  readonly sought?: RuleRow | undefined;
+}
+
+/** The rule that the user has opened from the table. The next table begins at its row. */
+const opened = createStore<Pick<RuleRow, 'protocol' | 'rule'> | null>()(() => null);
+
+/** What each safety rule is for. The checker turns each one off and searches, so the table has no typed results. */
+export function RulesTable({ checker, sought }: TableProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const [chosen, choose] = useState(() => sought?.protocol ?? chosenProtocol(player.getState()));
+  useKeptProtocol(chosen);
+  const [marked] = useState(() => sought ?? opened.getState());
+  useEffect(() => opened.setState(null), []);
+  const { entries } = checker.registry;
+  const entry = entries.find(({ protocol }) => protocol.id === chosen);
+  const subject = useMemo(() => subjectOf(checker, chosen), [checker, chosen]);
+  return (
+    <>
+      <h1 tabIndex={-1}>{t('check.show.rules')}</h1>
+      <ProtocolChoice {...{ entries, chosen, choose }} />
+      {subject === null ? (
+        entry && <NoModel {...{ entry, checker, choose }} rule={null} />
+      ) : (
+        <Rows key={chosen} {...{ subject, checker }} marked={marked?.protocol === chosen ? marked.rule : null} />
+      )}
+    </>
+  );
+}
+
+interface Row {
+  readonly rule: RuleId;
+  /** Null if the model says why it cannot show this rule. */
+  readonly plan: Planned | null;
+}
+
+interface RowsProps {
+  readonly subject: Subject;
+  readonly checker: Checker;
+  /** The page scrolls to this rule, and the checker tries it first. */
+  readonly marked: RuleId | null;
+}
+
+function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const { entry, model } = subject;
+  const rows = useMemo(() => rowsOf(subject), [subject]);
+  const [reports, setReports] = useState<ReadonlyMap<Question, Report>>(new Map());
+  useEffect(() => {
+    const questions = rows
+      .toSorted((a, b) => Number(b.rule === marked) - Number(a.rule === marked))
+      .flatMap(({ plan }) => plan?.question ?? []);
+    return searchAll(checker.start, questions, (question, report) =>
+      setReports((all) => new Map(all).set(question, report)),
+    );
+  }, [checker.start, rows, marked]);
+  const markedRow = useRef<HTMLTableRowElement>(null);
+  useEffect(() => {
+    // The dialog opens only after this effect, and then scrolls to its heading.
+    const frame = requestAnimationFrame(() => markedRow.current?.scrollIntoView({ block: 'center' }));
+    return () => cancelAnimationFrame(frame);
+  }, []);
+  const open = (rule: RuleId): void => {
+    opened.setState({ protocol: entry.protocol.id, rule });
+    openInquiry(page, inquiryFor(entry, rule));
+  };
+  return (
+    <table className="checker-rules">
+      <thead>
+        <tr>
+          <th scope="col">{t('check.table.rule')}</th>
+          <th scope="col">
+            {t('check.table.without')} <small>{ownCheckText(entry, 'labels', t)}</small>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ rule, plan }) => (
+          <tr
+            key={rule}
+            ref={rule === marked ? markedRow : null}
+            aria-current={rule === marked}
+            data-testid={`rule-${rule}`}
+          >
+            <th scope="row">
+              {t(ruleText(entry, rule))} <small>{bugsText(entry, [rule], t)}</small>
+            </th>
+            <td data-heading={t('check.table.without')}>
+              {plan?.question ? (
+                <button type="button" onClick={() => open(rule)}>
+                  <Result plan={plan} report={reportOn(plan.question, reports)} />
+                </button>
+              ) : (
+                t(whyNot(model, rule) ?? 'check.impossible')
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const inquiryFor = ({ protocol }: ProtocolEntry, rule: RuleId): Inquiry => ({
+  protocol: protocol.id,
+  own: null,
+  goal: null,
+  rule,
+});
+
+const rowsOf = (subject: Subject): readonly Row[] =>
+  subject.entry.protocol.rules
+    .filter(({ isSwitch }) => isSwitch)
+    .map(({ id: rule }) => ({
+      rule,
+      plan: whyNot(subject.model, rule) === null ? planned(subject, inquiryFor(subject.entry, rule)) : null,
+    }));
+
+function reportOn(question: Question, reports: ReadonlyMap<Question, Report>): Report | undefined {
+  const finding = knownFinding(question);
+  return finding === undefined ? reports.get(question) : { type: 'finding', finding };
+}
+
+/** One search after the other. A long one waits until the short ones have ended. The returned function cancels all. */
+export function searchAll(
+  start: StartJob,
+  questions: readonly Question[],
+  tell: (question: Question, report: Report) => void,
+): () => void {
+  const waiting = [glance, patience].flatMap((time) => questions.map((question) => ({ question, time })));
+  let cancel = (): void => undefined;
+  const next = (): void => {
+    const first = waiting.shift();
+    if (first === undefined) return;
+    const { question, time } = first;
+    if (knownFinding(question) !== undefined) return next();
+    cancel = startSearch(start, question, time, (report) => {
+      const isPostponed = time === glance && report.type === 'finding' && report.finding.type === 'stopped';
+      if (!isPostponed) tell(question, report);
+      if (report.type !== 'progress') next();
+    });
+  };
+  next();
+  return () => cancel();
+}
+
+function Result({ plan, report }: { readonly plan: Planned; readonly report: Report | undefined }): JSX.Element {
+  const t = useWords();
+  const finding = report?.type === 'finding' ? report.finding : null;
+  // This plays the run, and the table renders at each report of another row.
+  const harm = useMemo(
+    () => finding?.type === 'found' && harmText(plan, finding.what, linesOf(plan, replayIn(plan, finding), t), t),
+    [plan, finding, t],
+  );
+  if (report?.type === 'failure') return <>{`${t('check.failure')} ${report.message}`}</>;
+  const count = report?.type === 'progress' ? report.progress.standsFor : null;
+  return (
+    <>
+      {finding === null ? (
+        <small>{count === null ? t('check.running') : t('check.table.soFar', { count })}</small>
+      ) : (
+        <span>
+          {harm || t(`check.table.${finding.type}`)}
+          <Chevron />
+        </span>
+      )}
+      <small>{plan.start && dangerText({ entry: plan.entry, run: plan.start }, t)}</small>
+      <small>{finding?.type === 'found' && needsText(plan, finding, t)}</small>
+      <small>{givenText(plan, t)}</small>
+    </>
+  );
+}

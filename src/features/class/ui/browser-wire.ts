@@ -1,0 +1,9 @@
+import { browserShelf } from '../../../engine/sharing/shelf';
+import { socketAddress } from '../model/addresses';
+import type { Wire } from '../model/line';
+
+export const thisPage = (): string => new URL('./', location.href).href;
+
+export const browserWire: Wire = { connect: () => new WebSocket(socketAddress(thisPage())), retryMs: 500 };
+
+export const classShelf = browserShelf(() => window.localStorage);

@@ -1,0 +1,131 @@
+import { type JSX, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import { usePage } from '../../../state/page/use-page';
+import { Button, Select, verbatim } from '../../../ui/controls';
+import { useHeading } from '../../../ui/screen/use-heading';
+import { PlaceLink } from '../../course/ui/around/links';
+import { useCourse } from '../../course/ui/use-course';
+import { readClass, readEarlierCounts } from '../model/class-shelf';
+import { countsOf } from '../model/counts';
+import { keyPattern } from '../model/keys';
+import { ended } from '../model/lecturer';
+import { homeIn } from '../model/messages';
+import { classShelf } from './browser-wire';
+import { giveClass, giving, presentClass } from './giving';
+import { choosePage, JoinCode, type OfSession, Trouble, useRoomPage } from './join-code';
+import { SaveCounts } from './save-counts';
+
+/** Where a lecturer begins and ends a class, and gets its counts. `secret` is that of the printed address. */
+export function ClassDesk({ secret }: { readonly secret?: string }): JSX.Element {
+  const t = useWords();
+  const { main } = useCourse();
+  const language = usePage((page) => page.language);
+  const session = useStore(giving, (state) => state.session);
+  useHeading(t('class.title'));
+  useEffect(() => {
+    if (secret === undefined) return void presentClass();
+    giveClass(keyPattern.test(secret) ? secret : null);
+    main.getState().navigate({ screen: 'class' });
+  }, [main, secret]);
+  const stored = session === null ? readClass(classShelf) : null;
+  const earlier = [...(stored === null ? [] : [countsOf(ended(stored))]), ...readEarlierCounts(classShelf)];
+  return (
+    <main className="course-sheet class-desk" data-testid="class-desk">
+      <h1>{t('class.title')}</h1>
+      {session === null ? <Beginning /> : <Running session={session} />}
+      <p className="class-buttons">
+        {earlier.map((counts) => (
+          <SaveCounts key={counts.startedAt} counts={counts}>
+            {t('class.csv.of', {
+              date: new Date(counts.startedAt).toLocaleString(language, { dateStyle: 'short', timeStyle: 'short' }),
+            })}
+          </SaveCounts>
+        ))}
+      </p>
+    </main>
+  );
+}
+
+function Beginning(): JSX.Element {
+  const t = useWords();
+  return (
+    <>
+      <p>{t('class.about')}</p>
+      <p className="class-buttons">
+        <Button className="primary" data-testid="class-begin" onClick={() => giveClass(null)}>
+          {t('class.begin')}
+        </Button>
+        <PlaceLink to={{ screen: 'join', room: '' }} className="button">
+          {t('class.join.title')}
+        </PlaceLink>
+      </p>
+    </>
+  );
+}
+
+function Running({ session }: OfSession): JSX.Element {
+  const t = useWords();
+  const { class: state, link, phones, pages } = useStore(session.store);
+  const page = useRoomPage(session);
+  const csv = <SaveCounts counts={countsOf(state)}>{t('class.csv')}</SaveCounts>;
+  if (state.room === null)
+    return link === 'network' ? <p role="alert">{t('class.noRelay')}</p> : <Trouble session={session} />;
+  if (state.isEnded)
+    return (
+      <>
+        <h2>{t('class.ended')}</h2>
+        <p>{csv}</p>
+        <Beginning />
+      </>
+    );
+  return (
+    <>
+      <JoinCode session={session} />
+      <p>
+        <Trouble session={session} /> {t('class.present', { count: phones })}
+      </p>
+      <p>{t('class.how')}</p>
+      <p className="class-buttons">
+        <PlaceLink to={{ screen: 'teach' }} className="button primary">
+          {t('class.lessons')}
+        </PlaceLink>
+        {csv}
+        <Button data-testid="class-end" onClick={() => session.change(ended)}>
+          {t('class.end')}
+        </Button>
+      </p>
+      {pages.length > 1 && (
+        // biome-ignore lint/a11y/noLabelWithoutControl: `Select` is one
+        <label>
+          {t('class.address')}
+          <Select className="field" value={page} values={pages} say={String} choose={choosePage} />
+        </label>
+      )}
+      <HomeField session={session} />
+    </>
+  );
+}
+
+function HomeField({ session }: OfSession): JSX.Element {
+  const t = useWords();
+  const [text, setText] = useState(session.store.getState().class.home ?? '');
+  const type = (typed: string): void => {
+    setText(typed);
+    session.change((before) => ({ ...before, home: homeIn(typed) }));
+  };
+  return (
+    <label>
+      {t('class.home')}
+      <input
+        className="field"
+        inputMode="url"
+        data-testid="class-home"
+        {...verbatim}
+        value={text}
+        onChange={({ target }) => type(target.value)}
+      />
+      <small role="status">{text.trim() !== '' && homeIn(text) === null && t('class.home.wrong')}</small>
+    </label>
+  );
+}

@@ -1,0 +1,132 @@
+import { type JSX, type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { PerformedLesson, PerformedStop } from '../../../engine/lessons/perform-lesson';
+import { isAsking, positionAfter } from '../../../engine/lessons/position';
+import { usePage } from '../../../state/page/use-page';
+import { type Audience, LessonTalk } from '../../course/ui/present/lesson-talk';
+import { type Press, pressBack, pressForward } from '../model/clicker';
+import { countsOf } from '../model/counts';
+import { answeredIn, closed, ended, movedTo, shownPoll, votingAgain } from '../model/lecturer';
+import type { Aside, Place } from '../model/messages';
+import { AsidePictures } from './aside-pictures';
+import { JoinCode, type OfSession } from './join-code';
+import { parcelOf } from './lecture-parcel';
+import { SaveCounts } from './save-counts';
+import { topicAt } from './topic-at';
+import { Attendance, FaultVote, VoteBar, VoteSide } from './vote-views';
+
+export interface ClassTalkProps extends OfSession {
+  readonly lesson: PerformedLesson;
+  readonly stop: number;
+  moveTo(stop: number): void;
+}
+
+/** A talk that the phones of a class follow. After a reload, it goes on where the stored class is. */
+export function ClassTalk({ session, lesson, stop: at, moveTo }: ClassTalkProps): JSX.Element {
+  const t = useWords();
+  const language = usePage((page) => page.language);
+  const { store, change, offer } = session;
+  const parcel = useMemo(() => parcelOf(lesson), [lesson]);
+  const [last, setLast] = useState(store.getState().class.place);
+  const [isJoining, setJoining] = useState(last === null);
+  const place = useMemo(
+    (): Place =>
+      last?.lecture === parcel.id && last.stop === at
+        ? last
+        : { lecture: parcel.id, stop: at, isTurned: false, aside: null },
+    [last, parcel, at],
+  );
+  const isEnded = useStore(store, (state) => state.class.isEnded);
+  const isReplaced = useStore(store, ({ link }) => link === 'replaced');
+  const result = useStore(store, (state) => {
+    const poll = shownPoll(state.class);
+    return poll?.phase === 'open' ? null : poll;
+  });
+  const announce = (): void => {
+    offer(parcel);
+    change((before) => movedTo(before, place, topicAt(lesson, place, language, t)));
+  };
+  const onMove = useEffectEvent(announce);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the class hears of each place, also when this tab takes it back
+  useEffect(() => onMove(), [place, isReplaced]);
+
+  const { isTurned, aside } = place;
+  const stop = lesson.stops[at] as PerformedStop;
+  const goAside = (to: Aside | null): void => setLast({ ...place, aside: to });
+  const obey = (press: Press): void => {
+    if (press.type === 'aside') goAside(press.aside);
+    else if (press.type === 'join') setJoining(true);
+    else if (press.type === 'resume') announce();
+    else if (press.type !== 'move') change({ close: closed, again: votingAgain, end: ended }[press.type]);
+  };
+  const takesPress = (way: 1 | -1): boolean => {
+    if (isJoining) {
+      setJoining(false);
+      return true;
+    }
+    const press = (way > 0 ? pressForward : pressBack)({
+      aside,
+      poll: isReplaced ? null : shownPoll(store.getState().class),
+      isTurned,
+      isFirst: positionAfter(lesson, place, -1) === null,
+      isLast: positionAfter(lesson, place, 1) === null,
+      isEnded,
+      playable: stop.kind === 'predict' ? Object.keys(stop.switches ?? {}).map(Number) : [],
+    });
+    obey(press);
+    return press.type !== 'move';
+  };
+
+  function instead(): ReactNode {
+    if (isJoining) return <JoinCode session={session} />;
+    if (isEnded) return <Ending session={session} />;
+    return (
+      aside && (
+        <>
+          <AsidePictures key={aside.type} kind="projector" {...{ stop, isTurned, aside }} />
+          {aside.type === 'faults' && <FaultVote session={session} closed={result} />}
+        </>
+      )
+    );
+  }
+
+  const isVoting = isAsking(stop, isTurned);
+  const audience: Audience = {
+    head: <Attendance session={session} />,
+    side: isVoting && <VoteSide session={session} closed={result} />,
+    below: (option) =>
+      result !== null && answeredIn(result) > 0 && <VoteBar session={session} poll={result} option={option} />,
+    instead: instead(),
+    takesPress,
+    tools: [
+      { key: 'q', label: t('class.qr'), use: () => setJoining(!isJoining) },
+      isVoting
+        ? { key: 'v', label: t('class.again'), use: () => change(votingAgain) }
+        : { key: 'w', label: t('class.break'), use: () => goAside({ type: 'faults' }) },
+    ],
+  };
+  return (
+    <LessonTalk
+      lesson={lesson}
+      position={place}
+      audience={audience}
+      move={(position) => {
+        setLast({ ...position, lecture: parcel.id, aside: null });
+        moveTo(position.stop);
+      }}
+    />
+  );
+}
+
+function Ending({ session }: OfSession): JSX.Element {
+  const t = useWords();
+  const counts = countsOf(useStore(session.store, (state) => state.class));
+  return (
+    <div className="slide-points" data-testid="class-ended">
+      <h2>{t('class.ended')}</h2>
+      <p>{t('class.ended.phones')}</p>
+      <SaveCounts counts={counts}>{t('class.csv')}</SaveCounts>
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+import { createStore } from 'zustand/vanilla';
+import { memoryOver } from '../../../state/page/memory';
+import { readClass } from '../model/class-shelf';
+import { classFor, isRecent, isRunning, type LecturerSession, lecturerSession } from '../model/lecturer-session';
+import { browserWire, classShelf } from './browser-wire';
+
+/** The class that this tab gives. It stays open between two lessons. */
+export const giving = createStore<{ readonly session: LecturerSession | null }>(() => ({ session: null }));
+
+/** Continues the running class of this browser, or begins one. */
+export function giveClass(secret: string | null): LecturerSession {
+  giving.getState().session?.close();
+  const session = lecturerSession(browserWire, classShelf, (stored) => classFor(stored, secret, Date.now()));
+  giving.setState({ session });
+  return session;
+}
+
+/** The class for a talk. A tab can continue a class that it has just ended. */
+export function presentClass(): LecturerSession | null {
+  const { session } = giving.getState();
+  if (session !== null && isRecent(session.store.getState().class, Date.now())) return session;
+  session?.close();
+  giving.setState({ session: null });
+  const stored = readClass(classShelf);
+  return stored !== null && isRunning(stored, Date.now()) ? giveClass(null) : null;
+}
+
+const tab = memoryOver(() => window.sessionStorage);
+
+/** A clicker cannot choose “Present” again after a reload. */
+export const wasOnAir = (): boolean => tab.read('class.onAir') === 'yes';
+export const setOnAir = (isOn: boolean): void => tab.write('class.onAir', isOn ? 'yes' : 'no');

@@ -1,0 +1,36 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { Button } from '../../../ui/controls';
+import type { Course } from '../../course/ui/use-course';
+import type { Miss } from '../model/misses';
+
+interface MissListProps {
+  readonly misses: readonly Miss[];
+  /** Until it has loaded, the list offers no practice. */
+  readonly course: Course | null;
+}
+
+export function MissList({ misses, course }: MissListProps): JSX.Element {
+  const t = useWords();
+  const isPractised = course?.questions.some(({ id }) => misses.some(({ practice }) => practice.includes(id)));
+  return (
+    <>
+      {misses.length === 0 && <p>{t('class.misses.none')}</p>}
+      {misses.map(({ question, chosen, right, at }) => (
+        <section key={`${at} ${question}`} data-testid="class-miss">
+          <h2>{question}</h2>
+          <p>{t('class.misses.chosen', { option: chosen })}</p>
+          <p>{t('class.misses.right', { option: right })}</p>
+        </section>
+      ))}
+      {isPractised && (
+        <p className="class-buttons">
+          {t('class.misses.listed')}
+          <Button className="primary" data-testid="class-practise" onClick={() => course?.practise({ lesson: null })}>
+            {t('class.misses.practise')}
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}

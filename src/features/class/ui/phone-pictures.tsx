@@ -1,0 +1,82 @@
+// What a phone loads after its ballot.
+import { type JSX, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import { textOf } from '../../../engine/lessons/lesson-text';
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import { isAsking, stretchOf } from '../../../engine/lessons/position';
+import { lastStep } from '../../../engine/runs/timeline';
+import { showAlone } from '../../../state/page/show-alone';
+import { PageProvider, usePage } from '../../../state/page/use-page';
+import { Button } from '../../../ui/controls';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+import { KeyPointList } from '../../course/ui/lesson/key-points';
+import { Prose } from '../../course/ui/lesson/prose';
+import { StopPicture } from '../../course/ui/picture/stop-picture';
+import { hasActed, progressIn } from '../../course/ui/picture/stretch-player';
+import { useStopPage } from '../../course/ui/picture/use-stop-page';
+import { useCourse } from '../../course/ui/use-course';
+
+export { openingsOf, questionsOf } from '../../../engine/lessons/openings';
+export { AsidePictures } from './aside-pictures';
+export { readParcel, stopOfParcel } from './lecture-parcel';
+
+export interface Shown {
+  readonly stop: PerformedStop;
+  readonly isTurned: boolean;
+}
+
+interface LiveStopProps extends Shown {
+  leave(): void;
+  ballot(isRevealed: boolean): JSX.Element | false;
+}
+
+export function LiveStop({ stop, isTurned, leave, ballot }: LiveStopProps): JSX.Element {
+  const t = useWords();
+  const { main, loadedRegistry } = useCourse();
+  const { kind } = useStoryMeasures();
+  const { headline, blocks, afterwards, keyPoints } = textOf(
+    stop,
+    usePage(({ language }) => language),
+  );
+  const { page, reset } = useStopPage(stop, isTurned);
+  const { first: player } = page.getState();
+  const stretch = stretchOf(stop, isTurned);
+  const hasArrived = useStore(player, (state) => progressIn(stretch, state) === 'arrived');
+  useEffect(
+    () => player.subscribe((state, before) => hasActed(state) && !hasActed(before) && leave()),
+    [player, leave],
+  );
+  if (stop.kind === 'remember')
+    return (
+      <>
+        <h2>{headline}</h2>
+        {keyPoints && <KeyPointList keyPoints={{ ...keyPoints, followUp: null, notes: null }} />}
+        <Prose blocks={blocks} />
+      </>
+    );
+  const { trace } = stretch;
+  return (
+    <>
+      <div
+        className={stop.kind === 'predict' ? 'class-run' : undefined}
+        data-asking={isAsking(stop, isTurned) || undefined}
+      >
+        {stop.kind === 'predict' && <h2>{headline}</h2>}
+        <PageProvider page={page}>
+          <StopPicture {...{ stop, isTurned, kind, reset }} />
+        </PageProvider>
+      </div>
+      {ballot(isTurned && hasArrived)}
+      {(hasArrived || isTurned) && <Prose blocks={isTurned && hasArrived ? [...blocks, ...afterwards] : blocks} />}
+      {!isAsking(stop, isTurned) && (
+        <Button
+          data-testid="class-try"
+          onClick={() => showAlone(main, loadedRegistry(), { trace, step: lastStep(trace) }, headline)}
+        >
+          {t('class.try')}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,124 @@
+import { type JSX, useState } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import { plainText } from '../../../engine/lessons/lesson';
+import { letterOf, textOf } from '../../../engine/lessons/lesson-text';
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import { usePage } from '../../../state/page/use-page';
+import { Button } from '../../../ui/controls';
+import type { Loaded } from '../../../ui/late/use-loaded';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+import { type Course, CourseContext } from '../../course/ui/use-course';
+import type { Place, Scene } from '../model/messages';
+import { standingOf, voteIn } from '../model/phone';
+import type { PhoneSession } from '../model/phone-session';
+import { faultText } from './fault-text';
+import type { Shown } from './phone-pictures';
+import { usePhoneStop } from './use-phone-stop';
+import './class-return.css';
+
+interface SceneProps {
+  readonly session: PhoneSession;
+  readonly scene: Scene;
+  readonly place: Place;
+  readonly course: Loaded<Course>;
+}
+
+/** What the projector shows. While the student acts in the picture, it stays, and one tap returns to the class. */
+export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.Element {
+  const t = useWords();
+  const language = usePage((page) => page.language);
+  const { kind } = useStoryMeasures();
+  const text = useStore(session.store, ({ lecture }) =>
+    lecture?.isWhole && lecture.id === place.lecture ? lecture.text : null,
+  );
+  const { pictures, stop, isLoading } = usePhoneStop(text, place.stop, course);
+  const [own, setOwn] = useState<Shown | null>(null);
+  const [visit, setVisit] = useState(0);
+  const { isTurned, aside } = place;
+  const shown = own ?? (stop !== null && aside === null ? { stop, isTurned } : null);
+  const hasBallot = own === null && scene.poll !== null && (aside === null || aside.type === 'faults');
+  const comeBack = (): void => {
+    setOwn(null);
+    setVisit(visit + 1);
+  };
+  const { poll } = scene;
+  // A picture that arrives late goes below the ballot. Otherwise the options would move under the student's finger.
+  const [earlyPoll, setEarlyPoll] = useState<unknown>(null);
+  if (stop === null && poll !== null && earlyPoll !== poll.id) setEarlyPoll(poll.id);
+  const isBallotFirst = hasBallot && (stop === null || (earlyPoll === poll?.id && poll?.split === null));
+  const ballot = (isRevealed: boolean): JSX.Element | false =>
+    hasBallot && !isBallotFirst && <Ballot {...{ session, scene, stop, isRevealed }} />;
+  return (
+    <CourseContext value={course.data}>
+      {isBallotFirst && (
+        <>
+          <h2>
+            {aside !== null ? t('class.break') : stop === null ? poll?.question : textOf(stop, language).headline}
+          </h2>
+          <Ballot {...{ session, scene, stop }} isRevealed={isTurned} />
+        </>
+      )}
+      {pictures !== null && shown !== null ? (
+        <pictures.LiveStop key={visit} {...shown} leave={() => setOwn(shown)} ballot={ballot} />
+      ) : pictures !== null && stop !== null && aside !== null ? (
+        <>
+          <pictures.AsidePictures key={aside.type} {...{ stop, isTurned, aside, kind }} />
+          {ballot(false)}
+        </>
+      ) : (
+        <p>{t(isLoading ? 'class.loading' : 'class.noPicture')}</p>
+      )}
+      {own !== null && (
+        <Button className="primary class-return" data-testid="class-return" onClick={comeBack}>
+          {t(scene.poll?.split === null ? 'class.return.asking' : 'class.return')}
+        </Button>
+      )}
+    </CourseContext>
+  );
+}
+
+interface BallotProps extends Omit<SceneProps, 'place' | 'course'> {
+  readonly stop: PerformedStop | null;
+  readonly isRevealed: boolean;
+}
+
+/** The options are in the student's language if the phone has the lecture. */
+function Ballot({ session, scene: { poll, solutions }, stop, isRevealed }: BallotProps): JSX.Element | null {
+  const t = useWords();
+  const language = usePage((page) => page.language);
+  const vote = useStore(session.store, ({ seat }) => poll && voteIn(seat, poll.id));
+  if (poll === null) return null;
+  const { split, kind } = poll;
+  const text = stop && textOf(stop, language);
+  const own = text?.choices.map(plainText) ?? [];
+  const labels = poll.options.map((option, i) => (kind === 'fault' ? faultText(option, t) : (own[i] ?? option)));
+  const seen = text && kind === 'prediction' ? { kind, question: text.headline, options: labels } : undefined;
+  const answer = isRevealed ? solutions.find((each) => each.poll === poll.id)?.answer : undefined;
+  const standing = vote === null ? 'none' : standingOf(vote);
+  return (
+    <>
+      <div className="class-ballot" data-kind={kind}>
+        {labels.map((label, i) => (
+          <button
+            // biome-ignore lint/suspicious/noArrayIndexKey: the options keep their order
+            key={i}
+            type="button"
+            aria-pressed={i === (standing === 'late' ? vote?.counted : vote?.choice)}
+            aria-disabled={split !== null}
+            data-right={answer === undefined ? undefined : i === answer}
+            data-testid="class-option"
+            onClick={() => session.choose(i, seen)}
+          >
+            {kind === 'prediction' && <b>{i === answer ? '✓' : letterOf(i)}</b>}
+            <span>{label}</span>
+            {split?.[i]}
+          </button>
+        ))}
+      </div>
+      <p role="status" data-testid="class-standing" data-standing={standing}>
+        {t(`class.${split === null ? 'open' : 'closed'}`, { standing })}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,15 @@
+import type { Course } from '../../course/ui/use-course';
+import { joined } from '../../practice/model/progress';
+import { seenToday } from '../../practice/model/task';
+import type { Miss } from '../model/misses';
+
+/** Makes the questions of these misses due. The same miss counts once, however often it arrives. */
+export function practiseLater(misses: readonly Miss[], { store, questions }: Course): void {
+  const { progress } = store.getState();
+  const attempts = misses
+    .flatMap(({ practice, at }) => practice.map((question) => ({ question, at })))
+    .filter(({ question }) => questions.some(({ id }) => id === question))
+    .map(({ question, at }) => ({ question, seed: 0, ...seenToday(questions, question), at, isRight: false, said: 0 }));
+  const next = joined({ ...progress, attempts }, progress);
+  if (next.attempts.length > progress.attempts.length) store.setState({ progress: next });
+}

@@ -1,0 +1,61 @@
+import type { ComponentProps, JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Side } from '../../../engine/runs/two-runs';
+import { usePresenting } from '../../../state/page/talk/presenting';
+import { usePair } from '../../../state/page/use-page';
+import { useRun } from '../../../state/player/use-player';
+import { useMeasures } from '../../../ui/story/measures';
+import { StoryHead } from '../../../ui/story/talk/story-head';
+import type { AnswerType } from '../../../ui/story/talk/story-talk';
+import { MeasuresContext } from '../../../ui/story/use-story';
+import { Half } from './half';
+import { PairBar, PairSigns } from './pair-bar';
+import { RuleLine } from './rule-line';
+import { silentSide } from './silent-side';
+import { useSharedTime } from './use-shared-time';
+import './lock-step.css';
+import './pair-summary.css';
+
+interface PairPageProps {
+  readonly answer: AnswerType;
+  /** An embedded page has texts as on a projector, no head, and a bar of this height in pixels below it. */
+  readonly embeddedBar?: number;
+}
+
+const sides: readonly Side[] = [0, 1];
+
+/** Two runs at the same instant, to see where they part. */
+export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Element | null {
+  const t = useWords();
+  const isEmbedded = embeddedBar > 0;
+  const pair = usePair((found) => found);
+  const isPresenting = usePresenting((now) => now.isOn);
+  const page = useMeasures(isPresenting || isEmbedded, (height) => height - embeddedBar);
+  if (pair === null) return null;
+  const isShort = isEmbedded || page.kind === 'phone';
+  return (
+    <MeasuresContext value={page}>
+      <div className="story pair" data-kind={page.kind} data-short={isShort || undefined} data-testid="pair">
+        {isEmbedded ? null : <StoryHead />}
+        {pair.crux && <RuleLine runs={pair.runs} />}
+        <main className="pair-runs" aria-label={t('lock-step.title')}>
+          <Halves {...{ pair, page, answer, isShort }} />
+        </main>
+        {isPresenting && !isShort ? <PairSigns pair={pair} /> : <PairBar pair={pair} />}
+      </div>
+    </MeasuresContext>
+  );
+}
+
+function Halves(props: Omit<ComponentProps<typeof Half>, 'side' | 'time' | 'isSilent'>): JSX.Element {
+  const time = useSharedTime(props.pair);
+  // The second run is the last to move.
+  const silent = useRun(props.pair.runs[1], () => silentSide(props.pair));
+  return (
+    <>
+      {sides.map((side) => (
+        <Half key={side} side={side} time={time} isSilent={side === silent} {...props} />
+      ))}
+    </>
+  );
+}

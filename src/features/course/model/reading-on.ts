@@ -1,0 +1,79 @@
+import { lessonOf, listedIn, numberOf } from '../../../engine/lessons/contents';
+import type { LessonHead, ListedLesson, StopName } from '../../../engine/lessons/lesson';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import { stopRank } from '../../../engine/lessons/stop-names';
+import { type Progress, type Reading, readingOf, withReading } from '../../practice/model/progress';
+
+/** Where to go on: in the last lesson, or else in the next one that is not done. Undefined if all are. */
+export function lessonToRead<T extends LessonHead>(progress: Progress, lessons: readonly T[]): T | undefined {
+  const last = progress.lessons?.findLast(({ lesson }) => lessons.some(({ id }) => id === lesson));
+  const from = Math.max(
+    0,
+    lessons.findIndex(({ id }) => id === last?.lesson),
+  );
+  return [...lessons.slice(from), ...lessons].find(({ id }) => readingOf(progress, id)?.isDone !== true);
+}
+
+/** Where a lesson opens: at the furthest stop, unless it is done. */
+export function stopToRead(progress: Progress, lesson: LessonHead): StopName {
+  const reading = readingOf(progress, lesson.id);
+  const rank = reading === undefined || reading.isDone ? 0 : furthestRank(reading, lesson);
+  return rank <= 0 ? 0 : (lesson.stopNames[rank]?.[0] ?? 0);
+}
+
+/** The progress of a user who is at this position of a shipped lesson. */
+export function withStopRead(
+  progress: Progress,
+  lesson: PerformedLesson,
+  { index, at }: { readonly index: number; readonly at: number },
+): Progress {
+  const id = lesson.stops[index]?.id ?? null;
+  if (id === null) return progress;
+  const rank = stopRank(lesson, id);
+  const before = readingOf(progress, lesson.id);
+  const namesSoFar = lesson.stopNames.slice(0, rank + 1).flat();
+  return withReading(progress, {
+    lesson: lesson.id,
+    stop: Math.max(0, ...namesSoFar.filter((name) => typeof name === 'number')),
+    ...((before === undefined || rank > furthestRank(before, lesson)) && { reached: [id] }),
+    isDone: index === lesson.stops.length - 1,
+    at,
+  });
+}
+
+const furthestRank = ({ stop, reached = [] }: Reading, { stopNames }: LessonHead): number =>
+  stopNames.findLastIndex((names) =>
+    names.some((name) => (typeof name === 'number' ? name <= stop : reached.includes(name))),
+  );
+
+/** The next thing to do. It reads a lesson at a stop, watches a run, or practises the questions of a lesson. */
+export type NextStep = { readonly lesson: ListedLesson } & (
+  | { readonly kind: 'lesson' | 'return' | 'next'; readonly stop: StopName }
+  | { readonly kind: 'run'; readonly id: string }
+  | { readonly kind: 'practise' }
+);
+
+/**
+ * What follows a run: its lesson until that is done, then the other runs of the lesson, and then its questions or the next lesson. Null if
+ * the run belongs to no lesson, or nothing is left. Only a lesson that is done calls `allRuns`, so a first visit need not load them.
+ */
+export function stepAfter(
+  run: string,
+  lessons: readonly ListedLesson[],
+  progress: Progress,
+  allRuns: () => readonly { readonly id: string }[],
+): NextStep | null {
+  const lesson = lessonOf({ kind: 'run', id: run }, lessons);
+  if (lesson === undefined) return null;
+  const reading = readingOf(progress, lesson.id);
+  if (!reading?.isDone) return { kind: reading ? 'return' : 'lesson', lesson, stop: stopToRead(progress, lesson) };
+  // A run that an earlier lesson lists too would lead back there.
+  const runs = listedIn(lesson, 'run', allRuns(), lessons).filter(
+    ({ id }) => lessonOf({ kind: 'run', id }, lessons) === lesson,
+  );
+  const following = runs[runs.findIndex(({ id }) => id === run) + 1];
+  if (following) return { kind: 'run', lesson, id: following.id };
+  if (lesson.deeper.some(({ kind }) => kind === 'question')) return { kind: 'practise', lesson };
+  const next = lessons[numberOf(lesson, lessons)];
+  return next ? { kind: 'next', lesson: next, stop: stopToRead(progress, next) } : null;
+}

@@ -1,0 +1,131 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { type ListedLesson, type Part, parts } from '../../../../engine/lessons/lesson';
+import { useHeading } from '../../../../ui/screen/use-heading';
+import { Chevron } from '../../../../ui/story/talk/chevron';
+import type { Strip } from '../../../../ui/story/time/strip';
+import { StripPicture } from '../../../../ui/story/time/strip-picture';
+import { useStoryMeasures } from '../../../../ui/story/use-story';
+import { readingOf, standingOf } from '../../../practice/model/progress';
+import { UnsavedBar } from '../../../practice/ui/storage-notes';
+import { lessonToRead, stopToRead } from '../../model/reading-on';
+import { type Course, useCourse, useProgress } from '../use-course';
+import { Lead, PlaceLink, useNamed } from './links';
+
+interface ContentsProps {
+  /** What a link has named, although the course does not have it. */
+  readonly missing?: { readonly screen: 'lesson' | 'question' | 'background'; readonly id: string };
+}
+
+/** The parts with their lessons, and how far the user has come. */
+export function Contents({ missing }: ContentsProps): JSX.Element {
+  const t = useWords();
+  const course = useCourse();
+  const { lessons, main, store } = course;
+  const isPhone = useStoryMeasures().kind === 'phone';
+  const shown = partsOf(course);
+  useHeading(t('course.title'));
+  return (
+    <main className="contents" data-testid="contents">
+      <UnsavedBar store={store} />
+      {missing && <p role="alert">{t(`course.missing.${missing.screen}`, { id: missing.id.slice(0, longestId) })}</p>}
+      <header>
+        <h1>{t('course.title')}</h1>
+        <p>{t('course.about', { count: lessons.length })}</p>
+        <Onward />
+      </header>
+      {shown.map((each) => (
+        <PartList key={each.part} {...each} strip={isPhone ? null : each.strip} />
+      ))}
+      <footer className="course-row">
+        <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: null }} data-testid="course-revise">
+          <strong>{t('course.revise.all')}</strong> <Chevron />
+        </PlaceLink>
+        {(['runs', 'systems'] as const).map((view) => (
+          <PlaceLink key={view} to={{ screen: view }} data-testid={`course-${view}`}>
+            {t(`course.${view}.title`)} <Chevron />
+          </PlaceLink>
+        ))}
+        <Lead onClick={() => main.getState().openDialog('builder')}>{t('course.build')}</Lead>
+      </footer>
+    </main>
+  );
+}
+
+const longestId = 60;
+
+interface ShownPart {
+  readonly part: Part;
+  readonly lessons: readonly ListedLesson[];
+  readonly strip: Strip | null;
+}
+
+const partsOf = ({ lessons: all, strips }: Course): readonly ShownPart[] =>
+  parts.flatMap((part) => {
+    const lessons = all.filter((lesson) => lesson.part === part);
+    return lessons.length === 0 ? [] : { part, lessons, strip: strips[part] ?? null };
+  });
+
+function Onward(): JSX.Element {
+  const t = useWords();
+  const named = useNamed();
+  const { lessons, questions, practise } = useCourse();
+  const progress = useProgress();
+  const next = lessonToRead(progress, lessons);
+  const now = Date.now();
+  const due = questions.filter(({ id }) => (standingOf(progress, id).dueAt ?? Number.NaN) <= now).length;
+  return (
+    <div className="course-row">
+      <PlaceLink to={{ screen: 'revise', filter: 'frequent', lesson: null }} className="contents-revise">
+        {t('course.revise.title')} <Chevron />
+      </PlaceLink>
+      {due > 0 && (
+        <button
+          type="button"
+          className="course-button"
+          data-testid="course-due"
+          onClick={() => practise({ lesson: null })}
+        >
+          {t('course.due', { count: due })}
+        </button>
+      )}
+      {next && (
+        <PlaceLink
+          to={{ screen: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
+          className="course-button is-main"
+          data-testid="course-go-on"
+        >
+          {t(progress.lessons === undefined ? 'course.begin' : 'course.goOn', named(next))}
+        </PlaceLink>
+      )}
+    </div>
+  );
+}
+
+function PartList({ part, lessons, strip }: ShownPart): JSX.Element {
+  const t = useWords();
+  const named = useNamed();
+  const progress = useProgress();
+  return (
+    <section>
+      <StripPicture strip={strip} />
+      <h2>{t(`course.part.${part}`)}</h2>
+      {lessons.map((lesson) => {
+        const { number, title } = named(lesson);
+        const reading = readingOf(progress, lesson.id);
+        const mark = reading === undefined ? 'new' : reading.isDone ? 'done' : 'begun';
+        return (
+          <PlaceLink
+            key={lesson.id}
+            to={{ screen: 'lesson', id: lesson.id, stop: stopToRead(progress, lesson) }}
+            className="contents-lesson"
+            data-mark={mark}
+            data-testid={`lesson-${lesson.id}`}
+          >
+            <small>{number}</small> {title} <i role="img" aria-label={t(`course.mark.${mark}`)} />
+          </PlaceLink>
+        );
+      })}
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { numberOf } from '../../../../engine/lessons/contents';
+import { usePage } from '../../../../state/page/use-page';
+import { type OpenedLesson, useCourse } from '../use-course';
+import { LinkList } from './link-list';
+import { PlaceLink, useNamed } from './links';
+
+/** What follows the last stop: the next lesson, practice, and all that belongs to the lesson. */
+export function LessonEnd({ lesson }: { readonly lesson: OpenedLesson }): JSX.Element {
+  const t = useWords();
+  const named = useNamed();
+  const { lessons, main, offers, practise } = useCourse();
+  const next = lessons[numberOf(lesson, lessons)];
+  const deeper = lesson.links[usePage(({ language }) => language)] ?? [];
+  const offered = offers.filter((offer) => offer.lesson === lesson.id);
+  return (
+    <div className="lesson-end">
+      <p className="course-row">
+        <PlaceLink
+          to={
+            next ? { screen: 'lesson', id: next.id, stop: 0 } : { screen: 'revise', filter: 'frequent', lesson: null }
+          }
+          className="course-button is-main"
+          data-testid="lesson-next"
+        >
+          {next ? t('course.next', named(next)) : t('course.last')}
+        </PlaceLink>
+        {deeper.some(({ kind }) => kind === 'question') && (
+          <button
+            type="button"
+            className="course-button"
+            data-testid="lesson-practise"
+            onClick={() => practise({ lesson: lesson.id })}
+          >
+            {t('course.practise')}
+          </button>
+        )}
+        {offered.map(({ labelId, open }) => (
+          <button key={labelId} type="button" className="course-button" onClick={() => open(main)}>
+            {t(labelId)}
+          </button>
+        ))}
+      </p>
+      {deeper.length > 0 && <h2>{t('course.deeper')}</h2>}
+      {deeper.map(({ kind, links }) => (
+        <div key={kind}>
+          <h3>{t(`course.deeper.${kind}`)}</h3>
+          <LinkList {...{ kind, links }} />
+        </div>
+      ))}
+    </div>
+  );
+}

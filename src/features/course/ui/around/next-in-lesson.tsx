@@ -1,0 +1,44 @@
+import { type JSX, use } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { numberOf } from '../../../../engine/lessons/contents';
+import type { ListedLesson } from '../../../../engine/lessons/lesson';
+import type { Workshop } from '../../../../state/page/compare/second-run';
+import { openLink } from '../../../../state/page/open-link';
+import { usePage, usePageStore } from '../../../../state/page/use-page';
+import { usePlayerStore } from '../../../../state/player/use-player';
+import { RowButton } from '../../../../ui/story/talk/next-question';
+import { useStoryMeasures } from '../../../../ui/story/use-story';
+import type { StudyStore } from '../../../practice/ui/study-store';
+import { stepAfter } from '../../model/reading-on';
+import type { Practised } from '../use-course';
+
+interface NextInLessonProps {
+  readonly lessons: readonly ListedLesson[];
+  readonly store: StudyStore;
+  practise(practised: Practised): void;
+  /** Loads every protocol. See `lateData`. */
+  lateWorkshop(): Promise<Workshop>;
+}
+
+/** The button at the end of a shipped run that leads on in its lesson. */
+export function NextInLesson({ lessons, store, practise, lateWorkshop }: NextInLessonProps): JSX.Element | null {
+  const t = useWords();
+  const page = usePageStore();
+  const { kind: screen } = useStoryMeasures();
+  const run = usePage(({ where }) => where.scenario.id);
+  const player = usePlayerStore();
+  // Two runs have one button, after the second.
+  const isLast = usePage(({ where }) => where.pair === null || where.pair.runs[1] === player);
+  const progress = useStore(store, (state) => state.progress);
+  const step = stepAfter(run, lessons, progress, () => use(lateWorkshop()).registry.scenarios);
+  if (step === null || !isLast) return null;
+  const { id } = step.lesson;
+  const take = async (): Promise<void> => {
+    if (step.kind === 'run') openLink(page, step, await lateWorkshop());
+    else if (step.kind === 'practise') practise({ lesson: id });
+    else page.getState().navigate({ screen: 'lesson', id, stop: step.stop });
+  };
+  const text = t(`course.onward.${step.kind}`, { screen, number: numberOf(step.lesson, lessons) });
+  return <RowButton text={text} name="next-in-lesson" onClick={take} />;
+}

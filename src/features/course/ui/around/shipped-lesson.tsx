@@ -1,0 +1,62 @@
+import { type JSX, use, useEffect, useMemo, useState } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { StopName } from '../../../../engine/lessons/lesson';
+import { stopIndex, stopNameAt } from '../../../../engine/lessons/stop-names';
+import { moveToStop } from '../../../../state/page/open-link';
+import { useHeading } from '../../../../ui/screen/use-heading';
+import { withStopRead } from '../../model/reading-on';
+import { LessonView } from '../lesson-view';
+import { type OpenedLesson, useCourse, useFollow } from '../use-course';
+import { Contents } from './contents';
+import { LessonEnd } from './lesson-end';
+import { PlaceLink, useNamed, WayBack } from './links';
+
+/** A lesson of the course. Its stop is in the address, and in the progress. */
+export function ShippedLesson({ id, stop }: { readonly id: string; readonly stop: StopName }): JSX.Element {
+  const { lessons, lateLesson } = useCourse();
+  const lesson = lessons.some((each) => each.id === id) ? use(lateLesson(id)) : null;
+  return lesson?.stops.length ? <Opened {...{ lesson, stop }} /> : <Contents missing={{ screen: 'lesson', id }} />;
+}
+
+function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop: StopName }): JSX.Element {
+  const t = useWords();
+  const { lessons, main, store } = useCourse();
+  const follow = useFollow();
+  const { id, part, stops } = lesson;
+  const { number, title } = useNamed()(lesson);
+  const index = stopIndex(lesson, stop);
+  const [wasMissing, setMissing] = useState(false);
+  useHeading(title);
+  useEffect(() => {
+    if (index === null) {
+      setMissing(true);
+      return moveToStop(main, id, 0);
+    }
+    const { progress } = store.getState();
+    const next = withStopRead(progress, lesson, { index, at: Date.now() });
+    if (next !== progress) store.setState({ progress: next });
+  }, [main, store, id, lesson, index]);
+  // Scrolling must not render it again.
+  const end = useMemo(() => <LessonEnd lesson={lesson} />, [lesson]);
+  const caption = (
+    <>
+      <WayBack />
+      {wasMissing && <span role="alert">{t('course.missing.stop', { count: stops.length })}</span>}
+      {t('course.lesson.caption', { part: t(`course.part.${part}`), number, all: lessons.length })}
+    </>
+  );
+  const tools = (
+    <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: id }} isDetour data-testid="lesson-revise">
+      {t('course.revise.title')}
+    </PlaceLink>
+  );
+  return (
+    <LessonView
+      {...{ lesson, caption, tools, follow }}
+      stop={index ?? 0}
+      moveTo={(at) => moveToStop(main, id, stopNameAt(lesson, at))}
+    >
+      {end}
+    </LessonView>
+  );
+}

@@ -1,0 +1,89 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { parts } from '../../../../engine/lessons/lesson';
+import { followTo } from '../../../../state/page/open-link';
+import { presenting } from '../../../../state/page/talk/presenting';
+import { useHeading } from '../../../../ui/screen/use-heading';
+import { useCourse } from '../use-course';
+import { useNamed } from './links';
+
+/** All that a lecturer needs. Each way to teach is a `section` in `teach-ways`. */
+export function Teach(): JSX.Element {
+  const t = useWords();
+  const { main, Lectures } = useCourse();
+  useHeading(t('story.section.teach'));
+  return (
+    <main className="contents teach" data-testid="teach">
+      <header>
+        <h1>{t('course.teach.title')}</h1>
+        <p>{t('course.teach.about')}</p>
+      </header>
+      <div className="teach-ways">
+        <section className="teach-lectures">
+          <h2>{t('course.teach.lectures')}</h2>
+          <p>{t('course.teach.lectures.about')}</p>
+          <Lectures />
+        </section>
+        <section>
+          <h2>{t('class.title')}</h2>
+          <p>{t('class.about')}</p>
+          <button
+            type="button"
+            className="course-button"
+            data-testid="open-class"
+            onClick={() => followTo(main, { screen: 'class' })}
+          >
+            {t('class.open.desk')}
+          </button>
+        </section>
+        <section>
+          <h2>{t('course.teach.homework')}</h2>
+          <p>{t('course.teach.homework.about')}</p>
+          <button
+            type="button"
+            className="course-button"
+            data-testid="open-homework"
+            onClick={() => main.getState().navigate({ screen: 'homework' })}
+          >
+            {t('course.teach.homework.open')}
+          </button>
+        </section>
+      </div>
+      <div>
+        <h2>{t('course.teach.present')}</h2>
+        <p>{t('course.teach.present.about')}</p>
+      </div>
+      <Talks />
+    </main>
+  );
+}
+
+/** The shipped lessons, by part. A click presents one. */
+function Talks(): readonly JSX.Element[] {
+  const t = useWords();
+  const named = useNamed();
+  const { lessons, main } = useCourse();
+  const present = (id: string): void => {
+    followTo(main, { screen: 'lesson', id, stop: 0 });
+    presenting.begin(Date.now());
+  };
+  const shown = parts.filter((part) => lessons.some((lesson) => lesson.part === part));
+  return shown.map((part) => (
+    <section key={part}>
+      <h3>{t(`course.part.${part}`)}</h3>
+      {lessons
+        .filter((lesson) => lesson.part === part)
+        .map((lesson) => (
+          <button
+            key={lesson.id}
+            type="button"
+            className="contents-lesson"
+            data-testid={`present-${lesson.id}`}
+            onClick={() => present(lesson.id)}
+          >
+            <small>{named(lesson).number}</small> {named(lesson).title}
+          </button>
+        ))}
+    </section>
+  ));
+}

@@ -1,0 +1,57 @@
+import { type JSX, type ReactNode, useEffect, useLayoutEffect } from 'react';
+import type { LessonHead } from '../../../engine/lessons/lesson';
+import { factsOf } from '../../../state/page/routes';
+import { presenting, usePresenting } from '../../../state/page/talk/presenting';
+import { usePage, usePageStore } from '../../../state/page/use-page';
+import { Awaited } from '../../../ui/late/awaited';
+import { useHeading } from '../../../ui/screen/use-heading';
+import { WaitingTitle } from '../../../ui/screen/waiting-screen';
+import { useMeasures } from '../../../ui/story/measures';
+import { StoryHead } from '../../../ui/story/talk/story-head';
+import { MeasuresContext } from '../../../ui/story/use-story';
+import { useLessonName } from '../../../ui/use-lesson-name';
+import { CourseStyles } from './course-styles';
+import { type Course, CourseContext } from './use-course';
+
+interface CoursePageProps {
+  /** Null on a phone in a class, which loads the course after its ballot. */
+  readonly course: Course | null;
+  readonly children: ReactNode;
+}
+
+/** The frame around one place of the course. */
+export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
+  const main = usePageStore();
+  const measures = useMeasures(false);
+  const route = usePage(({ where }) => where.route);
+  useEffect(
+    () => () => {
+      if (factsOf(main.getState().where.route).frame === 'course') return;
+      presenting.leave();
+      window.scrollTo(0, 0);
+    },
+    [main],
+  );
+  const isInVain = usePresenting(({ isOn }) => isOn) && !('stop' in route);
+  useEffect(() => (isInVain ? presenting.leave() : undefined), [isInVain]);
+  const scrollsToStop = route.screen === 'lesson' || route.screen === 'lecture';
+  useLayoutEffect(() => (scrollsToStop ? undefined : void window.scrollTo(0, 0)), [scrollsToStop]);
+  const lesson = route.screen === 'lesson' ? course?.lessons.find(({ id }) => id === route.id) : undefined;
+  return (
+    <CourseContext value={course}>
+      <CourseStyles />
+      <MeasuresContext value={measures}>
+        <div className="story course" data-kind={measures.kind} data-testid="course">
+          <StoryHead section={factsOf(route).section} />
+          <Awaited fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Awaited>
+        </div>
+      </MeasuresContext>
+    </CourseContext>
+  );
+}
+
+function WaitingLesson({ lesson }: { readonly lesson: LessonHead }): JSX.Element {
+  const title = useLessonName()(lesson);
+  useHeading(title);
+  return <WaitingTitle title={title} />;
+}

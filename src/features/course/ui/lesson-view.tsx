@@ -1,0 +1,44 @@
+import { type ComponentType, createContext, type JSX, use, useEffect } from 'react';
+import { assert } from '../../../engine/kernel/assert';
+import { presenting, usePresenting } from '../../../state/page/talk/presenting';
+import { startInParts } from '../../../ui/in-parts';
+import { LessonReader, type LessonReaderProps } from './lesson/lesson-reader';
+import { prepareStops } from './picture/stretch-player';
+
+/** What a presented lesson needs from the app. */
+export interface Talking {
+  readonly Talk: ComponentType<Pick<LessonReaderProps, 'lesson' | 'stop' | 'moveTo'>>;
+  /** Whether this tab was presenting to a class before a reload. */
+  wasOnAir(): boolean;
+}
+
+export const TalkingContext = createContext<Talking | null>(null);
+
+/** How many stops after the present one are prepared. */
+const stopsAhead = 2;
+
+/** A lesson for one reader, or for an audience while the user presents. Both go on at the same stop. */
+export function LessonView(props: LessonReaderProps): JSX.Element {
+  const { lesson, moveTo } = props;
+  const stop = Math.max(0, Math.min(Math.trunc(props.stop), lesson.stops.length - 1));
+  const { Talk } = useTalking();
+  useResumedTalk();
+  useEffect(() => startInParts(prepareStops(lesson.stops.slice(stop, stop + stopsAhead + 1))), [lesson, stop]);
+  return usePresenting(({ isOn }) => isOn) ? (
+    <Talk {...{ lesson, stop, moveTo }} />
+  ) : (
+    <LessonReader {...props} stop={stop} />
+  );
+}
+
+/** After a reload in front of a class, the talk goes on. */
+export function useResumedTalk(): void {
+  const { wasOnAir } = useTalking();
+  useEffect(() => (wasOnAir() ? presenting.begin(Date.now()) : undefined), [wasOnAir]);
+}
+
+function useTalking(): Talking {
+  const talking = use(TalkingContext);
+  assert(talking !== null, 'the app provides the talk');
+  return talking;
+}

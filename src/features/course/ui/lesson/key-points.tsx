@@ -1,0 +1,24 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { KeyPoints } from '../../../../engine/lessons/stop-text';
+
+/** What to say about a question, what an interviewer asks next, and where well-known notes are wrong. */
+export function KeyPointList({ keyPoints }: { readonly keyPoints: KeyPoints }): JSX.Element {
+  const t = useWords();
+  const { points, followUp, notes } = keyPoints;
+  return (
+    <div className="key-points">
+      <ol>
+        {points.map((point) => (
+          <li key={point}>{point}</li>
+        ))}
+      </ol>
+      {followUp && (
+        <p>
+          <strong>{t('course.followUp', { question: followUp.asks })}</strong> {followUp.reply}
+        </p>
+      )}
+      {notes && <p>{notes}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+import { type JSX, memo, type ReactNode, useDeferredValue, useRef, useState } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { Link } from '../../../../engine/lessons/lesson';
+import { titleOf } from '../../../../engine/lessons/lesson-text';
+import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import { isAsking, stopsInSight } from '../../../../engine/lessons/position';
+import { presenting } from '../../../../state/page/talk/presenting';
+import { PageProvider, usePage } from '../../../../state/page/use-page';
+import { useStoryMeasures } from '../../../../ui/story/use-story';
+import { StopPicture, type StopPictureProps } from '../picture/stop-picture';
+import { useStopPage } from '../picture/use-stop-page';
+import { PrintButtons } from './printed-lesson';
+import { ResponsesContext } from './prose';
+import { type Choice, isTurnedBy, StopSection } from './stop-section';
+import { useReadingLine } from './use-reading-line';
+
+export interface LessonReaderProps {
+  readonly lesson: PerformedLesson;
+  /** The stop that the picture shows, from 0. */
+  readonly stop: number;
+  moveTo(stop: number): void;
+  follow(link: Link): void;
+  /** Above the title. */
+  readonly caption: ReactNode;
+  /** Beside the buttons that present and print the lesson. */
+  readonly tools?: ReactNode;
+  /** What follows the last stop. */
+  readonly children?: ReactNode;
+}
+
+/** The text scrolls, the picture stays, and the run follows the text. */
+export function LessonReader(props: LessonReaderProps): JSX.Element {
+  const { lesson, stop, moveTo, follow, caption, tools, children } = props;
+  const t = useWords();
+  const { kind } = useStoryMeasures();
+  const language = usePage((page) => page.language);
+  const [choices, setChoices] = useState<Readonly<Record<number, Choice | undefined>>>({});
+  const [pointed, point] = useState<string | null>(null);
+  const [furthest, setFurthest] = useState(stop);
+  if (stop > furthest) setFurthest(stop);
+  const text = useRef<HTMLElement>(null);
+  const goTo = useReadingLine({ text, stop, moveTo });
+  const inSight = lesson.stops.slice(
+    0,
+    stopsInSight(lesson, furthest, (i) => choices[i] !== undefined),
+  );
+  const last = inSight.length - 1;
+  const isWaiting = inSight[last] !== undefined && isAsking(inSight[last], choices[last] !== undefined);
+  // The text must scroll on while the next picture is computed. It also shows first, unless the picture would move it.
+  const shown = useDeferredValue(stop, stop === 0 && kind !== 'phone' ? -1 : stop);
+  const present = lesson.stops[shown];
+  const choose = (at: number, choice: Choice | undefined): void => {
+    setChoices({ ...choices, [at]: choice });
+    goTo(at);
+  };
+  return (
+    <main className="lesson" data-testid="lesson">
+      <article ref={text} className="lesson-text">
+        <header>
+          <p>{caption}</p>
+          <h1>{titleOf(lesson, language)}</h1>
+          <div className="lesson-tools">
+            <button type="button" data-testid="lesson-present" onClick={() => presenting.begin(Date.now())}>
+              {t('story.present')}
+            </button>
+            <PrintButtons lesson={lesson} />
+            {tools}
+          </div>
+        </header>
+        {inSight.map((each, i) => (
+          <ResponsesContext
+            // biome-ignore lint/suspicious/noArrayIndexKey: a stop is known by its number
+            key={i}
+            value={{ names: namesIn(each), follow, point: (name) => point(i === stop ? name : null) }}
+          >
+            <section data-stop={i + 1} aria-current={i === stop ? 'step' : undefined} onClickCapture={() => goTo(i)}>
+              <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
+            </section>
+          </ResponsesContext>
+        ))}
+        <footer className={isWaiting ? 'lesson-hidden' : undefined}>{isWaiting ? null : children}</footer>
+      </article>
+      <div className="lesson-side">
+        {present && <Picture stop={present} isTurned={isTurnedBy(present, choices[shown])} {...{ kind, pointed }} />}
+      </div>
+    </main>
+  );
+}
+
+const namesIn = ({ stretch }: PerformedStop): readonly string[] =>
+  stretch.trace.setup.processes.map(({ name }) => name);
+
+const Picture = memo(function Picture(props: Omit<StopPictureProps, 'reset'>): JSX.Element {
+  const { page, reset } = useStopPage(props.stop, props.isTurned);
+  return (
+    <PageProvider page={page}>
+      <StopPicture {...props} reset={reset} />
+    </PageProvider>
+  );
+});

@@ -1,0 +1,140 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { headingOf, textOf } from '../../../../engine/lessons/lesson-text';
+import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import { usePage } from '../../../../state/page/use-page';
+import { Chevron } from '../../../../ui/story/talk/chevron';
+import { KeyPointList } from './key-points';
+import { Phrases, Prose } from './prose';
+
+/** What the reader has chosen at a stop: an option or a run by its number, or just to be shown. */
+export type Choice = number | 'shown';
+
+export const isTurnedBy = (stop: PerformedStop, choice: Choice | undefined): boolean =>
+  stop.kind === 'break' ? choice === 1 : choice !== undefined;
+
+interface StopSectionProps<Stop = PerformedStop> {
+  readonly stop: Stop;
+  readonly choice: Choice | undefined;
+  choose(choice: Choice | undefined): void;
+}
+
+const useText = (stop: PerformedStop): ReturnType<typeof textOf> =>
+  textOf(
+    stop,
+    usePage(({ language }) => language),
+  );
+
+/** The text of a stop, with what the reader can choose there. */
+export function StopSection({ stop, choice, choose }: StopSectionProps): JSX.Element {
+  const t = useWords();
+  const { headline, blocks, choices, afterwards, keyPoints } = useText(stop);
+  const heading = <h2>{headingOf(stop, headline, t)}</h2>;
+  switch (stop.kind) {
+    case 'watch':
+      return blocks.length === 0 ? heading : <Prose blocks={blocks} />;
+    case 'predict':
+      return <Prediction {...{ stop, choice, choose }} />;
+    case 'try':
+      return (
+        <div className="lesson-box">
+          {heading}
+          <Prose blocks={blocks} />
+          <button
+            type="button"
+            className="lesson-skip"
+            onClick={() => choose(choice === undefined ? 'shown' : undefined)}
+          >
+            {t(choice === undefined ? 'course.lesson.show' : 'course.lesson.myself')} <Chevron />
+          </button>
+        </div>
+      );
+    case 'break':
+      return (
+        <>
+          <Prose blocks={blocks} />
+          <div className="lesson-box">
+            {heading}
+            {choices.map((phrases, i) => (
+              <button
+                // biome-ignore lint/suspicious/noArrayIndexKey: the two runs keep their order
+                key={i}
+                type="button"
+                className="lesson-option"
+                aria-pressed={i === (choice ?? 0)}
+                onClick={() => choose(i)}
+              >
+                <span>
+                  <Phrases phrases={phrases.map(withoutLink)} />
+                </span>
+              </button>
+            ))}
+          </div>
+          <Prose blocks={afterwards} />
+        </>
+      );
+    case 'remember':
+      return keyPoints === null ? (
+        <div className="lesson-box">
+          {heading}
+          <Prose blocks={blocks} />
+        </div>
+      ) : (
+        <>
+          <div className="lesson-box">
+            {heading}
+            <KeyPointList keyPoints={keyPoints} />
+          </div>
+          <Prose blocks={blocks} />
+        </>
+      );
+  }
+}
+
+const withoutLink = <T extends { readonly link?: unknown }>({ link: _, ...phrase }: T): Omit<T, 'link'> => phrase;
+
+function Prediction({
+  stop,
+  choice,
+  choose,
+}: StopSectionProps<PerformedStop & { readonly kind: 'predict' }>): JSX.Element {
+  const t = useWords();
+  const { headline, blocks, choices, afterwards } = useText(stop);
+  const isOpen = choice === undefined;
+  return (
+    <>
+      <Prose blocks={blocks} />
+      <div className="lesson-box">
+        <h2>{headline}</h2>
+        {choices.map((phrases, i) => (
+          <button
+            // biome-ignore lint/suspicious/noArrayIndexKey: the options keep their order
+            key={i}
+            type="button"
+            className="lesson-option"
+            aria-pressed={i === choice}
+            aria-disabled={!isOpen}
+            data-right={isOpen || stop.answer === null ? undefined : i === stop.answer}
+            data-testid="lesson-option"
+            onClick={() => isOpen && choose(i)}
+          >
+            <span>
+              <Phrases phrases={phrases.map(withoutLink)} />
+            </span>
+          </button>
+        ))}
+        {isOpen && (
+          <button type="button" className="lesson-skip" data-testid="lesson-skip" onClick={() => choose('shown')}>
+            {t('course.lesson.show')} <Chevron />
+          </button>
+        )}
+        <p role="status" data-testid="lesson-verdict">
+          {typeof choice === 'number' &&
+            stop.answer !== null &&
+            t(choice === stop.answer ? 'course.lesson.right' : 'course.lesson.wrong')}
+        </p>
+      </div>
+      {!isOpen && <Prose blocks={afterwards} />}
+    </>
+  );
+}

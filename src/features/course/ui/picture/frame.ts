@@ -1,0 +1,44 @@
+import type { Picture, Stretch } from '../../../../engine/lessons/staging';
+import { compactMeasures, type Kind, type Measures, measure } from '../../../../ui/story/measures';
+import type { Scenery } from '../../../../ui/story/stage/scenery';
+import { inFlightAfter } from './in-flight';
+
+/** The part of the page's stage that a stop shows: from `top` to the height of the measures. */
+export interface Frame {
+  readonly measures: Measures;
+  readonly top: number;
+}
+
+const besideText = compactMeasures(820, 900);
+const designs: Readonly<Record<Kind, Measures>> = {
+  laptop: besideText,
+  compact: besideText,
+  projector: measure({ width: 1280, height: 720 }, true),
+  phone: measure({ width: 390, height: 844 }, false),
+};
+
+const lanes: Readonly<Record<Kind, Omit<Measures['time'], 'top'>>> = {
+  laptop: besideText.time,
+  compact: besideText.time,
+  projector: { head: 40, pitch: 27, bar: 19 },
+  phone: { head: 36, pitch: 17, bar: 12 },
+};
+
+/** The stage of a stop, on a page of this kind. `sealed` is its stretch, if the run ends there. */
+export function frameOf(
+  kind: Kind,
+  picture: Picture,
+  scenery: Scenery | undefined,
+  sealed: Stretch | null = null,
+): Frame {
+  const isRoomy = designs[kind] === besideText && (picture === 'cards' || picture === 'disks');
+  const design = { ...designs[kind], spareHeight: isRoomy ? 60 : 0 };
+  const { card, fullCard, sky, gap } = design;
+  const hidesDisks = picture === 'cards' || picture === 'logs';
+  const cards = hidesDisks ? card.memory : Math.max(card.memory + card.disk, fullCard.memory + fullCard.disk);
+  const end = scenery?.rowOf([], design).end ?? card.top + cards;
+  const time = { ...lanes[kind], top: end + gap };
+  const height = picture === 'time' ? time.top + time.head + 5 * time.pitch + gap / 2 : end + 4;
+  const inFlight = sealed === null ? [] : inFlightAfter(sealed);
+  return { measures: { ...design, height, time, hidesDisks, inFlight, isNumbered: true }, top: sky.top - 8 };
+}

@@ -1,0 +1,76 @@
+import { type JSX, useEffect, useState } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { plainText } from '../../../../engine/lessons/lesson';
+import { textOf } from '../../../../engine/lessons/lesson-text';
+import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import { stretchOf } from '../../../../engine/lessons/position';
+import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
+import { usePage } from '../../../../state/page/use-page';
+import type { PlayerStore } from '../../../../state/player/contract';
+import { currentScene } from '../../../../state/player/told-run';
+import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { NoticeLine } from '../../../../ui/story/talk/notice-line';
+import { sayingOf } from '../../../../ui/story/talk/saying';
+import { useStoryMeasures } from '../../../../ui/story/use-story';
+import { progressIn } from './stretch-player';
+
+interface StopHeadlineProps {
+  readonly stop: PerformedStop;
+  readonly isTurned: boolean;
+}
+
+/** What the stop says, and below it what the run says. A headline about the end of a stretch waits until the picture is there. */
+export function StopHeadline({ stop, isTurned }: StopHeadlineProps): JSX.Element {
+  const t = useWords();
+  const measures = useStoryMeasures();
+  const { headline, choices } = textOf(
+    stop,
+    usePage(({ language }) => language),
+  );
+  const progress = usePlayer((state) => progressIn(stretchOf(stop, isTurned), state));
+  const claim = useCalmPlayer(currentScene)?.claim;
+  const isRefused = usePlayer(({ notice, problem }) => problem !== null || notice?.kind === 'error');
+  const isReached = useIsReached(stop);
+  const [says = '', because = ''] = [claim?.says, claim?.because].map((part) => (part ? t(part) : ''));
+  const isOwn = progress === 'own' && stop.kind !== 'try';
+  const isEarly = progress === 'coming' && !isTurned && (stop.kind === 'watch' || stop.kind === 'predict');
+  const large = isOwn ? says : isEarly ? '' : headline;
+  const run = stop.kind === 'break' && !isOwn ? plainText(choices[Number(isTurned)] ?? []) : '';
+  const small = isOwn ? because : isReached ? t('course.lesson.reached', { says }) : says;
+  return (
+    <header className="stop-headline" data-progress={progress}>
+      <h2 key={large} className={`fits-${sayingOf(large, '', measures).claimFit}`} data-testid="stop-headline">
+        {large}
+      </h2>
+      {isRefused ? (
+        <NoticeLine />
+      ) : (
+        <p className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="stop-claim">
+          {run !== '' && <strong>{run}</strong>}
+          {small === large ? '' : small}
+        </p>
+      )}
+    </header>
+  );
+}
+
+/** Whether the run has met the goal of a `try` up to the playhead. */
+function useIsReached(stop: PerformedStop): boolean {
+  const player = usePlayerStore();
+  const [reached, setReached] = useState<{ readonly player: PlayerStore; readonly step: number } | null>(null);
+  useEffect(() => {
+    if (stop.kind !== 'try') return;
+    const check = (): void => {
+      const state = player.getState();
+      const isSo =
+        state.step >= stop.stretch.trace.steps.length && stop.isReached(runUpTo(currentTrace(state), state.step));
+      setReached((known) => {
+        const stays = known?.player === player && known.step < state.step;
+        return stays ? known : isSo ? { player, step: state.step } : null;
+      });
+    };
+    check();
+    return player.subscribe((state, before) => state.step === before.step || check());
+  }, [player, stop]);
+  return reached?.player === player;
+}

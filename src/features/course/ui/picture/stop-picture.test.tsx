@@ -1,0 +1,60 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it, vi } from 'vitest';
+import { createTranslator } from '../../../../engine/i18n/translator';
+import { WordsContext } from '../../../../engine/i18n/use-words';
+import { performLesson } from '../../../../engine/lessons/perform-lesson';
+import { readLesson } from '../../../../engine/lessons/read-lesson';
+import { createPage } from '../../../../state/page/create-page';
+import { PageProvider } from '../../../../state/page/use-page';
+import { entry, stillClock } from '../../../../state/player/player-fixture';
+import { toldRun } from '../../../../state/player/told-run';
+import { StopPicture } from './stop-picture';
+import { prepareStops, stretchPlayer } from './stretch-player';
+
+const text = `---
+title: A write
+---
+
+## predict: Does it commit?
+
+~~~stage
+open {servers: 5}
+run settled
+S1 create /a "1"
+until any receives PROPOSAL
+ask
+run settled
+~~~
+
+- Yes
+- No
+`;
+const stopOf = (protocol) =>
+  performLesson(readLesson({ file: 'own.md', text }).value, { entries: [protocol], scenarios: [], questions: [] }).value
+    .stops[0];
+const manner = { language: 'en', clock: stillClock() };
+
+it('a question draws the messages in flight at full size, although its run ends before they arrive', () => {
+  const stop = stopOf(entry);
+  const markup = renderToStaticMarkup(
+    <PageProvider page={createPage(stretchPlayer(stop.stretch, true, manner))}>
+      <WordsContext value={createTranslator('en')}>
+        <StopPicture stop={stop} isTurned={false} kind="projector" reset={() => undefined} />
+      </WordsContext>
+    </PageProvider>,
+  );
+  expect(markup).toMatch(/data-type="PROPOSAL"><g/);
+});
+
+it('the pictures of a prepared stop have nothing left to tell, however often they appear', () => {
+  const claims = vi.fn(entry.story.claims);
+  const stop = stopOf({ ...entry, story: { ...entry.story, claims } });
+  const open = { ...stop, kind: 'break' };
+  Array.from(prepareStops([open]));
+  expect(claims).toHaveBeenCalled();
+  claims.mockClear();
+  for (const stretch of [stop.stretch, stop.second, stop.stretch])
+    toldRun(stretchPlayer(stretch, false, manner).getState());
+  expect(claims).not.toHaveBeenCalled();
+  expect(Array.from(prepareStops([open]))).toHaveLength(2);
+});

@@ -1,0 +1,112 @@
+import { type CSSProperties, type JSX, useLayoutEffect, useMemo, useRef } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import { isAsking, stretchOf } from '../../../../engine/lessons/position';
+import type { Picture } from '../../../../engine/lessons/staging';
+import { worldAtPlayhead } from '../../../../engine/runs/selectors';
+import { useDialogId } from '../../../../state/page/use-page';
+import { usePlayer } from '../../../../state/player/use-player';
+import { hasLogs } from '../../../../ui/story/logs/has-logs';
+import { LogsPicture } from '../../../../ui/story/logs/log-table';
+import type { Kind } from '../../../../ui/story/measures';
+import { PartitionDialog } from '../../../../ui/story/menu/partition-dialog';
+import { RulesOffLine } from '../../../../ui/story/stage/rules-off';
+import { sceneryOf } from '../../../../ui/story/stage/scenery';
+import { StoryStage } from '../../../../ui/story/stage/story-stage';
+import { shownTally } from '../../../../ui/story/talk/places-of';
+import { QuorumMarks } from '../../../../ui/story/talk/quorum-marks';
+import { StoryTime } from '../../../../ui/story/time/story-time';
+import { MeasuresContext } from '../../../../ui/story/use-story';
+import { useDeselect } from '../../../../ui/use-deselect';
+import { frameOf } from './frame';
+import { StopHeadline } from './stop-headline';
+import { StretchControls } from './stretch-controls';
+import './picture.css';
+
+export interface StopPictureProps {
+  readonly stop: PerformedStop;
+  readonly isTurned: boolean;
+  /** That of the page around it. */
+  readonly kind: Kind;
+  /** The name of a process, or an entry of the logs, that lights up. */
+  readonly pointed?: string | null;
+  reset(): void;
+}
+
+/** The headline of a stop and its live picture. It needs the page of `useStopPage` around it. */
+export function StopPicture({ stop, isTurned, kind, pointed = null, reset }: StopPictureProps): JSX.Element {
+  const stretch = stretchOf(stop, isTurned);
+  const scenery = usePlayer(sceneryOf);
+  const picture = pictureOf(stop, isTurned, kind);
+  const isSealed = isAsking(stop, isTurned);
+  const sealed = isSealed ? stretch : null;
+  const { measures, top } = useMemo(() => frameOf(kind, picture, scenery, sealed), [kind, picture, scenery, sealed]);
+  // The options of a question, or the logs, can need the room of the stage.
+  const isCrowded = kind === 'phone' ? scenery !== undefined : kind === 'projector' && stop.kind === 'predict';
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    for (const card of element.current?.querySelectorAll<SVGElement>('[data-process]') ?? [])
+      card.toggleAttribute('data-lit', card.dataset.process === pointed);
+  });
+  useDeselect();
+  const size = { '--width': measures.width, '--top': top, '--height': measures.height } as CSSProperties;
+  return (
+    <MeasuresContext value={measures}>
+      <div
+        ref={element}
+        className="story stop-picture"
+        style={size}
+        data-kind={measures.kind}
+        data-picture={picture}
+        data-sealed={isSealed || undefined}
+        data-testid="stop-picture"
+      >
+        <StopHeadline stop={stop} isTurned={isTurned} />
+        {picture === 'logs' && isCrowded ? (
+          <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />
+        ) : (
+          <div className="stop-stage">
+            <div>
+              <StoryStage />
+              {picture === 'time' && <StoryTime />}
+            </div>
+          </div>
+        )}
+        {picture === 'logs' && (
+          <div className="stop-logs">
+            <LogsPicture marked={pointed} />
+          </div>
+        )}
+        {(picture === 'cards' || picture === 'disks') && kind !== 'phone' && <Count />}
+        <StretchControls {...{ stretch, isSealed, reset }} isOpen={stop.kind === 'try'} />
+        {useDialogId() === 'partition' && <PartitionDialog />}
+      </div>
+    </MeasuresContext>
+  );
+}
+
+function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture {
+  if (stop.picture === 'logs' && !hasLogs(stretchOf(stop, isTurned).entry)) return 'disks';
+  // On a projector, the options stand in the place of the time line.
+  return stop.picture === 'time' && kind === 'projector' && stop.kind === 'predict' ? 'disks' : stop.picture;
+}
+
+/** Who has agreed so far. */
+function Count(): JSX.Element {
+  const t = useWords();
+  const world = usePlayer(worldAtPlayhead);
+  const story = usePlayer(({ entry }) => entry.story);
+  const { tally } = useMemo(() => shownTally(story.tallies(world)), [story, world]);
+  return (
+    <div className="stop-count">
+      {tally && <strong>{t(tally.of)}</strong>}
+      {tally?.quorums.map((quorum, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the quorums of a tally keep their order
+        <div key={i}>
+          {quorum.name && t(quorum.name)}
+          <QuorumMarks quorum={quorum} tally={tally} world={world} />
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,75 @@
+import { type JSX, useRef } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { instant } from '../../../../engine/kernel/ids';
+import type { Stretch } from '../../../../engine/lessons/staging';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { endOf } from '../../../../engine/runs/timeline';
+import { instantAt, secondAt } from '../../../../engine/story/reading';
+import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { outlines, Sign } from '../../../../ui/story/time/time-buttons';
+import { usePlayhead } from '../../../../ui/story/time/use-playhead';
+import { useToldRun } from '../../../../ui/story/use-story';
+import { playStretch, progressIn } from './stretch-player';
+
+interface StretchControlsProps {
+  readonly stretch: Stretch;
+  /** Whether playing at the end of the stretch goes on, instead of repeating it. */
+  readonly isOpen: boolean;
+  /** Whether the picture takes no acts. */
+  readonly isSealed: boolean;
+  reset(): void;
+}
+
+const notches = 100;
+
+/** Plays the stretch again, moves through it, and returns to it after an act. */
+export function StretchControls({ stretch, isOpen, isSealed, reset }: StretchControlsProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const { reading } = useToldRun();
+  const isPlaying = usePlayer((state) => state.isPlaying);
+  const progress = usePlayer((state) => progressIn(stretch, state));
+  const end = usePlayer((state) => (progress === 'own' ? endOf(currentTrace(state)) : stretch.to));
+  const first = secondAt(reading, Math.min(stretch.from, end));
+  const length = secondAt(reading, end) - first;
+  const slider = useRef<HTMLInputElement>(null);
+  usePlayhead((when) => {
+    const share = length > 0 && when < end ? (secondAt(reading, when) - first) / length : 1;
+    if (slider.current !== null) slider.current.valueAsNumber = share * notches;
+  });
+  const moveTo = (notch: number): void =>
+    player
+      .getState()
+      .stopAt(notch >= notches ? end : instant(Math.round(instantAt(reading, first + (length * notch) / notches))));
+  const play = (): void =>
+    progress === 'arrived' && !isOpen && !isPlaying ? playStretch(player, stretch) : player.getState().togglePlay();
+  const action = isPlaying ? 'pause' : 'play';
+  return (
+    <div className="stop-controls">
+      <button
+        type="button"
+        data-testid="stop-play"
+        aria-label={t(`story.time.${action}`)}
+        disabled={length <= 0 && !isOpen}
+        onClick={play}
+      >
+        <Sign outline={outlines[action]} />
+      </button>
+      <input
+        ref={slider}
+        type="range"
+        max={notches}
+        disabled={length <= 0}
+        aria-label={t('story.time.label')}
+        onInput={({ currentTarget }) => moveTo(currentTarget.valueAsNumber)}
+      />
+      {progress === 'own' ? (
+        <button type="button" className="button primary" data-testid="stop-reset" onClick={reset}>
+          {t(isOpen ? 'study.again' : 'course.lesson.back')}
+        </button>
+      ) : (
+        <small>{isSealed ? '' : t('course.lesson.live')}</small>
+      )}
+    </div>
+  );
+}

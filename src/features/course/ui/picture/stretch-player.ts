@@ -1,0 +1,82 @@
+import type { Instant } from '../../../../engine/kernel/ids';
+import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import { isAsking, stretchOf } from '../../../../engine/lessons/position';
+import type { Stretch } from '../../../../engine/lessons/staging';
+import type { AnyTrace } from '../../../../engine/runs/any-trace';
+import { foresee } from '../../../../engine/runs/foresee';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { lastStep } from '../../../../engine/runs/timeline';
+import { secondAt } from '../../../../engine/story/reading';
+import { tellInParts } from '../../../../engine/story/telling';
+import { openPlayer, type Shown, sealedPlayer } from '../../../../state/page/study-player';
+import { isBroken } from '../../../../state/player/advance';
+import type { PlayerState, PlayerStore } from '../../../../state/player/contract';
+import { toldRun } from '../../../../state/player/told-run';
+
+/** `coming`: the stretch has not reached its end. `own`: the user has acted, or has gone beyond it. */
+export type Progress = 'coming' | 'arrived' | 'own';
+
+export const hasActed = ({ undoable }: PlayerState): boolean => undoable.length > 0;
+
+export function progressIn({ trace }: Stretch, state: PlayerState): Progress {
+  if (hasActed(state) || state.step > lastStep(trace)) return 'own';
+  return state.step === lastStep(trace) ? 'arrived' : 'coming';
+}
+
+/** A player at the end of a stretch. Playing stops there, until the user acts. A sealed one knows no future, and takes no acts. */
+export function stretchPlayer(
+  stretch: Stretch,
+  isSealed: boolean,
+  manner: Pick<Shown, 'language' | 'clock'>,
+): PlayerStore {
+  const { entry, to } = stretch;
+  const player = (isSealed ? sealedPlayer : openPlayer)({ entry, trace: shownTrace(stretch, isSealed), ...manner });
+  player.getState().seek(to);
+  player.subscribe((state, before) => {
+    if (hasActed(state) && state.haste !== 1) player.setState({ haste: 1 });
+    if (hasActed(state) || !before.isPlaying) return;
+    if (before.playhead < to && state.playhead >= to) return stopAtEnd(player, to);
+    // The page stops at a broken property. Here the damage that follows is the point.
+    const isHalted = !state.isPlaying && state.step !== before.step && isBroken(currentTrace(state), state.step);
+    if (isHalted && state.playhead < to) state.play();
+  });
+  return player;
+}
+
+/** A telling is cached by the steps of its run, so a stretch must get the same future each time. */
+const futures = new WeakMap<AnyTrace, AnyTrace>();
+
+/** The stage draws a message faintly unless it knows that it arrives. So only a sealed run ends with the stretch. */
+export function shownTrace({ entry, trace }: Stretch, isSealed: boolean): AnyTrace {
+  if (isSealed) return trace;
+  const whole = futures.get(trace) ?? foresee(trace, entry);
+  futures.set(trace, whole);
+  return whole;
+}
+
+/** Tells the runs of these stops in parts. Otherwise each picture would tell its run at once when it appears. */
+export function* prepareStops(stops: readonly PerformedStop[]): Generator<void> {
+  for (const stop of stops)
+    for (const isTurned of [false, true]) {
+      const stretch = stretchOf(stop, isTurned);
+      yield* tellInParts(shownTrace(stretch, isAsking(stop, isTurned)), stretch.entry.story);
+      yield;
+    }
+}
+
+function stopAtEnd(player: PlayerStore, to: Instant): void {
+  player.getState().stopAt(to);
+  player.setState({ haste: 1 });
+}
+
+/** The text of the stop explains it, so the sentences of the run may pass quickly. */
+const [leastHaste, mostSeconds] = [1.5, 9];
+
+/** Plays the stretch from its beginning. */
+export function playStretch(player: PlayerStore, { from, to }: Stretch): void {
+  if (from >= to) return;
+  const { reading } = toldRun(player.getState());
+  player.getState().stopAt(from);
+  player.setState({ haste: Math.max(leastHaste, (secondAt(reading, to) - secondAt(reading, from)) / mostSeconds) });
+  player.getState().play();
+}

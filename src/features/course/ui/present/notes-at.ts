@@ -1,0 +1,19 @@
+import type { Translate } from '../../../../engine/i18n/translator';
+import { paragraphsOf, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
+import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import type { Position } from '../../../../engine/lessons/position';
+import type { Noted } from '../../../../state/page/talk/speaker-notes';
+
+/** The paragraphs of a stop are the notes of the speaker, with the answer of a prediction. */
+export function notesAt(lesson: PerformedLesson, { stop }: Position, language: string, t: Translate): Noted {
+  const [says = '', ...paragraphs] = paragraphsOf(lesson.stops[stop] as PerformedStop, language, t);
+  const next = lesson.stops[stop + 1];
+  const run = {
+    name: t('course.talk.stop', { number: stop + 1, all: lesson.stops.length }),
+    now: { says, because: paragraphs.join('\n\n') },
+    next: next === undefined ? null : { says: textOf(next, language).headline, because: '' },
+    nextChapter: null,
+    chapter: `${lesson.id}.${stop}`,
+  };
+  return { title: titleOf(lesson, language), runs: [run], about: [], isCover: false };
+}

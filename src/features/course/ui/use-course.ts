@@ -1,0 +1,106 @@
+import { type ComponentType, createContext, use } from 'react';
+import { useStore } from 'zustand';
+import type { LanguageTag } from '../../../engine/i18n/languages';
+import { assert } from '../../../engine/kernel/assert';
+import type { Lesson, Link, ListedLesson } from '../../../engine/lessons/lesson';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import type { Background } from '../../../engine/questions/background';
+import type { Question } from '../../../engine/questions/question';
+import type { Fields } from '../../../engine/questions/study-file';
+import type { Registry } from '../../../engine/runs/registry';
+import type { Workshop } from '../../../state/page/compare/second-run';
+import type { PageStore } from '../../../state/page/contract';
+import { openLink, openPlace } from '../../../state/page/open-link';
+import type { Clock } from '../../../state/player/playback';
+import { useWhenLoaded } from '../../../ui/late/use-when-loaded';
+import type { Strip } from '../../../ui/story/time/strip';
+import type { Progress } from '../../practice/model/progress';
+import type { StudyStore } from '../../practice/ui/study-store';
+
+/** A button at the end of a lesson, which leads out of the course. */
+export interface LessonOffer {
+  readonly lesson: string;
+  readonly labelId: string;
+  open(page: PageStore): void;
+}
+
+/** One question, or those of a lesson. Null means those that are due, of all lessons. */
+export type Practised = { readonly question: string } | { readonly lesson: string | null };
+
+export interface LinkText {
+  readonly id: string;
+  readonly title: string;
+  readonly remark: string;
+}
+
+export interface LinkGroup {
+  readonly kind: Exclude<Link['kind'], 'lesson'>;
+  readonly links: readonly LinkText[];
+}
+
+export interface OpenedLesson extends PerformedLesson {
+  /** What it lists under “Go deeper”, by language. */
+  readonly links: Readonly<Record<string, readonly LinkGroup[]>>;
+}
+
+export interface StudyFiles {
+  readonly questions: readonly Question[];
+  readonly pages: readonly Background[];
+}
+
+/** What the course needs from the app. */
+export interface Course {
+  /** In their order. */
+  readonly lessons: readonly ListedLesson[];
+  /** What the progress needs to know of each shipped question. */
+  readonly questions: readonly Pick<Question, 'id' | 'edition'>[];
+  /** The picture of each part. */
+  readonly strips: Readonly<Record<string, Strip | null>>;
+  readonly offers: readonly LessonOffer[];
+  /** It has the progress, which the study mode shares. */
+  readonly store: StudyStore;
+  /** Loads and performs one of `lessons`. See `lateData`. */
+  lateLesson(id: string): Promise<OpenedLesson>;
+  /** Loads all questions and background pages, and no protocol. */
+  loadStudyFiles(): Promise<StudyFiles>;
+  lateStudyFiles(): Promise<StudyFiles>;
+  lateRuns(language: LanguageTag): Promise<readonly LinkText[]>;
+  /** Loads the protocols of a background page. */
+  latePageProtocols(id: string): Promise<Registry>;
+  /** Loads the protocols of these shipped scenarios and setups. */
+  loadOpenings(openings: readonly (string | Fields)[]): Promise<Registry>;
+  loadRun(id: string): Promise<Workshop>;
+  /** The protocols that have loaded so far. */
+  loadedRegistry(): Registry;
+  /** Loads all lessons, and does not perform them. */
+  lateTexts(): Promise<readonly Lesson[]>;
+  /** The list of the user's own lectures. It loads on demand. */
+  readonly Lectures: ComponentType;
+  /** Starts a round, and shows it. */
+  practise(practised: Practised): void;
+  /** The page that has opened the course. The picture of each stop has another one. */
+  readonly main: PageStore;
+  readonly clock: Clock;
+}
+
+export const CourseContext = createContext<Course | null>(null);
+
+export function useCourse(): Course {
+  const course = use(CourseContext);
+  assert(course !== null, 'the app provides the course');
+  return course;
+}
+
+export const useStudyFiles = (): StudyFiles => use(useCourse().lateStudyFiles());
+
+export const useProgress = (): Progress => useStore(useCourse().store, ({ progress }) => progress);
+
+/** Opens a link, with a way back to the present place. */
+export function useFollow(): (link: Link) => void {
+  const { main, loadRun } = useCourse();
+  const { whenLoaded } = useWhenLoaded();
+  return ({ kind, id }) =>
+    kind === 'run'
+      ? whenLoaded(loadRun(id), (workshop) => openLink(main, { kind, id }, workshop))
+      : openPlace(main, kind, id);
+}

@@ -1,0 +1,49 @@
+import type { StopKind } from '../../../engine/lessons/lesson';
+import type { StopText } from '../../../engine/lessons/stop-text';
+import type { Texts } from '../../../engine/scenario/command';
+
+/** A lesson that a lecturer edits. Each stop opens its own run, so that the stops can be moved and removed. */
+export interface Lecture {
+  readonly title: Texts;
+  readonly stops: readonly LectureStop[];
+}
+
+export interface LectureStop {
+  readonly kind: StopKind;
+  /** Its stage block. */
+  readonly lines: readonly string[];
+  /** By language, as in a lesson. */
+  readonly texts: Readonly<Record<string, StopText>>;
+}
+
+export const withStops = (lecture: Lecture, at: number, removed: number, added: readonly LectureStop[]): Lecture => ({
+  ...lecture,
+  stops: lecture.stops.toSpliced(at, removed, ...added),
+});
+
+export function withStopMoved(lecture: Lecture, from: number, to: number): Lecture {
+  const moved = lecture.stops.slice(from, from + 1);
+  return withStops(withStops(lecture, from, 1, []), to, 0, moved);
+}
+
+/** The key of the text that a reader of this language sees, and so edits. */
+export const shownKey = (texts: object, language: string): string => (Object.hasOwn(texts, language) ? language : 'en');
+
+export const shownText = ({ texts }: Pick<LectureStop, 'texts'>, language: string): StopText =>
+  texts[shownKey(texts, language)] as StopText;
+
+export const withText = (stop: LectureStop, language: string, changes: Partial<StopText>): LectureStop => ({
+  ...stop,
+  texts: { ...stop.texts, [shownKey(stop.texts, language)]: { ...shownText(stop, language), ...changes } },
+});
+
+/** Adds an empty option in all languages, or removes the last. */
+export const withOptionCount = (stop: LectureStop, count: number): LectureStop => ({
+  ...stop,
+  texts: Object.fromEntries(
+    Object.entries(stop.texts).map(([language, text]) => [
+      language,
+      { ...text, choices: Array.from({ length: count }, (_, i) => text.choices[i] ?? []) },
+    ]),
+  ),
+});

@@ -1,0 +1,117 @@
+import { type Instant, instant } from '../../../engine/kernel/ids';
+import { rewind } from '../../../engine/kernel/run';
+import { last } from '../../../engine/kernel/vector';
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import type { Picture, Stretch } from '../../../engine/lessons/staging';
+import type { StopText } from '../../../engine/lessons/stop-text';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { foresee } from '../../../engine/runs/foresee';
+import type { MadeRun } from '../../../engine/runs/made-run';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { endOf } from '../../../engine/runs/timeline';
+import { tell } from '../../../engine/story/telling';
+import { type Speech, type Wording, worded } from '../../practice/model/exercise';
+import { type LiveExercise, type LiveRun, liveExercise } from '../../practice/model/live';
+import type { LectureStop } from './lecture';
+import { lectureStopOf } from './open-lecture';
+import { phrasesOf } from './typed-text';
+
+/** A stretch that ends at the playhead, and how it is shown. */
+export interface Moment {
+  readonly stretch: Stretch;
+  readonly picture: Picture;
+}
+
+/** The run up to its playhead. It begins at `from`, if that is earlier. */
+export function stretchUpTo(run: MadeRun, from: Instant): Stretch {
+  const trace = rewind(currentTrace(run), run.step);
+  const to = instant(Math.max(Math.floor(run.playhead), endOf(trace)));
+  return { entry: run.entry, trace, from: instant(Math.min(from, to)), to };
+}
+
+/** What the story says at the end of a stretch. */
+export function headlineAt({ entry, trace }: Stretch, words: Speech['words']): string {
+  const scene = last(tell(trace, entry.story).scenes);
+  return scene ? words(scene.claim.says) : '';
+}
+
+const textsWith = (text: Partial<StopText>): PerformedStop['texts'] => ({
+  en: { headline: '', blocks: [], choices: [], afterwards: [], ...text },
+});
+
+export const watchStop = (moment: Moment, headline: string): LectureStop =>
+  lectureStopOf({ kind: 'watch', ...moment, texts: textsWith({ headline }) });
+
+/** Two runs that the lecturer has put next to each other. */
+export const pairStop = (moment: Moment, second: Stretch, headline: string, names: readonly string[]): LectureStop =>
+  lectureStopOf({ kind: 'break', ...moment, second, texts: textsWith({ headline, choices: names.map(phrasesOf) }) });
+
+export const pointsStop = ({ stretch, picture }: Moment, headline: string): LectureStop =>
+  lectureStopOf({
+    kind: 'remember',
+    question: null,
+    stretch: { ...stretch, from: stretch.to },
+    picture,
+    texts: textsWith({ headline, blocks: [{ type: 'list', line: 1, items: [[]] }] }),
+  });
+
+export const sequelTo = ({ entry, to }: Stretch, trace: AnyTrace): Stretch => ({
+  entry,
+  trace,
+  from: to,
+  to: instant(Math.max(to, endOf(trace))),
+});
+
+/** A question without a marked answer. Playing `future` reveals it, or else the run by itself. */
+export function openQuestion({ stretch, picture }: Moment, future: AnyTrace | null): LectureStop {
+  const second = sequelTo(stretch, future ?? foresee(stretch.trace, stretch.entry));
+  return lectureStopOf({
+    kind: 'predict',
+    stretch,
+    second,
+    picture,
+    answer: null,
+    texts: textsWith({ choices: [[], []] }),
+  });
+}
+
+const mostOffers = 4;
+
+/** The questions that the run can answer at this moment. If nothing is left to predict, one begins with a crash or a request. */
+export function offeredQuestions(
+  moment: Moment,
+  explainer: LiveRun['explainer'],
+  speech: Speech,
+): readonly LectureStop[] {
+  const { entry, trace: past } = moment.stretch;
+  const earlier: LiveExercise[] = [];
+  while (earlier.length < mostOffers) {
+    const next = liveExercise({ entry, explainer, past, earlier });
+    if (next === null) break;
+    earlier.push(next);
+  }
+  return earlier.map((exercise) => questionOf(exercise, moment, speech));
+}
+
+function questionOf(exercise: LiveExercise, moment: Moment, { language, words }: Speech): LectureStop {
+  const say = (wording: Wording): string => worded(wording, language, words);
+  const [{ past, asks, hint, options, answer }] = exercise.prompts;
+  const stretch = { ...moment.stretch, trace: past, to: instant(Math.max(moment.stretch.to, endOf(past))) };
+  return lectureStopOf({
+    kind: 'predict',
+    stretch,
+    second: sequelTo(stretch, exercise.whole),
+    picture: moment.picture,
+    answer: options.findIndex(({ name }) => name === answer),
+    texts: textsWith({
+      headline: say(asks),
+      blocks: [{ type: 'remark', line: 1, phrases: phrasesOf(say(hint)) }],
+      choices: options.map(({ label }) => phrasesOf(say(label))),
+      afterwards: [exercise.says, exercise.because].map((part, i) => ({
+        type: 'paragraph',
+        line: i + 1,
+        phrases: phrasesOf(say(part)),
+      })),
+    }),
+  });
+}

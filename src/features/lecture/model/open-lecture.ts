@@ -1,0 +1,80 @@
+import { type PerformedLesson, type PerformedStop, performLesson } from '../../../engine/lessons/perform-lesson';
+import { readLesson } from '../../../engine/lessons/read-lesson';
+import type { Library } from '../../../engine/lessons/staging';
+import { isOverLimit } from '../../../engine/questions/limits';
+import { succeed, type Tried, tooMuch, tryEach } from '../../../engine/questions/mistake';
+import type { Source } from '../../../engine/scenario/cut';
+import type { Lecture, LectureStop } from './lecture';
+import { lectureMarkdown } from './lecture-markdown';
+import { stageLines } from './stage-lines';
+
+/** The name of a file that is in a link, or in the browser. */
+export const lectureFile = 'lecture.md';
+
+/** Reads and performs a lesson file. */
+export function performSource(source: Source, library: Library): Tried<PerformedLesson> {
+  const read = readLesson(source);
+  return read.ok ? performLesson(read.value, library) : read;
+}
+
+/** Any lesson as a lecture with the same runs and texts. */
+export const lectureOf = ({ title, stops }: PerformedLesson): Lecture => ({ title, stops: stops.map(lectureStopOf) });
+
+export const lectureStopOf = (stop: PerformedStop): LectureStop => ({
+  kind: stop.kind,
+  lines: stageLines(stop),
+  texts: stop.texts,
+});
+
+/** Typing changes no run, so each stage block is performed once. */
+const staged = new WeakMap<LectureStop['lines'], Tried<PerformedStop>>();
+
+/**
+ * The lecture of a file that `fileOf` has made. Its stops are known to stand alone, so the editor reuses their runs. Those of any other
+ * lesson must prove that first.
+ */
+export function reopenLecture(text: string, library: Library): Tried<Lecture> {
+  const lesson = performSource({ file: lectureFile, text }, library);
+  if (!lesson.ok) return lesson;
+  const stops = lesson.value.stops.map((performed) => {
+    const stop = lectureStopOf(performed);
+    staged.set(stop.lines, succeed(performed));
+    return stop;
+  });
+  return succeed({ title: lesson.value.title, stops });
+}
+
+/** One stop with its runs. */
+export function performAlone(stop: LectureStop, library: Library): Tried<PerformedStop> {
+  const known = staged.get(stop.lines) ?? stageAlone(stop, library);
+  staged.set(stop.lines, known);
+  return known.ok ? succeed({ ...known.value, texts: stop.texts }) : known;
+}
+
+function stageAlone(stop: LectureStop, library: Library): Tried<PerformedStop> {
+  const text = lectureMarkdown({ title: { en: '' }, stops: [stop] });
+  const lesson = performSource({ file: lectureFile, text }, library);
+  return lesson.ok ? succeed(lesson.value.stops[0] as PerformedStop) : lesson;
+}
+
+/** The lecture as the reader and the presenter take it. */
+export function performLecture({ title, stops }: Lecture, library: Library): Tried<PerformedLesson> {
+  const performed = tryEach(stops, (stop) => performAlone(stop, library));
+  return performed.ok
+    ? succeed({ id: 'lecture', title, part: null, place: 0, deeper: [], stopNames: [], stops: performed.value })
+    : performed;
+}
+
+/** The file of a lecture, unless it is too large to open again. It is empty for a lecture without stops. */
+export function fileOf(lecture: Lecture, library: Library): Tried<string> {
+  if (lecture.stops.length === 0) return succeed('');
+  const text = lectureMarkdown(lecture);
+  const read = readLesson({ file: lectureFile, text });
+  const lesson = read.ok ? performLecture(lecture, library) : read;
+  if (!lesson.ok) return lesson;
+  const stretches = lesson.value.stops.flatMap((stop) =>
+    'second' in stop ? [stop.stretch, stop.second] : stop.stretch,
+  );
+  const steps = stretches.reduce((sum, { trace }) => sum + trace.steps.length, 0);
+  return isOverLimit({ steps }) ? tooMuch({ file: lectureFile, line: 1, column: 1 }, '', 'steps') : succeed(text);
+}

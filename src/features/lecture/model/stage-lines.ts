@@ -1,0 +1,78 @@
+import { unreachable } from '../../../engine/kernel/assert';
+import { instant } from '../../../engine/kernel/ids';
+import { revisionOf } from '../../../engine/kernel/revision';
+import { lowerBound } from '../../../engine/kernel/vector';
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import type { Stretch } from '../../../engine/lessons/staging';
+import { commandsAfter } from '../../../engine/runs/command-text';
+import { isMoreDue } from '../../../engine/runs/exact-lines';
+import { inline } from '../../../engine/runs/front-matter-text';
+import { beforeFirst, instantOf } from '../../../engine/runs/timeline';
+import { writeDuration } from '../../../engine/scenario/quantities';
+
+type WithoutTexts<Stop> = Stop extends unknown ? Omit<Stop, 'texts'> : never;
+export type Staged = WithoutTexts<PerformedStop>;
+
+/**
+ * The stage block of a stop that depends on no other stop and on no shipped scenario. It names the revision of the engine, so
+ * every later version shows the same run.
+ */
+export function stageLines(stop: Staged): readonly string[] {
+  const first = [`show ${stop.picture}`, ...linesOf(stop.stretch)];
+  switch (stop.kind) {
+    case 'watch':
+      return first;
+    case 'remember':
+      return stop.question === null ? first : [...first, `question ${stop.question.id}`];
+    case 'predict':
+      return [
+        ...first,
+        'ask',
+        ...sequelOf(stop),
+        ...Object.entries(stop.switches ?? {}).map(([option, rule]) => `switch ${rule} for ${Number(option) + 1}`),
+        ...(stop.answer === null ? [] : [`answer ${stop.answer + 1}`]),
+      ];
+    case 'try':
+      return [...first, `goal ${stop.condition}`, ...sequelOf(stop)];
+    case 'break':
+      return [...first, 'beside', ...linesOf(stop.second)];
+    default:
+      return unreachable(stop);
+  }
+}
+
+const fromHere = 'from here';
+
+function linesOf({ entry, trace, from, to }: Stretch): readonly string[] {
+  const { setup } = trace;
+  const lines = [
+    `open ${inline({ protocol: entry.protocol.id, revision: revisionOf(setup), ...entry.dialect.writeSetup(setup) })}`,
+  ];
+  let [clock, done] = [0, 0];
+  const moveTo = (at: number, count: number): void => {
+    // Several steps can be due at one instant, and `run` takes all of them.
+    const isAmid = isMoreDue(trace, count - 1, instant(at));
+    if (isAmid && count > done) lines.push(`steps ${count - done}`);
+    if (!isAmid && at > clock) lines.push(`run ${writeDuration(at - clock)}`);
+    [clock, done] = [Math.max(clock, at), count];
+  };
+  const begin = (at: number): void => {
+    moveTo(at, at >= to ? trace.steps.length : lowerBound(trace.steps, (step) => step.at > at));
+    lines.push(fromHere);
+  };
+  for (const { at, step, text } of commandsAfter(trace, beforeFirst, entry)) {
+    if (instantOf(trace, step) > from && !lines.includes(fromHere)) begin(Math.min(from, at));
+    moveTo(at, step);
+    lines.push(text);
+    [clock, done] = [Math.max(clock, instantOf(trace, step)), step + 1];
+  }
+  if (!lines.includes(fromHere)) begin(from);
+  moveTo(to, trace.steps.length);
+  return lines;
+}
+
+/** If the second stretch goes on where the first has ended, it needs only its own lines. */
+function sequelOf({ stretch, second }: { readonly stretch: Stretch; readonly second: Stretch }): readonly string[] {
+  const [past, whole] = [linesOf({ ...stretch, from: stretch.to }), linesOf(second)];
+  return past.every((line, i) => line === whole[i]) ? whole.slice(past.length) : whole;
+}

@@ -1,0 +1,94 @@
+import { type FormEvent, type JSX, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { instant } from '../../../engine/kernel/ids';
+import { slice } from '../../../engine/kernel/vector';
+import { inLanguage } from '../../../engine/lessons/lesson-text';
+import type { Stretch } from '../../../engine/lessons/staging';
+import { currentTrace } from '../../../engine/runs/selectors';
+import type { Diagnostic } from '../../../engine/scenario/problem';
+import { runsOf } from '../../../state/page/current-run';
+import { usePage } from '../../../state/page/use-page';
+import { isChanged, sharedSteps } from '../../../state/player/branches';
+import type { PlayerState } from '../../../state/player/contract';
+import { toldRun } from '../../../state/player/told-run';
+import { Select } from '../../../ui/controls';
+import { Modal } from '../../../ui/modal/modal';
+import { hasLogs } from '../../../ui/story/logs/has-logs';
+import { useAreLogsShown } from '../../../ui/story/logs/shown-logs';
+import { headlineAt, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
+import { addStop, beginLecture } from './lecture-actions';
+import { newestFirst } from './lecture-store';
+import { ProblemLine } from './problem-line';
+import { TextField } from './text-field';
+import { useDesk } from './use-desk';
+
+/** From the user's first act, or else from where the run opens, to the playhead. */
+function presentStretch(state: PlayerState): Stretch {
+  const trace = currentTrace(state);
+  const own = isChanged(state)
+    ? [...slice(trace.interventions)].find(({ step }) => step > sharedSteps(state))
+    : undefined;
+  const from = own?.at ?? toldRun(state).opening?.at ?? instant(0);
+  return stretchUpTo(state, state.playhead > from ? from : instant(0));
+}
+
+const fresh: string = '';
+
+/** Adds the run of the page to a lecture, or both runs if there are two. */
+export function AddDialog(): JSX.Element {
+  const t = useWords();
+  const desk = useDesk();
+  const language = usePage((page) => page.language);
+  const areLogsShown = useAreLogsShown();
+  const [runs] = useState(() => runsOf(desk.main.getState()).map((run) => run.getState()));
+  const [[stretch, second]] = useState(() => runs.map(presentStretch) as [Stretch, Stretch?]);
+  const lectures = new Map(newestFirst(desk.store.getState()));
+  const edited = desk.main.getState().editing?.id ?? fresh;
+  const [id, setId] = useState(lectures.has(edited) ? edited : ([...lectures.keys()][0] ?? fresh));
+  const [headline, setHeadline] = useState(() => headlineAt(stretch, t));
+  const [problem, setProblem] = useState<Diagnostic | null>(null);
+  const add = (event: FormEvent): void => {
+    event.preventDefault();
+    const moment = { stretch, picture: areLogsShown && hasLogs(stretch.entry) ? 'logs' : 'time' } as const;
+    const stop = second
+      ? pairStop(
+          moment,
+          second,
+          headline,
+          runs.map(({ title }) => title),
+        )
+      : watchStop(moment, headline);
+    setProblem(
+      id === fresh
+        ? beginLecture(desk, { title: { en: t('lecture.untitled') }, stops: [stop] })
+        : addStop(desk, id, stop),
+    );
+  };
+  const nameOf = (each: string): string => {
+    const saved = lectures.get(each);
+    return saved ? inLanguage(saved.title, language) : t('lecture.dialog.new');
+  };
+  return (
+    <Modal id="lecture" title={t('story.addToLecture')}>
+      <form className="lecture-form" onSubmit={add}>
+        <p>{t('lecture.dialog.about')}</p>
+        {/* biome-ignore lint/a11y/noLabelWithoutControl: `Select` is the control */}
+        <label className="lecture-field">
+          <span>{t('lecture.dialog.which')}</span>
+          <Select
+            className="field"
+            value={id}
+            values={[...lectures.keys(), fresh]}
+            say={nameOf}
+            choose={(each: string) => setId(each)}
+          />
+        </label>
+        <TextField name="headline" value={headline} set={setHeadline} />
+        <ProblemLine problem={problem} about="change" />
+        <button type="submit" className="button primary" data-testid="lecture-take">
+          {t('lecture.add')}
+        </button>
+      </form>
+    </Modal>
+  );
+}

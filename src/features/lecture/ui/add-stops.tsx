@@ -1,0 +1,145 @@
+import { type JSX, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { plainText } from '../../../engine/lessons/lesson';
+import type { Stretch } from '../../../engine/lessons/staging';
+import { foresee } from '../../../engine/runs/foresee';
+import { playRoute } from '../../../state/page/route';
+import { usePage } from '../../../state/page/use-page';
+import type { Progress } from '../../course/ui/picture/stretch-player';
+import { type LectureStop, shownText } from '../model/lecture';
+import {
+  headlineAt,
+  type Moment,
+  offeredQuestions,
+  openQuestion,
+  pointsStop,
+  sequelTo,
+  watchStop,
+} from '../model/new-stops';
+import { LessonChoice } from './lesson-choice';
+import { useDesk } from './use-desk';
+import { insertStops, useEditing } from './use-editing';
+
+/** Where the picture of the open stop is. */
+interface Playhead {
+  readonly progress: Progress;
+  /** The stretch in the picture, and the one after which the lecture goes on. */
+  readonly shown: Stretch;
+  readonly last: Stretch;
+  now(): Moment;
+}
+
+/** The ways to add a stop. Without a stop, there is no moment to go on from. */
+export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.Element {
+  const t = useWords();
+  const editing = useEditing();
+  const { main } = useDesk();
+  return (
+    <div className="course-row lecture-add">
+      <strong>{t('lecture.add')}</strong>
+      {moment && <FromMoment {...moment} />}
+      <button
+        type="button"
+        className="button"
+        data-testid="lecture-add-run"
+        onClick={() => main.getState().navigate(playRoute)}
+      >
+        {t('lecture.add.run')}
+      </button>
+      <LessonChoice label={t('lecture.add.lesson')} take={({ stops }) => insertStops(editing, stops)} />
+    </div>
+  );
+}
+
+interface Offers {
+  readonly offered: readonly LectureStop[];
+  readonly own: LectureStop;
+  readonly before: number;
+}
+
+function FromMoment({ progress, shown, last, now }: Playhead): JSX.Element {
+  const t = useWords();
+  const editing = useEditing();
+  const { explainers } = useDesk();
+  const language = usePage((page) => page.language);
+  const [offers, setOffers] = useState<Offers | null>(null);
+  /** What the user has done by hand, or else the end of the stop. */
+  const after = (): Moment => {
+    const { stretch, picture } = now();
+    return { picture, stretch: progress === 'own' ? { ...stretch, from: shown.to } : { ...last, from: last.to } };
+  };
+  const goOn = (): void => {
+    const { stretch: past, picture } = after();
+    const stretch = progress === 'own' ? past : sequelTo(past, foresee(past.trace, past.entry));
+    insertStops(editing, [watchStop({ stretch, picture }, headlineAt(stretch, t))]);
+  };
+  const ask = (): void => {
+    // A question in the middle of the stop must come before it.
+    const isAmid = progress === 'coming';
+    const moment = isAmid ? now() : after();
+    const offered = offeredQuestions(moment, explainers.get(shown.entry.protocol.id), { language, words: t });
+    setOffers({
+      offered,
+      own: openQuestion(moment, isAmid ? shown.trace : null),
+      before: editing.at + (isAmid ? 0 : 1),
+    });
+  };
+  const take = (stop: LectureStop): void => {
+    insertStops(editing, [stop], offers?.before);
+    setOffers(null);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="button"
+        data-testid="lecture-add-question"
+        aria-expanded={offers !== null}
+        onClick={() => (offers ? setOffers(null) : ask())}
+      >
+        {t('lecture.add.question')}
+      </button>
+      <button type="button" className="button" data-testid="lecture-add-next" onClick={goOn}>
+        {t(progress === 'own' ? 'lecture.add.own' : 'lecture.add.next')}
+      </button>
+      <button
+        type="button"
+        className="button"
+        data-testid="lecture-add-points"
+        onClick={() => insertStops(editing, [pointsStop(after(), t('course.revise.title'))])}
+      >
+        {t('lecture.add.points')}
+      </button>
+      {offers && (
+        <div className="lecture-offers">
+          <p>{t('lecture.offers', { count: offers.offered.length })}</p>
+          {offers.offered.map((stop) => (
+            <Offer key={stop.lines.join() + shownText(stop, language).headline} stop={stop} take={() => take(stop)} />
+          ))}
+          <button
+            type="button"
+            className="lesson-option"
+            data-testid="lecture-own-question"
+            onClick={() => take(offers.own)}
+          >
+            {t('lecture.offers.own')}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Offer({ stop, take }: { readonly stop: LectureStop; take(): void }): JSX.Element {
+  const { headline, blocks } = shownText(
+    stop,
+    usePage((page) => page.language),
+  );
+  return (
+    <button type="button" className="lesson-option" data-testid="lecture-offer" onClick={take}>
+      <span>
+        {headline} <small>{blocks.flatMap((block) => ('phrases' in block ? plainText(block.phrases) : []))}</small>
+      </span>
+    </button>
+  );
+}

@@ -1,0 +1,105 @@
+import { type JSX, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { instant } from '../../../engine/kernel/ids';
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import { stretchOf } from '../../../engine/lessons/position';
+import { pictures, type Stretch } from '../../../engine/lessons/staging';
+import { PageProvider } from '../../../state/page/use-page';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { Select } from '../../../ui/controls';
+import { hasLogs } from '../../../ui/story/logs/has-logs';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+import { StopPicture } from '../../course/ui/picture/stop-picture';
+import { progressIn } from '../../course/ui/picture/stretch-player';
+import { useStopPage } from '../../course/ui/picture/use-stop-page';
+import { type Moment, stretchUpTo } from '../model/new-stops';
+import { type Staged, stageLines } from '../model/stage-lines';
+import { AddStops } from './add-stops';
+import { changeStop, useEditing } from './use-editing';
+
+/** The live picture of the open stop. Its playhead says where the stop begins and ends, and where a new one goes on. */
+export function EditedPicture({ stop }: { readonly stop: PerformedStop }): JSX.Element {
+  const { kind } = useStoryMeasures();
+  const [wantsSecond, setWantsSecond] = useState(false);
+  const isTurned = wantsSecond && 'second' in stop;
+  const { page, reset } = useStopPage(stop, isTurned, true);
+  return (
+    <PageProvider page={page}>
+      <StopPicture {...{ stop, isTurned, kind, reset }} />
+      <Tools {...{ stop, isTurned }} turn={setWantsSecond} />
+    </PageProvider>
+  );
+}
+
+interface ToolsProps {
+  readonly stop: PerformedStop;
+  readonly isTurned: boolean;
+  turn(isTurned: boolean): void;
+}
+
+function Tools({ stop, isTurned, turn }: ToolsProps): JSX.Element {
+  const t = useWords();
+  const editing = useEditing();
+  const player = usePlayerStore();
+  const stretch = stretchOf(stop, isTurned);
+  const progress = usePlayer((state) => progressIn(stretch, state));
+  const restage = (staged: Staged): void => changeStop(editing, (each) => ({ ...each, lines: stageLines(staged) }));
+  const setStretch = (next: Stretch): void => restage({ ...stop, [isTurned ? 'second' : 'stretch']: next });
+  const upToPlayhead = (): Stretch => stretchUpTo(player.getState(), stretch.from);
+  // A question waits at its moment, and a goal must be reached.
+  const canEnd = stop.kind === 'watch' || stop.kind === 'break' || (stop.kind === 'predict' && isTurned);
+  const canBegin = stop.kind !== 'remember' && (!isTurned || stop.kind === 'break');
+  const moment = (): Moment => ({ stretch: upToPlayhead(), picture: stop.picture });
+  return (
+    <div className="lecture-tools">
+      <div className="course-row">
+        <strong>{t('lecture.thisStop')}</strong>
+        {'second' in stop && (
+          <button
+            type="button"
+            className="button"
+            data-testid="lecture-turn"
+            aria-pressed={isTurned}
+            onClick={() => turn(!isTurned)}
+          >
+            {t(`lecture.second.${stop.kind}`)}
+          </button>
+        )}
+        {canBegin && (
+          <button
+            type="button"
+            className="button"
+            data-testid="lecture-begin"
+            disabled={progress !== 'coming' && stretch.from === 0}
+            onClick={() => setStretch({ ...stretch, from: progress === 'coming' ? upToPlayhead().to : instant(0) })}
+          >
+            {t(progress === 'coming' ? 'lecture.beginHere' : 'lecture.beginAtStart')}
+          </button>
+        )}
+        {canEnd && (
+          <button
+            type="button"
+            className="button"
+            data-testid="lecture-end"
+            disabled={progress === 'arrived'}
+            onClick={() => setStretch(upToPlayhead())}
+          >
+            {t('lecture.endHere')}
+          </button>
+        )}
+        {stop.kind !== 'remember' && (
+          <Select
+            className="button"
+            aria-label={t('lecture.picture')}
+            data-testid="lecture-picture"
+            value={stop.picture}
+            values={pictures.filter((each) => each !== 'logs' || hasLogs(stretch.entry))}
+            say={(each) => t(`lecture.picture.${each}`)}
+            choose={(picture) => restage({ ...stop, picture })}
+          />
+        )}
+      </div>
+      <AddStops moment={{ progress, now: moment, shown: stretch, last: stretchOf(stop, stop.kind !== 'break') }} />
+    </div>
+  );
+}

@@ -1,0 +1,51 @@
+import { ownValue } from '../../../engine/kernel/own-value';
+import { succeed, type Tried } from '../../../engine/questions/mistake';
+import type { Diagnostic } from '../../../engine/scenario/problem';
+import { changed, type Draft, draftOf } from '../model/draft';
+import { type Lecture, type LectureStop, withStops } from '../model/lecture';
+import { fileOf, reopenLecture } from '../model/open-lecture';
+import type { Desk } from './use-desk';
+
+type Keeper = Pick<Desk, 'store' | 'library' | 'now'>;
+
+/** The draft of a saved lecture. If another tab has changed that lecture, Undo returns to what this tab had. Null if there is none. */
+export function draftIn({ store, library }: Keeper, id: string): Tried<Draft> | null {
+  const { lectures, drafts } = store.getState();
+  const [saved, known] = [ownValue(lectures, id), ownValue(drafts, id)];
+  if (saved === undefined) return null;
+  if (known?.text === saved.text) return succeed(known);
+  const { title, text } = saved;
+  const lecture = text === '' ? succeed({ title, stops: [] }) : reopenLecture(text, library);
+  if (!lecture.ok) return lecture;
+  return succeed(known ? changed(known, lecture.value, null) : draftOf(lecture.value));
+}
+
+/** Saves a draft. If its file could not be opened again, nothing changes, and the result says why. */
+export function keep({ store, library, now }: Keeper, id: string, draft: Draft): Diagnostic | null {
+  const file = fileOf(draft.lecture, library);
+  if (!file.ok) return file.problem;
+  const text = file.value;
+  store.setState(({ drafts }) => ({ drafts: { ...drafts, [id]: { ...draft, text } } }));
+  store.getState().save(id, { title: draft.lecture.title, text, changedAt: now() });
+  return null;
+}
+
+/** Saves a new lecture, and opens it in the editor. */
+export function beginLecture(desk: Desk, lecture: Lecture): Diagnostic | null {
+  const id = desk.now().toString(36);
+  const problem = keep(desk, id, draftOf(lecture));
+  if (problem === null) desk.main.getState().navigate({ screen: 'edit', id, stop: 0 });
+  return problem;
+}
+
+/** Adds a stop after the one that the editor showed last, or else at the end. Then it opens the editor there. */
+export function addStop(desk: Desk, id: string, stop: LectureStop): Diagnostic | null {
+  const opened = draftIn(desk, id);
+  if (!opened?.ok) return opened?.problem ?? null;
+  const { lecture } = opened.value;
+  const { editing } = desk.main.getState();
+  const at = Math.min(editing?.id === id ? editing.stop + 1 : Number.POSITIVE_INFINITY, lecture.stops.length);
+  const problem = keep(desk, id, changed(opened.value, withStops(lecture, at, 0, [stop]), null));
+  if (problem === null) desk.main.getState().navigate({ screen: 'edit', id, stop: at });
+  return problem;
+}

@@ -1,0 +1,158 @@
+import { type JSX, useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import { ownValue } from '../../../engine/kernel/own-value';
+import { inLanguage } from '../../../engine/lessons/lesson-text';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import type { Diagnostic } from '../../../engine/scenario/problem';
+import { moveToStop } from '../../../state/page/open-link';
+import { presenting, usePresenting } from '../../../state/page/talk/presenting';
+import { usePage } from '../../../state/page/use-page';
+import { useHeading } from '../../../ui/screen/use-heading';
+import { PlaceLink, Sheet } from '../../course/ui/around/links';
+import { PrintButtons } from '../../course/ui/lesson/printed-lesson';
+import { LessonView, useResumedTalk } from '../../course/ui/lesson-view';
+import { useFollow } from '../../course/ui/use-course';
+import { changed, type Draft, firstDifference, redone, undone } from '../model/draft';
+import { shownKey } from '../model/lecture';
+import { performLecture } from '../model/open-lecture';
+import { AddStops } from './add-stops';
+import { EditedPicture } from './edited-picture';
+import { draftIn, keep } from './lecture-actions';
+import { ProblemLine } from './problem-line';
+import { SaveFile } from './save-lecture';
+import { StopList } from './stop-list';
+import { TextField } from './text-field';
+import { useDesk } from './use-desk';
+import { type Editing, EditingContext, useUndoKeys } from './use-editing';
+
+interface Place {
+  readonly id: string;
+  readonly stop: number;
+}
+
+/** A lecture of the user: its stops on the left, and the live picture of one on the right. */
+export function LectureEditor({ id, stop }: Place): JSX.Element {
+  const t = useWords();
+  const desk = useDesk();
+  const text = useStore(desk.store, ({ lectures }) => ownValue(lectures, id)?.text);
+  const known = useStore(desk.store, ({ drafts }) => ownValue(drafts, id));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `draftIn` reads both from the store
+  const draft = useMemo(() => draftIn(desk, id), [desk, id, text, known]);
+  const lecture = draft?.ok ? draft.value.lecture : null;
+  const lesson = useMemo(() => lecture && performLecture(lecture, desk.library), [lecture, desk]);
+  if (draft?.ok && lesson?.ok) return <Opened {...{ id, stop }} draft={draft.value} lesson={lesson.value} />;
+  const problem = [draft, lesson].find((each) => each?.ok === false)?.problem;
+  return (
+    <Sheet title={t('lecture.unopened')}>
+      {problem ? <ProblemLine problem={problem} about="file" /> : <p role="alert">{t('lecture.elsewhere')}</p>}
+      <p className="course-row">
+        <PlaceLink to={{ screen: 'teach' }}>{t('course.back.teach')}</PlaceLink>
+        <SaveFile id={id} />
+      </p>
+    </Sheet>
+  );
+}
+
+function Opened({
+  id,
+  draft,
+  lesson,
+  ...place
+}: Place & { readonly draft: Draft; readonly lesson: PerformedLesson }): JSX.Element {
+  const t = useWords();
+  const desk = useDesk();
+  const follow = useFollow();
+  const { main, store } = desk;
+  const { lecture } = draft;
+  const language = usePage((page) => page.language);
+  const refusal = useStore(store, ({ refused }) => ownValue(refused, id));
+  const isPresenting = usePresenting(({ isOn }) => isOn) && lesson.stops.length > 0;
+  const [problem, setProblem] = useState<Diagnostic | null>(null);
+  const at = Math.max(0, Math.min(place.stop, lesson.stops.length - 1));
+  const select = (stop: number): void => moveToStop(main, id, stop);
+  const take = (next: Draft, stop: number | null): void => {
+    const refused = keep(desk, id, next);
+    setProblem(refused);
+    if (refused === null && stop !== null) select(stop);
+  };
+  const travel = (next: Draft): void => take(next, firstDifference(lecture, next.lecture));
+  const [undo, redo] = [() => travel(undone(draft)), () => travel(redone(draft))];
+  const editing: Editing = {
+    lecture,
+    lesson,
+    at,
+    select,
+    change: (next, { field = null, stop = null } = {}) => take(changed(draft, next, field), stop),
+  };
+  useResumedTalk();
+  useUndoKeys(isPresenting ? null : { undo, redo });
+  useHeading(inLanguage(lecture.title, language));
+  useEffect(() => main.setState({ editing: { id, stop: at } }), [main, id, at]);
+  if (isPresenting) return <LessonView {...{ lesson, follow }} stop={at} moveTo={select} caption={null} />;
+  const stop = lesson.stops[at];
+  const present = (from: number): void => {
+    select(from);
+    presenting.begin(desk.now());
+  };
+  return (
+    <EditingContext value={editing}>
+      <main className="lesson lecture" data-testid="lecture-editor">
+        <article className="lesson-text">
+          <header>
+            <p>
+              <PlaceLink to={{ screen: 'teach' }}>{t('course.back.teach')}</PlaceLink>
+              {refusal === undefined && <span>{t('lecture.caption.saved')}</span>}
+            </p>
+            <TextField
+              name="title"
+              value={inLanguage(lecture.title, language)}
+              set={(title) =>
+                editing.change(
+                  { ...lecture, title: { ...lecture.title, [shownKey(lecture.title, language)]: title } },
+                  { field: 'title' },
+                )
+              }
+            />
+            <div className="lesson-tools">
+              {stop && (
+                <>
+                  <button type="button" data-testid="lesson-present" onClick={() => present(0)}>
+                    {t('story.present')}
+                  </button>
+                  {at > 0 && (
+                    <button type="button" onClick={() => present(at)}>
+                      {t('lecture.presentHere')}
+                    </button>
+                  )}
+                  <PrintButtons lesson={lesson} />
+                  <button type="button" data-testid="lecture-link" onClick={() => main.getState().openDialog('share')}>
+                    {t('share.link')}
+                  </button>
+                  <SaveFile id={id} />
+                </>
+              )}
+              <button type="button" data-testid="lecture-undo" disabled={draft.past.length === 0} onClick={undo}>
+                {t('lecture.undo')}
+              </button>
+              <button type="button" data-testid="lecture-redo" disabled={draft.future.length === 0} onClick={redo}>
+                {t('lecture.redo')}
+              </button>
+            </div>
+            {refusal && (
+              <p role="alert" className="lecture-problem" data-testid="lecture-unsaved">
+                {t('lecture.unsaved')}
+              </p>
+            )}
+            <ProblemLine problem={problem} about="change" />
+          </header>
+          <StopList />
+          {stop === undefined && <AddStops moment={null} />}
+        </article>
+        <div className="lesson-side">
+          {stop ? <EditedPicture key={at} stop={stop} /> : <p className="lecture-empty">{t('lecture.empty')}</p>}
+        </div>
+      </main>
+    </EditingContext>
+  );
+}

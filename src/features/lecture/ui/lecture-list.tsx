@@ -1,0 +1,86 @@
+import { type JSX, useState } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Sentence } from '../../../engine/kernel/describe';
+import { inLanguage } from '../../../engine/lessons/lesson-text';
+import type { Diagnostic } from '../../../engine/scenario/problem';
+import { readBlob } from '../../../engine/text/read-blob';
+import { usePage } from '../../../state/page/use-page';
+import { PlaceLink } from '../../course/ui/around/links';
+import { largestLecture } from '../model/lecture-link';
+import { lectureOf, performSource } from '../model/open-lecture';
+import { beginLecture } from './lecture-actions';
+import { newestFirst } from './lecture-store';
+import { LessonChoice } from './lesson-choice';
+import { ProblemLine } from './problem-line';
+import { useDesk } from './use-desk';
+
+/** The user's lectures, and the ways to begin one. */
+export function LectureList(): JSX.Element {
+  const t = useWords();
+  const desk = useDesk();
+  const language = usePage((page) => page.language);
+  const { lectures, deleted, save } = useStore(desk.store);
+  const [problem, setProblem] = useState<Diagnostic | null>(null);
+  const [unread, setUnread] = useState<Sentence | null>(null);
+  const openFile = async (file: File): Promise<void> => {
+    const read = await readBlob(file, largestLecture).catch(() => null);
+    const lesson = read?.ok ? performSource({ file: file.name, text: read.text }, desk.library) : null;
+    setUnread(read?.ok ? null : (read?.problem ?? { id: 'share.unreadable', values: { name: file.name } }));
+    setProblem(lesson && (lesson.ok ? beginLecture(desk, lectureOf(lesson.value)) : lesson.problem));
+  };
+  return (
+    <>
+      <ul className="lecture-list" data-testid="lecture-list">
+        {newestFirst({ lectures }).map(([id, { title, changedAt }]) => (
+          <li key={id}>
+            <PlaceLink to={{ screen: 'edit', id, stop: 0 }}>
+              {inLanguage(title, language) || t('lecture.untitled')}
+            </PlaceLink>
+            <small>{new Date(changedAt).toLocaleDateString(language)}</small>
+            <button type="button" data-testid="lecture-delete" onClick={() => save(id, null)}>
+              {t('lecture.delete')}
+            </button>
+          </li>
+        ))}
+        {deleted && (
+          <li>
+            <span role="status">{t('lecture.deleted', { title: inLanguage(deleted.lecture.title, language) })}</span>
+            <button type="button" data-testid="lecture-restore" onClick={() => save(deleted.id, deleted.lecture)}>
+              {t('lecture.undo')}
+            </button>
+          </li>
+        )}
+      </ul>
+      <div className="course-row">
+        <LessonChoice label={t('lecture.fromLesson')} take={(lecture) => setProblem(beginLecture(desk, lecture))} />
+        <button
+          type="button"
+          className="course-button"
+          data-testid="lecture-new"
+          onClick={() => beginLecture(desk, { title: { en: t('lecture.untitled') }, stops: [] })}
+        >
+          {t('lecture.fromNothing')}
+        </button>
+        <label className="course-button">
+          {t('lecture.open')}
+          <input
+            type="file"
+            accept=".md,.markdown,.txt"
+            className="visually-hidden"
+            data-testid="lecture-open"
+            onChange={({ target }) =>
+              target.files?.[0] && void openFile(target.files[0]).then(() => Object.assign(target, { value: '' }))
+            }
+          />
+        </label>
+      </div>
+      <ProblemLine problem={problem} about="file" />
+      {unread && (
+        <p role="alert" className="lecture-problem">
+          {t(unread)}
+        </p>
+      )}
+    </>
+  );
+}

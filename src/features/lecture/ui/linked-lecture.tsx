@@ -1,0 +1,70 @@
+import { type JSX, useMemo, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { titleOf } from '../../../engine/lessons/lesson-text';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import type { Diagnostic } from '../../../engine/scenario/problem';
+import { moveToStop } from '../../../state/page/open-link';
+import type { RouteTo } from '../../../state/page/route';
+import { usePage } from '../../../state/page/use-page';
+import { useHeading } from '../../../ui/screen/use-heading';
+import { Sheet } from '../../course/ui/around/links';
+import { LessonView } from '../../course/ui/lesson-view';
+import { useFollow } from '../../course/ui/use-course';
+import { unpackLecture } from '../model/lecture-link';
+import { lectureFile, lectureOf, performSource } from '../model/open-lecture';
+import { beginLecture } from './lecture-actions';
+import { ProblemLine } from './problem-line';
+import { useDesk } from './use-desk';
+
+interface Place {
+  readonly code: string;
+  readonly stop: number;
+}
+
+/** A lecture from a link, or from a file that the user has dropped. */
+export function LinkedLecture({ id: code, stop }: RouteTo<'lecture'>): JSX.Element {
+  const t = useWords();
+  const { library } = useDesk();
+  const lesson = useMemo(() => {
+    const text = unpackLecture(code);
+    return text === null ? null : performSource({ file: lectureFile, text }, library);
+  }, [code, library]);
+  if (lesson?.ok) return <Opened lesson={lesson.value} {...{ code, stop }} />;
+  return (
+    <Sheet title={t('lecture.unopened')}>
+      {lesson ? <ProblemLine problem={lesson.problem} about="file" /> : <p role="alert">{t('lecture.damaged')}</p>}
+    </Sheet>
+  );
+}
+
+function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLesson }): JSX.Element {
+  const t = useWords();
+  const desk = useDesk();
+  const follow = useFollow();
+  const [problem, setProblem] = useState<Diagnostic | null>(null);
+  useHeading(
+    titleOf(
+      lesson,
+      usePage(({ language }) => language),
+    ),
+  );
+  const tools = (
+    <>
+      <button
+        type="button"
+        data-testid="lecture-copy"
+        onClick={() => setProblem(beginLecture(desk, lectureOf(lesson)))}
+      >
+        {t('lecture.copy')}
+      </button>
+      <ProblemLine problem={problem} about="file" />
+    </>
+  );
+  return (
+    <LessonView
+      {...{ lesson, stop, tools, follow }}
+      caption={t('lecture.caption.linked')}
+      moveTo={(at) => moveToStop(desk.main, code, at)}
+    />
+  );
+}

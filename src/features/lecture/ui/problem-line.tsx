@@ -1,0 +1,21 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Diagnostic } from '../../../engine/scenario/problem';
+import { problemText } from '../../../engine/scenario/transcript';
+
+interface ProblemLineProps {
+  readonly problem: Diagnostic | null;
+  /** Whether it is in a file of the user, or in a change that the editor has refused. */
+  readonly about: 'file' | 'change';
+}
+
+export function ProblemLine({ problem, about }: ProblemLineProps): JSX.Element | null {
+  const t = useWords();
+  return (
+    problem && (
+      <p role="alert" className="lecture-problem" data-testid="lecture-problem">
+        {t(`lecture.problem.${about}`, { file: problem.file, line: problem.line, problem: problemText(problem, t) })}
+      </p>
+    )
+  );
+}

@@ -1,0 +1,30 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { blank } from '../model/lecture-markdown';
+
+interface TextFieldProps {
+  /** The text `lecture.field.NAME` is its label. */
+  readonly name: string;
+  readonly value: string;
+  readonly hasLines?: boolean;
+  readonly placeholder?: string | undefined;
+  set(text: string): void;
+}
+
+export function TextField({ name, value, hasLines = false, placeholder, set }: TextFieldProps): JSX.Element {
+  const t = useWords();
+  const Field = hasLines ? 'textarea' : 'input';
+  return (
+    // biome-ignore lint/a11y/noLabelWithoutControl: `Field` is the control
+    <label className="lecture-field" data-field={name}>
+      <span>{t(`lecture.field.${name}`)}</span>
+      <Field
+        className="field"
+        data-testid={`lecture-${name}`}
+        value={value === blank ? '' : value}
+        placeholder={placeholder}
+        onChange={({ target }) => set(target.value)}
+      />
+    </label>
+  );
+}

@@ -1,0 +1,52 @@
+import { createContext, use } from 'react';
+import { assert } from '../../../engine/kernel/assert';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import { useKeys } from '../../../ui/keys/use-keys';
+import { inEnglish } from '../../../ui/keys-sheet/key-press';
+import { type Lecture, type LectureStop, withStops } from '../model/lecture';
+
+/** The lecture in the editor. */
+export interface Editing {
+  readonly lecture: Lecture;
+  readonly lesson: PerformedLesson;
+  /** The stop that is open. */
+  readonly at: number;
+  select(stop: number): void;
+  /** `field` names where the user types, and `stop` is the one to open afterwards. */
+  change(lecture: Lecture, how?: { readonly field?: string; readonly stop?: number }): void;
+}
+
+export const EditingContext = createContext<Editing | null>(null);
+
+export function useEditing(): Editing {
+  const editing = use(EditingContext);
+  assert(editing !== null, 'the editor provides the lecture');
+  return editing;
+}
+
+/** Changes the stop that is open. */
+export function changeStop(
+  { lecture, at, change }: Editing,
+  how: (stop: LectureStop) => LectureStop,
+  field?: string,
+): void {
+  const changed = withStops(lecture, at, 1, lecture.stops.slice(at, at + 1).map(how));
+  change(changed, field === undefined ? {} : { field: `${at} ${field}` });
+}
+
+/** Adds stops, by default after the one that is open, and opens the first of them. */
+export function insertStops({ lecture, at, change }: Editing, stops: readonly LectureStop[], before = at + 1): void {
+  const stop = Math.min(before, lecture.stops.length);
+  change(withStops(lecture, stop, 0, stops), { stop });
+}
+
+/** The usual keys, also in a field: the lecture has one history. */
+export function useUndoKeys(actions: { undo(): void; redo(): void } | null): void {
+  useKeys('screen', (event) => {
+    const { key, ctrlKey, metaKey, altKey, shiftKey } = inEnglish(event);
+    if (actions === null || !(ctrlKey || metaKey) || altKey || !/^[yz]$/.test(key)) return false;
+    if (key === 'z' && !shiftKey) actions.undo();
+    else actions.redo();
+    return true;
+  });
+}

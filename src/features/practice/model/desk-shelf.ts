@@ -1,0 +1,96 @@
+import * as v from 'valibot';
+import type { Shelf } from '../../../engine/sharing/shelf';
+import { type Stored, stored, troubleOf } from '../../../engine/sharing/stored';
+import { type Desk, draftSchema, emptyDesk, gradedSchema } from './desk';
+import { lessonsOf, type Progress, progressSchema, readingsSchema } from './progress';
+import { roundSchema } from './round';
+import { isObject, isSame } from './three-way';
+
+/** Each round and each class has a key of its own. So a tab writes only what it changes, and one damaged value harms no other. */
+const keys = {
+  progress: 'progress',
+  // Not in the progress, because a tab of version 0.2.0 writes that again without the fields that it does not know.
+  lessons: 'study.lessons',
+  draft: 'study.draft',
+  rounds: 'study.round:',
+  classes: 'study.class:',
+} as const;
+
+/** A value that this version cannot read stays where it is. Its successor has this before its key. */
+const spare = 'spare:';
+
+export interface StoredDesk {
+  readonly desk: Desk;
+  /** The keys of the values that this version cannot read. */
+  readonly unreadable: readonly string[];
+}
+
+/** Throws if the browser blocks storage. */
+export function readDesk(shelf: Shelf): StoredDesk {
+  const unreadable: string[] = [];
+  const read = <T>(key: string, schema: v.GenericSchema<unknown, T>): T | undefined => {
+    const data = shelf.read(key);
+    if (data === undefined) return undefined;
+    const parsed = v.safeParse(schema, data);
+    if (parsed.success) return withUnknownFields(data, parsed.output);
+    unreadable.push(key);
+    return read(spare + key, schema);
+  };
+  const readAll = <T>(prefix: string, schema: v.GenericSchema<unknown, T>): Readonly<Record<string, T>> =>
+    Object.fromEntries(
+      shelf.keys(prefix).flatMap((key) => {
+        const value = read(key, schema);
+        return value === undefined ? [] : [[key.slice(prefix.length), value]];
+      }),
+    );
+  const progress = read(keys.progress, progressSchema) ?? emptyDesk.progress;
+  const desk = {
+    progress: { ...progress, ...lessonsOf(progress, { lessons: read(keys.lessons, readingsSchema) }) },
+    rounds: readAll(keys.rounds, roundSchema),
+    classes: readAll(keys.classes, gradedSchema),
+    draft: read(keys.draft, draftSchema) ?? emptyDesk.draft,
+  };
+  return { desk, unreadable };
+}
+
+/** A schema drops the fields that a later version has added. They must survive when this version saves the value. */
+function withUnknownFields<T>(data: unknown, parsed: T): T {
+  if (!isObject(data) || !isObject(parsed)) return parsed;
+  const known = Object.entries(parsed).map(([name, value]) => [name, withUnknownFields(data[name], value)]);
+  return Object.assign(Array.isArray(parsed) ? [] : { ...data }, Object.fromEntries(known));
+}
+
+/** Writes what differs between storage and `desk`. If one part does not fit, the others are still written. */
+export function writeDesk(shelf: Shelf, { desk: before, unreadable }: StoredDesk, desk: Desk): Stored<null> {
+  const free = (key: string): string => (unreadable.includes(key) ? free(spare + key) : key);
+  const write = (key: string, old: unknown, value: unknown): void => {
+    if (value === undefined) shelf.remove(free(key));
+    else if (!isSame(old, value)) shelf.write(free(key), value);
+  };
+  const writeAll = (part: 'rounds' | 'classes'): void => {
+    const [old, now] = [before[part], desk[part]];
+    // Deleting makes room. New values come next: a round that was put aside must be safe before its old key is reset.
+    const turnOf = (key: string): number => (key in now ? (key in old ? 2 : 1) : 0);
+    const inTurn = Object.keys({ ...old, ...now }).toSorted((a, b) => turnOf(a) - turnOf(b));
+    for (const key of inTurn) write(keys[part] + key, old[key], now[key]);
+  };
+  const results = [
+    attempt(() => writeAll('classes')),
+    attempt(() => writeAll('rounds')),
+    attempt(() => write(keys.progress, withoutLessons(before.progress), withoutLessons(desk.progress))),
+    attempt(() => write(keys.lessons, before.progress.lessons ?? [], desk.progress.lessons ?? [])),
+    attempt(() => write(keys.draft, before.draft, desk.draft)),
+  ];
+  return results.find(({ ok }) => !ok) ?? stored(null);
+}
+
+const withoutLessons = ({ lessons: _, ...progress }: Progress): Progress => progress;
+
+function attempt(write: () => void): Stored<null> {
+  try {
+    write();
+    return stored(null);
+  } catch (error) {
+    return troubleOf(error);
+  }
+}

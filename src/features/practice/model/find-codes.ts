@@ -1,0 +1,142 @@
+import { readTable, type Table, type TableRow } from '../../../engine/text/table-rows';
+import { kindOfTitle } from './column-titles';
+import { idKeysOf } from './identity';
+import { hasCodes, marker, plainText, type ScannedCode, scanCodes } from './scan-codes';
+import { cellsOfLine, type Head, headAmong, identifierFor } from './student-columns';
+import { handedInBy, type Submission } from './submission';
+
+/** In characters. */
+const longestBeside = 80;
+const longestCell = 300;
+/** How much of a table decides what its columns are. */
+const inspected = { columns: 300, rowsAbove: 30, samples: 200 };
+
+/** Three groups of a code, or as many characters without hyphens. */
+const partOfCode = /(?:[a-z\d]{6}-){2}[a-z\d]{6}|[a-z\d]{24}/i;
+/** Course systems, spreadsheets and chats put these rows among the students. */
+const noStudent = /^(?:overall average|group average|points possible|total|总平均分?|合计|sep=.?|```\w*)$/i;
+
+/** The codes in any text, in their order. A row of a table that lacks its code is in the list too, so that no student goes unnoticed. */
+export function findCodes(text: string, file: string): readonly Submission[] {
+  const found = submissionsIn(readTable(text), file);
+  return found.some(({ code }) => code !== '') ? found : [];
+}
+
+/** The same for a table. It also lists the students of a table without any code. */
+export function submissionsIn(table: Table, file: string): readonly Submission[] {
+  const head = headOf(table);
+  const titleRow = table.rows[head?.index ?? -1];
+  const titles = textsOf(titleRow);
+  // Joined files repeat their titles.
+  const titleText = titleRow?.cells.join();
+  const below = table.rows.slice((head?.index ?? -1) + 1).filter(({ cells }) => cells.join() !== titleText);
+  const rows = withoutInstructions(below, titles);
+  const codes = scanCodes({ ...table, rows });
+  const { describe, isStudent, partIn } = layoutOf(rows, codes, titles);
+  const coded = new Map([...new Set(codes.map(({ row }) => row))].map((row) => [row, describe(rows[row])]));
+  const found = codes.map(({ line, code, row }) => ({ file, line, code, beside: '', ...coded.get(row) }));
+  const continued = new Set(codes.flatMap(({ row, lastRow }) => rows.slice(row + 1, lastRow + 1)));
+  const lacking = rows.flatMap((row, i) => {
+    if (coded.has(i) || (continued.has(row) && !(row.cells.length > 1 && isStudent(row)))) return [];
+    const code = partIn(row);
+    if (code === '' && !isStudent(row)) return [];
+    const submission = { file, line: row.line, code, ...describe(row) };
+    // Without titles of columns, a lone text can be a name or a heading.
+    const isLone = head === null && row.cells.length === 1 && idKeysOf(submission.who).length === 0;
+    return isLone && code === '' ? { ...submission, mayBeHead: true } : submission;
+  });
+  const doubtful = head?.isSure === false ? table.rows.slice(0, head.index + 1) : [];
+  const heads = doubtful.map((row) => {
+    const code = partIn(row);
+    return { file, line: row.line, code, beside: besideIn(row), mayBeHead: code === '' };
+  });
+  return [...heads, ...found, ...lacking].toSorted((a, b) => a.line - b.line);
+}
+
+/** A title can quote the start of a code, but never begins with one. */
+function headOf(table: Table): Head | null {
+  const rows = table.rows.slice(0, inspected.rowsAbove);
+  const isCode = (cell: string): boolean => /^\W*ENSHW\d-?\w{2}|ENSHW\d-\w{6}-\w*\d/i.test(plainText(cell));
+  const isTitled = (row: TableRow): boolean => textsOf(row).filter(kindOfTitle).length > 1;
+  const obvious = rows.findIndex((row) => row.cells.some(isCode) && !isTitled(row));
+  const above = obvious === -1 ? rows : rows.slice(0, obvious);
+  const end = scanCodes({ ...table, rows: above }).find(handedInBy)?.row ?? obvious;
+  if (end === 0) return null;
+  const first = rows[end] ?? table.rows.slice(rows.length).find(({ cells }) => cells.some(isCode));
+  if (first?.cells.length === 1) return null;
+  return headAmong((end === -1 ? rows : rows.slice(0, end)).map(textsOf), textsOf(first));
+}
+
+/** Moodle and Blackboard repeat the teacher's question in each row. A code in it is an example. */
+function withoutInstructions(rows: readonly TableRow[], titles: readonly string[]): readonly TableRow[] {
+  const marked = columnsWithCodes(rows);
+  const instructions = marked.filter((i) => {
+    const [first = '', ...others] = rows.map(({ cells }) => cells[i] ?? '').filter((cell) => marker.test(cell));
+    const isAsked = kindOfTitle(titles[i] ?? '') === 'question' || 2 * others.length >= rows.length;
+    return isAsked && others.every((cell) => cell === first);
+  });
+  if (instructions.length === 0 || instructions.length === marked.length) return rows;
+  const withoutCode = (cell: string): string => textOf(cell) + cell.replace(/[^\n]/g, '');
+  return rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell, i) => (instructions.includes(i) ? withoutCode(cell) : cell)),
+  }));
+}
+
+function columnsWithCodes(rows: readonly TableRow[]): readonly number[] {
+  const columnsIn = ({ cells }: TableRow): number[] =>
+    cells.slice(0, inspected.columns).flatMap((cell, i) => (hasCodes(cell) ? i : []));
+  return [...new Set(rows.slice(0, inspected.samples).flatMap(columnsIn))];
+}
+
+interface Layout {
+  describe(row: TableRow | undefined): Pick<Submission, 'beside' | 'who'>;
+  /** Whether the row should have a code. The other lines of a letter should not. */
+  isStudent(row: TableRow): boolean;
+  /** A code without its start, or nothing. */
+  partIn(row: TableRow): string;
+}
+
+function layoutOf(rows: readonly TableRow[], codes: readonly ScannedCode[], titles: readonly string[]): Layout {
+  const sampled = codes.slice(0, inspected.samples);
+  const coded = [...new Set(sampled.flatMap(({ row }) => rows[row] ?? []))];
+  const hasColumns =
+    titles.length > 1 || 2 * coded.filter(({ cells }) => cells.length > 1).length >= Math.max(1, coded.length);
+  const cellsOf = (row?: TableRow): readonly string[] => (hasColumns ? textsOf(row) : cellsOfLine(besideIn(row)));
+  const samples = sampled.flatMap((each) => {
+    const typed = handedInBy(each)?.student;
+    return typed === undefined ? [] : { typed, cells: cellsOf(rows[each.row]) };
+  });
+  const identify = identifierFor(titles, samples);
+  const isList = titles.length > 1 || 2 * codes.length >= rows.length;
+  const codeColumns = columnsWithCodes(coded);
+  return {
+    describe(row) {
+      const who = identify(cellsOf(row));
+      return { beside: besideIn(row), ...(who && { who }) };
+    },
+    isStudent: (row) =>
+      !noStudent.test(row.cells[0]?.trim() ?? '') &&
+      ((hasColumns && row.cells.length > 1) || (isList && (hasColumns || identify(cellsOf(row)) !== undefined))),
+    partIn({ cells }) {
+      const answers = hasColumns && codeColumns.length > 0 ? codeColumns.map((i) => cells[i] ?? '') : cells;
+      const part = answers.map((cell) => partOfCode.exec(plainText(cell))?.[0] ?? '').find((each) => /\d/.test(each));
+      return part?.replaceAll('-', '').toUpperCase() ?? '';
+    },
+  };
+}
+
+/** What a cell says before its code. */
+function textOf(cell: string): string {
+  const before = (plainText(cell).split(marker, 1)[0] ?? '').replace(/\s+/g, ' ').slice(0, longestCell);
+  return /[\p{L}\d]/u.test(before) ? before.replace(/^[ "'>]+|[ "'“‘<(:,;]+$/g, '') : '';
+}
+
+const textsOf = (row: TableRow | undefined): readonly string[] =>
+  (row?.cells ?? []).slice(0, inspected.columns).map(textOf);
+
+const besideIn = (row: TableRow | undefined): string =>
+  textsOf(row)
+    .filter((text) => text !== '')
+    .join(', ')
+    .slice(0, longestBeside);

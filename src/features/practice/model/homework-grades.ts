@@ -1,0 +1,41 @@
+import { newStepCount } from '../../../engine/questions/limits';
+import { succeed } from '../../../engine/questions/mistake';
+import { decodedAnswers } from './coded-answers';
+import type { Exercise } from './exercise';
+import { type Grades, type Mark, markOf } from './grades';
+import { poseHomework, type Titled, tasksFor } from './homework';
+import type { HandedIn } from './homework-code';
+import type { Library } from './task';
+
+/** The mark for each task of one student. `blank` are the grades of the homework without any student. */
+export function marksOf(homework: Titled, blank: Grades, handedIn: HandedIn, library: Library): readonly Mark[] {
+  const count = newStepCount();
+  return tasksFor(homework, handedIn.student).map((task, i) => {
+    const values = handedIn.answers[i] ?? [];
+    if (values.length === 0) return null;
+    const shared = task.scenario === undefined ? undefined : blank.rows[i]?.exercise;
+    const posed = shared ? succeed(shared) : poseHomework(task, library);
+    if (!posed.ok) return null;
+    const mark = markOf(posed.value, decodedAnswers(posed.value, values), count);
+    return shared ? mark : { ...mark, hasOwnNumbers: true, exercise: withoutRuns(posed.value) };
+  });
+}
+
+/** The runs of a whole class would fill the memory. */
+const withoutRuns = ({ kind, prompts }: Exercise) => ({
+  kind,
+  prompts: prompts.map(({ input, options, answer }) => ({ input, options, answer })),
+});
+
+export const withStudents = (
+  { rows }: Grades,
+  students: readonly string[],
+  marks: readonly (readonly Mark[])[],
+): Grades => ({
+  students,
+  rows: rows.map(({ exercise }, i) => ({
+    exercise,
+    marks: marks.map((own) => own[i] ?? null),
+    isHomework: true,
+  })),
+});

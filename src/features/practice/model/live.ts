@@ -1,0 +1,159 @@
+import type { Explainer, Sentence } from '../../../engine/kernel/describe';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { last } from '../../../engine/kernel/vector';
+import { isRunning, nameIn } from '../../../engine/kernel/world';
+import { shuffled } from '../../../engine/questions/values';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { runLine } from '../../../engine/runs/command-line';
+import { foresee } from '../../../engine/runs/foresee';
+import { type Exercise, equalTo, sentence } from './exercise';
+import { reasonFor } from './live-reason';
+import { otherFuture } from './other-future';
+import { processesLike } from './prompts';
+import { holdersIn, type Riddle, riddlesAbout } from './riddles';
+
+/** A run of the user, up to its playhead. */
+export interface LiveRun {
+  readonly entry: ProtocolEntry;
+  readonly explainer: Explainer<ProtocolTypes> | undefined;
+  readonly past: AnyTrace;
+  /** The exercises that the user has had about this moment. */
+  readonly earlier: readonly LiveExercise[];
+}
+
+export interface LiveExercise extends Exercise {
+  /** The same for exercises that ask about the same thing. */
+  readonly theme: string;
+}
+
+/** A race of three can end alike by chance, but seldom this often. */
+const otherFutures = 6;
+
+/**
+ * A question about any run at any moment. If nothing is left to predict, the page first does something, such as a crash. Null if
+ * chance decides everything that could be asked.
+ */
+export function liveExercise(run: LiveRun): LiveExercise | null {
+  const { entry, past } = run;
+  // The same moment always gives the same questions, so that a lecturer can rehearse them.
+  const seed = past.steps.length;
+  for (const surprise of [[], ...surprises(entry, past, seed)]) {
+    const asked = after(surprise, entry, past);
+    const hint = [...surprise.flatMap(({ says }) => says), ...sentence('live.hint')];
+    const exercise = asked && exerciseAbout(run, asked, hint, seed);
+    if (exercise) return exercise;
+  }
+  return exerciseAtTheEnd(run);
+}
+
+/** When everything is decided, a request gets its answer in its own step. So the question comes before the request. */
+function exerciseAtTheEnd({ entry, past, earlier }: LiveRun): LiveExercise | null {
+  const theme = 'lastRequest';
+  const wanted = earlier.some((each) => each.theme === theme) ? null : entry.story.lastRequest?.(past.head.world);
+  if (!wanted) return null;
+  const { crashing, request, because } = wanted;
+  const name = nameIn(past, wanted.to);
+  const faults = crashing.length === 0 ? [] : [faultIn(past, 'crash', crashing)];
+  const asked = after(faults, entry, past);
+  const whole = asked && after([{ command: `${name} ${request}`, says: [] }], entry, asked);
+  const done = whole && last(whole.head.world.requests);
+  if (!asked || !whole || !done) return null;
+  const values = shuffled([...new Set(wanted.values)], past.steps.length, theme);
+  // A value can be any text, and a name must be one word.
+  const options = [
+    ...values.map((value, i) => ({ name: `value${i}`, label: sentence('live.value.is', { value }), not: null })),
+    { name: 'pending', label: sentence('live.request.pending'), not: null },
+  ];
+  const right = options[values.indexOf(entry.portrait.outcome(done).value ?? '')];
+  if (right === undefined) return null;
+  const asks = sentence('live.value.ask', { name, request });
+  const hint = [...faults.flatMap(({ says }) => says), ...sentence('live.hint')];
+  return {
+    source: null,
+    topic: null,
+    kind: 'choice',
+    title: asks,
+    entry,
+    scenario: '',
+    whole,
+    theme,
+    prompts: [{ input: 'choice', past: asked, asks, hint, options, answer: right.name, accepts: equalTo(right.name) }],
+    says: right.label,
+    because: [because],
+    points: [],
+    followUp: null,
+    notes: null,
+    wrongRun: () => null,
+  };
+}
+
+function exerciseAbout(run: LiveRun, past: AnyTrace, hint: readonly Sentence[], seed: number): LiveExercise | null {
+  const { entry } = run;
+  const whole = foresee(past, entry);
+  if (!entry.dialect.isSettled(whole) || whole.steps.length === past.steps.length) return null;
+  // A second question of one kind would have the same reason, or an answer that the user has just seen.
+  const themeOf = ({ kind }: Riddle): string => JSON.stringify([kind === 'anybody' ? 'leader' : kind, hint]);
+  const riddles = riddlesAbout(entry, past, whole, seed).filter((each) =>
+    run.earlier.every(({ theme }) => theme !== themeOf(each)),
+  );
+  if (riddles.length === 0) return null;
+  const others = Array.from({ length: otherFutures }, (_, i) => foresee(otherFuture(past, seed + i, false), entry));
+  const riddle = riddles.find(({ read }) => others.every((other) => read(other) === read(whole)));
+  if (riddle === undefined) return null;
+  const { kind, input, values, read, labels } = riddle;
+  const [asks, answer] = [sentence(`live.${kind}.ask`, values), read(whole)];
+  const own = riddle.options.map((name) => ({
+    name,
+    label: labels?.[name] ?? sentence(`live.${kind}.${name}`, values),
+    not: null,
+  }));
+  const options = [...(input === 'process' ? processesLike(answer, { entry, trace: past }) : []), ...own];
+  return {
+    ...{ source: null, topic: null, kind: input, title: asks, entry, scenario: '', whole, theme: themeOf(riddle) },
+    prompts: [{ input, past, asks, hint, options, answer, accepts: equalTo(answer) }],
+    says: own.find(({ name }) => name === answer)?.label ?? sentence(`live.${kind}.says`, { ...values, answer }),
+    because: reasonFor(riddle, { ...run, past }, whole),
+    ...{ points: [], followUp: null, notes: null, wrongRun: () => null },
+  };
+}
+
+/** A command of the page, and how it tells the user. */
+interface Deed {
+  readonly command: string;
+  readonly says: readonly Sentence[];
+}
+
+/** Deeds after which there is something to predict. */
+function surprises(entry: ProtocolEntry, past: AnyTrace, seed: number): readonly (readonly Deed[])[] {
+  const { dialect, story } = entry;
+  const { world } = past.head;
+  const running = world.processes.filter((process) => isRunning(process) && story.place(process, world).kept !== null);
+  const chief = Object.values(dialect.roles)[0]?.(world) ?? null;
+  const others = shuffled(running, seed, 'others').flatMap(({ id }) => (id === chief ? [] : [id]));
+  const fault = (verb: 'crash' | 'isolate', ids: readonly ProcessId[]): Deed => faultIn(past, verb, ids);
+  const hasClients = world.processes.some((process) => story.place(process, world).isDiskless);
+  const command = story.write(world, hasClients ? null : chief);
+  const writing = (...faults: readonly Deed[]) =>
+    command === null ? [] : [[...faults, { command, says: sentence('live.write') }]];
+  const holders = holdersIn(entry, past).slice(0, 1);
+  const aboutLock = holders.map((id) => [fault('crash', [id])]);
+  const aboutServers = [
+    ...(chief === null ? [] : [[fault('crash', [chief])], ...writing(fault('isolate', [chief]))]),
+    ...others.slice(0, 3).flatMap((_, i) => writing(fault('crash', others.slice(0, i + 1)))),
+    ...writing(),
+  ];
+  return [...aboutLock, ...shuffled(aboutServers, seed, 'surprises')];
+}
+
+function faultIn(past: AnyTrace, verb: 'crash' | 'isolate', ids: readonly ProcessId[]): Deed {
+  const names = ids.map((id) => nameIn(past, id)).toSorted();
+  return { command: `${verb} ${names.join(' ')}`, says: sentence(`live.${verb}`, { names, namesCount: names.length }) };
+}
+
+const after = (deeds: readonly Deed[], entry: ProtocolEntry, past: AnyTrace): AnyTrace | null =>
+  deeds.reduce<AnyTrace | null>((trace, { command }) => {
+    const result = trace && runLine(command, entry, trace, trace.head.world.now);
+    return result?.type === 'done' ? result.trace : null;
+  }, past);

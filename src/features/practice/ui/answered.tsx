@@ -1,0 +1,182 @@
+import { type JSX, type ReactNode, useMemo, useReducer } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { PageProvider } from '../../../state/page/use-page';
+import { StoryStage } from '../../../ui/story/stage/story-stage';
+import { Chevron } from '../../../ui/story/talk/chevron';
+import { useScene } from '../../../ui/story/use-story';
+import type { Exercise, Prompt } from '../model/exercise';
+import type { Given } from '../model/round';
+import { answerText } from '../model/sheet';
+import { Headline } from './headline';
+import { watch } from './study-actions';
+import { TwoRuns } from './two-runs';
+import { usePlayed } from './use-run';
+import { useRunKeys } from './use-run-keys';
+import { useSay, useSpeech, useStudy } from './use-study';
+import { verdictOf } from './verdict';
+
+interface AnsweredProps {
+  readonly exercise: Exercise;
+  readonly given: Given;
+  /** Shown in the place of the time line. */
+  readonly children: ReactNode;
+}
+
+/** What is true and why, and the run that proves it. After a wrong answer, the run by the user's rule stands next to it. */
+export function Answered({ exercise, given, children }: AnsweredProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const { claim, reason, remark } = verdictOf(exercise, given, useSpeech());
+  const { entry, kind, prompts } = exercise;
+  const [mine = null] = given;
+  const [first] = prompts;
+  const wrong = useMemo(
+    () =>
+      mine === null || kind === 'server' || kind === 'goal' || first.accepts(mine) ? null : exercise.wrongRun(mine),
+    [exercise, kind, first, mine],
+  );
+  const own = useMemo(() => (mine === null ? null : (first.runOf?.(mine) ?? null)), [first, mine]);
+  const trace = own ?? exercise.whole;
+  // The user has just watched their own run, and each decision.
+  const steps = own?.steps.length ?? (prompts.at(-1) ?? first).past.steps.length;
+  const [isAsked, toggle] = useReducer((is) => !is, false);
+  const turn = (
+    <button type="button" className="study-link study-turn" data-testid="study-turn" onClick={toggle}>
+      {t(isAsked ? 'study.answerAgain' : 'study.questionAgain')}
+    </button>
+  );
+  const asked = first.past.steps.length;
+  return (
+    <>
+      {isAsked ? (
+        <Asked entry={entry} prompt={first} mine={mine} turn={turn} />
+      ) : (
+        wrong === null && <Proof {...{ entry, trace, steps, asked, remark, turn }} title={say(exercise.title)} />
+      )}
+      <Headline {...(isAsked ? { claim: say(first.asks), reason: say(first.hint) } : { claim, reason })} />
+      {wrong !== null && !isAsked && (
+        <>
+          <TwoRuns exercise={exercise} wrong={wrong} isYours={(given[1] ?? wrong.name) === wrong.name} />
+          <div className="study-row">{turn}</div>
+        </>
+      )}
+      <div className="study-band">{children}</div>
+    </>
+  );
+}
+
+interface ProofProps {
+  readonly entry: ProtocolEntry;
+  readonly trace: AnyTrace;
+  /** It plays from here. The page opens it at the question. */
+  readonly steps: number;
+  readonly asked: number;
+  readonly title: string;
+  readonly remark: string;
+  /** The button that leads to the question, and back. */
+  readonly turn: ReactNode;
+}
+
+/** The picture of the question, in which the user can look for their mistake. */
+function Asked({ entry, prompt, mine, turn }: Pick<ProofProps, 'entry' | 'turn'> & Mine): JSX.Element {
+  return (
+    <PageProvider page={usePlayed(entry, prompt.past, prompt.past.steps.length, seconds)}>
+      <div className="study-stage">
+        <StoryStage />
+      </div>
+      <div className="study-row">
+        <YourAnswer prompt={prompt} mine={mine} />
+        {turn}
+      </div>
+    </PageProvider>
+  );
+}
+
+interface Mine {
+  readonly prompt: Prompt;
+  readonly mine: string | null;
+}
+
+function YourAnswer({ prompt, mine }: Mine): JSX.Element | null {
+  const t = useWords();
+  const speech = useSpeech();
+  return mine === null || prompt.input === 'goal' ? null : (
+    <p className="study-caption">{t('study.youSaid', { answer: answerText(prompt, mine, speech) })}</p>
+  );
+}
+
+/** The sentences flash by, but the user can open the run and read them. */
+const seconds = 7;
+
+function Proof(props: ProofProps): JSX.Element {
+  return (
+    <PageProvider page={usePlayed(props.entry, props.trace, props.steps, seconds)}>
+      <Playing {...props} />
+    </PageProvider>
+  );
+}
+
+function Playing({ trace, asked, title, remark, turn }: ProofProps): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const scene = useScene();
+  useRunKeys();
+  return (
+    <>
+      <div className="study-stage">
+        <StoryStage />
+      </div>
+      <div className="study-row">
+        <p className="study-caption" data-testid="study-remark" data-remark={remark !== '' || undefined}>
+          {remark || (scene && t('study.replay', { says: t(scene.claim.says) }))}
+        </p>
+        {turn}
+        <button
+          type="button"
+          className="study-link"
+          data-testid="study-watch"
+          onClick={() => watch(study, trace, asked, title)}
+        >
+          {t('study.watch')} <Chevron />
+        </button>
+      </div>
+    </>
+  );
+}
+
+interface DecidedProps extends Mine {
+  readonly exercise: Exercise;
+  readonly children: ReactNode;
+}
+
+/** The machine's grade for one decision of the user, with the rule and the step that the real server has made. */
+export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const says = answerText(prompt, prompt.answer, useSpeech());
+  const claim =
+    mine === null ? says : t(prompt.accepts(mine) ? 'study.verdict.right' : 'study.verdict.decided', { says });
+  const trace = prompt.after ?? prompt.past;
+  return (
+    <>
+      <PageProvider page={usePlayed(exercise.entry, trace, trace.steps.length, seconds)}>
+        <div className="study-stage">
+          <StoryStage />
+        </div>
+      </PageProvider>
+      <Headline claim={claim} reason={say(prompt.because ?? [])} />
+      <div className="study-row">
+        <YourAnswer prompt={prompt} mine={mine} />
+      </div>
+      <div className="study-band">
+        <section className="study-explain">
+          <h2>{t('study.realServer')}</h2>
+          <p className="study-interviewer">{say(prompt.happened ?? []) || says}</p>
+        </section>
+        {children}
+      </div>
+    </>
+  );
+}

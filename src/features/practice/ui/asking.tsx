@@ -1,0 +1,186 @@
+import { type JSX, useEffect } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import { at } from '../../../engine/kernel/vector';
+import { nameIn } from '../../../engine/kernel/world';
+import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { sealedPlayer } from '../../../state/page/study-player';
+import { PageProvider } from '../../../state/page/use-page';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { Mark, markWidth } from '../../../ui/story/stage/mark';
+import { middleOf } from '../../../ui/story/stage/row';
+import { sceneryOf } from '../../../ui/story/stage/scenery';
+import { StoryStage } from '../../../ui/story/stage/story-stage';
+import { useRow } from '../../../ui/story/stage/use-row';
+import { Chevron } from '../../../ui/story/talk/chevron';
+import { StoryTime } from '../../../ui/story/time/story-time';
+import { PlayButtons } from '../../../ui/story/time/time-buttons';
+import { MeasuresContext, useStoryMeasures, useToldRun } from '../../../ui/story/use-story';
+import { isNumber, type Prompt } from '../model/exercise';
+import { flightsIn, inFlightIn } from '../model/situation';
+import { Headline } from './headline';
+import { Inputs } from './inputs';
+import { useOwnPage } from './use-run';
+import { useSay } from './use-study';
+
+export interface AskingProps {
+  readonly entry: ProtocolEntry;
+  readonly prompt: Prompt;
+  /** Replaces the hint. */
+  readonly reason?: string | undefined;
+  /** Replaces the instruction above the answers. */
+  readonly how?: string | undefined;
+  /** No verdict follows an answer. */
+  readonly isHomework?: boolean;
+  /** Null means "I don't know". */
+  answer(text: string | null): void;
+}
+
+/** A question about a run that has stopped. The answers stand where its future would be. */
+export function Asking(props: AskingProps): JSX.Element {
+  const { entry, prompt } = props;
+  const page = useOwnPage(entry, prompt.past, sealedPlayer);
+  return (
+    <PageProvider page={page}>
+      <Question {...props} />
+    </PageProvider>
+  );
+}
+
+/** The share of the width that the past takes. Also in exercise.css. */
+const pastShare = 0.56;
+
+function Question({ entry, prompt, reason, how, answer, isHomework = false }: AskingProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const player = usePlayerStore();
+  const measures = useStoryMeasures();
+  const flying = prompt.by === undefined ? say(inFlightIn(entry, prompt.past)) : '';
+  // A question begins in the middle of a run, so it repeats what the story explains first.
+  const terms = at(useToldRun().telling.scenes, 0)?.claim.terms.slice(0, 2) ?? [];
+  const aside = flying || terms.map((term) => t(term)).join('\u2003');
+  // The stage draws a message faintly until it knows that it arrives. A single one is what the question is about.
+  const [only, other] = prompt.by === undefined && prompt.input !== 'process' ? flightsIn(entry, prompt.past) : [];
+  const isLast = usePlayer(({ step }) => step === prompt.past.steps.length - 1);
+  const hasCards = usePlayer(sceneryOf) === undefined;
+  const flight = other === undefined && isLast && hasCards ? only : undefined;
+  const isTapped = prompt.input === 'process';
+  useEffect(() => {
+    player.setState({
+      select: (selection) => {
+        const name = selection?.type === 'process' ? nameIn(prompt.past, selection.id) : '';
+        if (isTapped && prompt.options.some((option) => option.name === name)) answer(name);
+      },
+    });
+  });
+  return (
+    <>
+      <div className="study-stage" data-tapped={isTapped || undefined} data-deciding={prompt.by ?? flight?.to}>
+        <StoryStage />
+        {hasCards && <Signs prompt={prompt} flight={flight} />}
+      </div>
+      <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
+      <div className="study-row">
+        <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
+          {t(isHomework ? 'study.homework.skip' : 'study.skip')} <Chevron />
+        </button>
+        {aside !== '' && <p className="study-caption is-aside">{aside}</p>}
+      </div>
+      {measures.kind === 'phone' ? null : (
+        <div className="study-past">
+          <MeasuresContext value={{ ...measures, width: measures.width * pastShare }}>
+            <StoryTime />
+            <PlayButtons />
+          </MeasuresContext>
+        </div>
+      )}
+      <div className="study-band is-future">
+        <p className="study-how">
+          {how ?? t(`study.how.${prompt.input === 'number' && isNumber(prompt.answer) ? 'numeric' : prompt.input}`)}
+        </p>
+        <Inputs prompt={prompt} answer={answer} isHomework={isHomework} />
+      </div>
+    </>
+  );
+}
+
+interface SignsProps extends Pick<AskingProps, 'prompt'> {
+  readonly flight: ReturnType<typeof flightsIn>[number] | undefined;
+}
+
+/** A question mark above each card that can be the answer, or "you" above the one that the user plays. */
+function Signs({ prompt: { input, by, arrives }, flight }: SignsProps): JSX.Element {
+  const t = useWords();
+  const measures = useStoryMeasures();
+  const world = usePlayer(worldAtPlayhead);
+  const story = usePlayer(({ entry }) => entry.story);
+  const places = world.processes.map((process) => story.place(process, world));
+  const { row } = useRow(world, places, useToldRun().telling.lanes, measures);
+  const radius = measures.kind === 'phone' ? 15 : 21;
+  return (
+    <svg className="story-stage study-signs" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
+      {row.boxes.map((box, i) => {
+        const above = `translate(${middleOf(box)} ${row.top - 18})`;
+        if (nameIn(world, box.id) === flight?.to)
+          return (
+            <g key={box.id} transform={above}>
+              <Arrival {...flight} height={1.7 * radius} />
+            </g>
+          );
+        if (nameIn(world, box.id) === by)
+          return (
+            <g key={box.id}>
+              <rect
+                className="study-me"
+                x={box.x - 4}
+                y={row.top - 4}
+                width={box.width + 8}
+                height={row.bottom - row.top + 8}
+                rx={15}
+              />
+              <text x={middleOf(box)} y={row.bottom + radius + 6} fontSize={radius}>
+                {t('study.you')}
+              </text>
+              {arrives && (
+                <g transform={above}>
+                  <Arrival {...arrives} height={1.7 * radius} />
+                </g>
+              )}
+            </g>
+          );
+        return input === 'process' && places[i]?.life === 'up' ? (
+          <g key={box.id} className="study-sign" transform={`translate(${middleOf(box)} ${row.top - 2 * radius})`}>
+            <circle r={radius} />
+            <text y={radius * 0.4} fontSize={radius * 1.15}>
+              ?
+            </text>
+          </g>
+        ) : null;
+      })}
+    </svg>
+  );
+}
+
+/** The message to decide about, right above its receiver. */
+function Arrival({ from, tokens, height }: NonNullable<Prompt['arrives']> & { readonly height: number }): JSX.Element {
+  const t = useWords();
+  const widths = tokens.map((token) => markWidth(token, height) + 4);
+  const sum = (list: readonly number[]): number => list.reduce((all, width) => all + width, 0);
+  const marks = tokens.map((token, i) => ({
+    token,
+    x: sum(widths.slice(0, i)) + ((widths[i] ?? 0) - sum(widths)) / 2,
+  }));
+  return (
+    <>
+      <path d="M-8 -8h16l-8 10z" />
+      <text className="study-arrival" y={-18 - (tokens.length > 0 ? height + 4 : 0)} fontSize={height * 0.56}>
+        {t('study.from', { name: from })}
+      </text>
+      {marks.map(({ token, x }) => (
+        <g key={x} transform={`translate(${x} ${-13 - height / 2})`}>
+          <Mark {...token} height={height} />
+        </g>
+      ))}
+    </>
+  );
+}

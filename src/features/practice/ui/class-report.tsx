@@ -1,0 +1,147 @@
+import { type JSX, type ReactNode, useMemo } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { csvOf } from '../../../ui/files/csv-of';
+import { saveFile } from '../../../ui/files/save-file';
+import type { Graded } from '../model/desk';
+import type { Exercise } from '../model/exercise';
+import { type Grades, mistakesIn, tableOf, tasksIn } from '../model/grades';
+import { gradesIn } from './files';
+import { useLibraryFor } from './library-for';
+import { OpenFiles } from './open-files';
+import { fileName } from './save-data';
+import { deleteClass, show } from './study-store';
+import { useSay, useSpeech, useStudy } from './use-study';
+
+export function ClassReport({ name, graded }: { readonly name: string; readonly graded: Graded }): JSX.Element {
+  const t = useWords();
+  const { title, skipped } = graded;
+  const library = useLibraryFor(tasksIn(graded));
+  const grades = useMemo(() => gradesIn(graded, library), [graded, library]);
+  return (
+    <Report name={name} title={title} grades={grades} tool={<OpenFiles label={t('study.grade.add')} />}>
+      {skipped.length > 0 && <p role="alert">{t('study.grade.skipped', { files: skipped })}</p>}
+    </Report>
+  );
+}
+
+interface ReportProps {
+  readonly name: string;
+  readonly title: string;
+  readonly grades: Grades | null;
+  /** For each student, what the course system has next to the code. */
+  readonly besides?: readonly string[];
+  /** More students will follow. */
+  readonly isBusy?: boolean;
+  readonly tool?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The marks of a class, and for each task the mistakes that the teacher should go through. */
+export function Report({ name, title, grades, besides = [], isBusy, tool, children }: ReportProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const speech = useSpeech();
+  const study = useStudy();
+  const { students = [], rows = [] } = grades ?? {};
+  const last = (text = ''): Cells => (besides.some((each) => each !== '') ? [text] : []);
+  const head = [
+    t('study.grade.student'),
+    ...rows.map((_, i) => i + 1),
+    t('study.grade.sum', { all: rows.length }),
+    ...last(t('study.code.beside')),
+  ];
+  const table = tableOf({ students, rows })
+    .map((cells, i) => [...cells, ...last(besides[i])])
+    .toSorted(([a], [b]) => String(a).localeCompare(String(b)));
+  const tasks = rows.map((row, position) => ({ row, position }));
+  const titles = head.map((each, i) => (rows[i - 1] ? `${each}. ${say(rows[i - 1]?.exercise.title ?? [])}` : each));
+  // With this mark, Excel reads the names as UTF-8.
+  const save = (): void =>
+    saveFile(`${fileName('grades', title)}.csv`, new Blob(['\ufeff', csvOf([titles, ...table])], { type: 'text/csv' }));
+  return (
+    <div className="study-paper study-report" data-testid="study-grades">
+      <h1>{title || t('study.assignment.untitled')}</h1>
+      <div className="study-tools">
+        {tool}
+        <button type="button" className="study-link" data-testid="study-save-grades" disabled={isBusy} onClick={save}>
+          {t('study.grade.save')}
+        </button>
+        <button type="button" className="study-link" onClick={() => show(study.store, { type: 'teacher' })}>
+          {t('study.grade.back')}
+        </button>
+        <button type="button" className="study-link" onClick={() => deleteClass(study.store, name)}>
+          {t('study.grade.close')}
+        </button>
+      </div>
+      {grades === null && <p role="alert">{t('study.grade.unknown', { hasFile: true })}</p>}
+      {children}
+      <Marks head={head} table={table} count={rows.length} />
+      <ol className="study-tasks">
+        {tasks.map(({ row, position }) => (
+          <li key={position}>
+            {row.isHomework ? <strong>{say(row.exercise.title)}</strong> : <AsAsked exercise={row.exercise} />}
+            <p>
+              {t('study.grade.count', {
+                right: row.marks.filter((mark) => mark?.isRight).length,
+                all: students.length,
+              })}
+            </p>
+            {(isBusy ? [] : mistakesIn(row, students, speech)).map((mistake) => (
+              <p key={t(mistake)}>{t(mistake)}</p>
+            ))}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+type Cells = readonly (string | number)[];
+
+interface MarksProps {
+  readonly head: Cells;
+  readonly table: readonly Cells[];
+  /** The number of tasks. */
+  readonly count: number;
+}
+
+function Marks({ head, table, count }: MarksProps): JSX.Element {
+  const lines = table.map((cells, position) => ({ cells, position }));
+  return (
+    <table>
+      <thead>
+        <tr>
+          {head.map((text) => (
+            <th key={text}>{text}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map(({ cells: [name, ...marks], position }) => (
+          <tr key={position}>
+            <th scope="row">{name}</th>
+            {marks.slice(0, count).map((mark, i) => (
+              <td key={head[i + 1]} data-right={mark === 1}>
+                {mark === '' ? '–' : mark ? '✓' : '✗'}
+              </td>
+            ))}
+            <td>{marks[count]}</td>
+            {marks.length > count + 1 && <td className="study-beside">{marks.at(-1)}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** The title of a task, and its question with the names and numbers of its run. */
+export function AsAsked({ exercise: { title, prompts } }: { readonly exercise: Exercise }): JSX.Element {
+  const say = useSay();
+  const [{ asks, hint }] = prompts;
+  return (
+    <>
+      <strong>{say(title)}</strong>
+      {asks !== title && <p className="study-how">{`${say(asks)} ${say(hint)}`}</p>}
+    </>
+  );
+}

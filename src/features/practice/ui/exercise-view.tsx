@@ -1,0 +1,59 @@
+import { type JSX, type ReactNode, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Exercise } from '../model/exercise';
+import { type Given, isAnswered } from '../model/round';
+import { answerText } from '../model/sheet';
+import { Answered, Decided } from './answered';
+import { Asking } from './asking';
+import { type Moves, Striving } from './striving';
+import { useSay, useSpeech } from './use-study';
+
+interface ExerciseProps {
+  readonly exercise: Exercise;
+  readonly given: Given;
+  /** A teacher grades it, so the page gives no hints. */
+  readonly isAssigned?: boolean;
+  /** No verdict follows an answer. */
+  readonly isHomework?: boolean;
+  readonly moves?: Moves;
+  answer(text: string | null): void;
+  /** What follows the answer. */
+  readonly children: ReactNode;
+}
+
+/** One exercise: its prompts, one after another, and then the answer. */
+export function ExerciseView(props: ExerciseProps): JSX.Element {
+  const { exercise, given, isAssigned, isHomework = false, moves, answer, children } = props;
+  const t = useWords();
+  const say = useSay();
+  const speech = useSpeech();
+  const { entry, kind, prompts } = exercise;
+  /** The number of decisions whose grade the user has read. */
+  const [read, setRead] = useState(given.length);
+  const decided = kind === 'server' && !isHomework && read < given.length ? prompts[read] : undefined;
+  if (decided !== undefined)
+    return (
+      <Decided exercise={exercise} prompt={decided} mine={given[read] ?? null}>
+        <div className="study-onward">
+          <button type="button" className="study-main" data-testid="study-continue" onClick={() => setRead(read + 1)}>
+            {t('study.continue')}
+          </button>
+        </div>
+      </Decided>
+    );
+  const prompt = isAnswered(exercise, given) ? undefined : prompts[given.length];
+  if (prompt === undefined && isHomework) return <div className="study-paper">{children}</div>;
+  if (prompt === undefined) return <Answered {...{ exercise, given }}>{children}</Answered>;
+  if (kind === 'goal')
+    return <Striving {...{ entry, prompt, answer, moves, isHomework }} solved={isAssigned ? null : exercise} />;
+  const [mine] = given;
+  const reason =
+    kind !== 'server' && mine
+      ? `${say(prompts[0].asks)} ${t('study.youSaid', { answer: answerText(prompts[0], mine, speech) })}`
+      : undefined;
+  const how =
+    kind === 'server' && !isHomework
+      ? t('study.how.server', { number: given.length + 1, all: prompts.length })
+      : undefined;
+  return <Asking key={given.length} {...{ entry, prompt, reason, how, answer, isHomework }} />;
+}

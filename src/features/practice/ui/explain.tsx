@@ -1,0 +1,94 @@
+import { type JSX, useCallback, useEffect, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { Check } from '../../../ui/controls';
+import { Chevron } from '../../../ui/story/talk/chevron';
+import type { Exercise } from '../model/exercise';
+import { useSay } from './use-study';
+
+interface ExplainProps {
+  readonly exercise: Exercise;
+  readonly isRight: boolean;
+  /** A class does not prepare for an interview. */
+  readonly isAssigned: boolean;
+  /** The points that the user has said. Undefined until the page shows them. */
+  readonly said: readonly number[] | undefined;
+  tick(said: number[]): void;
+}
+
+/** Thirty seconds aloud. Then the points appear, and the question that an interviewer would ask next. */
+export function Explain({
+  exercise: { title, points, followUp, notes },
+  isRight,
+  isAssigned,
+  said,
+  tick,
+}: ExplainProps): JSX.Element | null {
+  const t = useWords();
+  const say = useSay();
+  const [isTimed, setTimed] = useState(false);
+  // On a phone, the points appear below the edge of the screen.
+  const reveal = useCallback((part: HTMLElement | null) => void part?.scrollIntoView({ block: 'nearest' }), []);
+  if (points.length === 0) return null;
+  if (said === undefined)
+    return (
+      <section className="study-explain">
+        <h2>{t(isAssigned ? 'study.explain.own' : 'study.explain.title')}</h2>
+        <p className="study-interviewer">{t('study.explain.quoted', { title: say(title) })}</p>
+        <p className="study-how">{t('study.explain.aloud')}</p>
+        <div className="study-aloud">
+          {isTimed ? (
+            <Seconds end={() => tick([])} />
+          ) : (
+            <button type="button" className="study-link" onClick={() => setTimed(true)}>
+              {t('study.explain.start')} <Chevron />
+            </button>
+          )}
+          <button type="button" className="study-main" data-testid="study-points" onClick={() => tick([])}>
+            {t('study.explain.show')}
+          </button>
+        </div>
+      </section>
+    );
+  const toggle = (point: number): void =>
+    tick(said.includes(point) ? said.filter((each) => each !== point) : [...said, point]);
+  return (
+    <>
+      <section className="study-explain">
+        <h2>{say(title)}</h2>
+        <p className="study-how">{t(isRight ? 'study.explain.tick' : 'study.explain.tickOnly')}</p>
+        {points.map((point, i) => (
+          <Check key={say(point)} checked={said.includes(i)} onChange={() => toggle(i)}>
+            {say(point)}
+          </Check>
+        ))}
+      </section>
+      <aside className="study-further" ref={reveal}>
+        {followUp && (
+          <details onToggle={({ currentTarget }) => reveal(currentTarget.parentElement)}>
+            <summary>{t('study.explain.next', { question: say(followUp.asks) })}</summary>
+            <p>{say(followUp.reply)}</p>
+          </details>
+        )}
+        {notes && <p className="study-notes">{say(notes)}</p>}
+      </aside>
+    </>
+  );
+}
+
+const secondsAloud = 30;
+
+function Seconds({ end }: { end(): void }): JSX.Element {
+  const [left, setLeft] = useState(secondsAloud);
+  useEffect(() => {
+    const timer = setInterval(() => setLeft((before) => before - 1), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  useEffect(() => {
+    if (left === 0) end();
+  });
+  return (
+    <div className="study-seconds" role="timer">
+      {left} s <i style={{ scale: `${left / secondsAloud} 1` }} />
+    </div>
+  );
+}

@@ -1,0 +1,187 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import { studyLimits } from '../../../engine/questions/limits';
+import { readBlob } from '../../../engine/text/read-blob';
+import { type Answers, type Assignment, answersSchema, limitExceededBy, mostTasks } from '../model/assignment';
+import { assignmentKey, type Graded } from '../model/desk';
+import { type Grades, gradesOf, type Sitting, tasksIn } from '../model/grades';
+import { type Handout, handoutSchema, type Titled } from '../model/homework';
+import { joined, type Progress, progressSchema, type Reading, readingOf } from '../model/progress';
+import { readExport } from '../model/read-export';
+import { readData } from '../model/read-json';
+import { hasCodes } from '../model/scan-codes';
+import { isKnown, type Library, nameIn, seenIn, type Task } from '../model/task';
+import { libraryFor } from './library-for';
+import { openCodes } from './open-codes';
+import { beginAssignment } from './study-actions';
+import { show, shownClass } from './study-store';
+import type { Study } from './use-study';
+
+/** In bytes. Ten years of daily practice take less. */
+const largestFile = 10_000_000;
+
+const schemas = { progress: progressSchema, assignment: handoutSchema, answers: answersSchema };
+
+/** A file says what it is. If it does not, the message names what the user wanted to open. */
+async function readFile(file: File, wanted: keyof typeof schemas) {
+  const read = await readBlob(file, largestFile);
+  if (!read.ok) {
+    if (file.size > largestFile || /\.json$/i.test(file.name)) return read;
+    const codes = await readCodes(file);
+    return wanted === 'answers' || (codes.ok && codes.value.rows.length > 0) ? codes : read;
+  }
+  const { text } = read;
+  const kind = (['progress', 'assignment', 'answers'] as const).find((each) =>
+    new RegExp(`ensemble-${each === 'assignment' ? '(?:assignment|homework)' : each}["”'’]`).test(text),
+  );
+  if (kind === undefined && (hasCodes(text) || (wanted === 'answers' && /\.[ct]sv$/i.test(file.name))))
+    return readCodes(file);
+  return readData<Progress | Handout | Answers>(text, schemas[kind ?? wanted], kind ?? wanted);
+}
+
+async function readCodes(file: File) {
+  const read = await readExport(new Uint8Array(await file.arrayBuffer()), file.name);
+  return read.ok ? ({ ok: true, value: { format: 'codes', file: file.name, rows: read.value } } as const) : read;
+}
+
+/**
+ * Grades the answers or codes of a class, opens an assignment, or adds the progress of other devices to that of this one. `drafted` is
+ * the homework that the teacher is making.
+ */
+export async function openData(study: Study, files: readonly File[], drafted: Titled | null = null): Promise<void> {
+  const { store } = study;
+  const isGrading = ['teacher', 'grades'].includes(store.getState().screen.type);
+  const opened = await Promise.all(
+    files.map(async (file) => ({ file: file.name, read: await readFile(file, isGrading ? 'answers' : 'progress') })),
+  );
+  const values = opened.flatMap(({ read }) => (read.ok ? read.value : []));
+  const assignment = values.find((each) => each.format === 'ensemble-assignment');
+  const sheets = values.filter((each) => each.format === 'ensemble-answers');
+  const homework = values.find((each) => each.format === 'ensemble-homework');
+  const codes = values.filter((each) => each.format === 'codes');
+  if (sheets.length === 0 && (codes.length > 0 || (homework && isGrading))) {
+    openCodes(store, codes, { given: homework ?? null, drafted });
+    const unread = opened.filter(
+      ({ read }) => !read.ok || (read.value.format === 'codes' && read.value.rows.length === 0),
+    );
+    if (unread.length > 1)
+      return refuse(study, { id: 'study.code.unread', values: { files: unread.map(({ file }) => file) } });
+    for (const { file, read } of unread) if (!read.ok) return refuse(study, read.problem, file);
+    return;
+  }
+  if (sheets.length > 0) {
+    // The files can join any stored class.
+    const known = Object.values(store.getState().classes).flatMap(({ tasks }) => tasks);
+    const library = await libraryFor(study, tasksIn({ tasks: [...known, ...(assignment?.tasks ?? [])], sheets }));
+    if (library !== null) grade({ ...study, ...library }, opened, assignment);
+    return;
+  }
+  for (const { file, read } of opened) if (!read.ok) return refuse(study, read.problem, file);
+  if (isGrading) return refuse(study, { id: 'study.grade.noAnswers', values: {} });
+  const handout = assignment ?? homework;
+  if (handout) return openAssignment(study, handout);
+  const before = store.getState().progress;
+  const progress = values.reduce<Progress>(
+    (all, each) => (each.format === 'ensemble-progress' ? joined(each, all) : all),
+    before,
+  );
+  const count = progress.attempts.length - before.attempts.length;
+  const extentOf = (reading?: Reading): string => `${reading?.stop} ${reading?.reached} ${reading?.isDone}`;
+  const lessons = (progress.lessons ?? []).filter(
+    (each) => extentOf(each) !== extentOf(readingOf(before, each.lesson)),
+  ).length;
+  store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count, lessons }, isError: false } });
+}
+
+/** Begins an assignment from a link or a file, unless it asks for too much work. */
+export async function openAssignment(study: Study, assignment: Handout): Promise<void> {
+  const goals = assignment.tasks.filter(({ scenario }) => scenario !== undefined);
+  // One goal cannot exceed the limit, because a run has a smaller one.
+  const library = goals.length > 1 ? await libraryFor(study, goals) : undefined;
+  const excess = library && excessOf(goals, library);
+  if (excess) refuse(study, excess);
+  else if (library !== null) beginAssignment(study, assignment);
+}
+
+function excessOf(tasks: readonly Task[], library: Library): Sentence | null {
+  const what = limitExceededBy(tasks, library);
+  return what && { id: 'study.tooMuchWork', values: { what, limit: studyLimits[what] } };
+}
+
+const refuse = ({ store }: Study, problem: Sentence, file = ''): void =>
+  store.setState({ notice: { ...problem, isError: true, file } });
+
+interface Opened {
+  readonly file: string;
+  readonly read: Awaited<ReturnType<typeof readFile>>;
+}
+
+const isFor = (tasks: readonly Task[], sheet: Answers | null | undefined): boolean =>
+  sheet?.answers.length === tasks.length && sheet.answers.every(({ id }, i) => id === tasks[i]?.id);
+
+/**
+ * Late files join their class. For a new class, the questions are those that most students have answered. Only a goal of the teacher
+ * needs the file of the assignment.
+ */
+function grade(study: Study, opened: readonly Opened[], assignment: Assignment | undefined): void {
+  const { classes: stored, screen } = study.store.getState();
+  const classes = Object.fromEntries(Object.entries(stored).filter(([, { homework }]) => homework === undefined));
+  if (screen.type !== 'grades') show(study.store, { type: 'teacher' });
+  const sent = opened.map(({ file, read }) =>
+    read.ok && read.value.format === 'ensemble-answers' ? { ...read.value, name: read.value.name || file } : null,
+  );
+  const earlier = classes[shownClass({ classes, screen }) ?? ''] ?? classOf(Object.values(classes), sent, assignment);
+  // A file that was sent twice is still one student.
+  const each = [...(earlier?.sheets ?? []), ...sent.flatMap((sheet) => sheet ?? [])];
+  const all = [...new Map(each.map((sheet) => [JSON.stringify(sheet), sheet])).values()];
+  const answering = (tasks: readonly Task[]) => all.filter((sheet) => isFor(tasks, sheet));
+  const [usual] = all.toSorted((a, b) => answering(b.answers).length - answering(a.answers).length);
+  const tasks =
+    earlier?.tasks ??
+    assignment?.tasks ??
+    usual?.answers.slice(0, mostTasks).map((each) => ({ id: each.id, ...seenIn(each) })) ??
+    [];
+  // Only a goal lacks something without its file.
+  const hasFile = assignment !== undefined || tasks.every(({ id }) => nameIn(id) !== undefined);
+  if (gradesIn({ tasks, sheets: [] }, study) === null)
+    return refuse(study, excessOf(tasks, study) ?? { id: 'study.grade.unknown', values: { hasFile } });
+  const unknown = sent.findIndex(
+    (sheet) => sheet && isFor(tasks, sheet) && !sheet.answers.every((answer) => isKnown(answer, study)),
+  );
+  if (unknown !== -1)
+    return refuse(study, { id: 'study.grade.unknown', values: { hasFile: true } }, opened[unknown]?.file);
+  const files = opened.flatMap(({ file, read }, i) =>
+    isFor(tasks, sent[i]) || (read.ok && read.value === assignment) ? [] : file,
+  );
+  const sheets = answering(tasks).toSorted((a, b) => a.name.localeCompare(b.name));
+  if (sheets.length === 0) return refuse(study, { id: 'study.grade.skipped', values: { files } });
+  const title = earlier?.title ?? (assignment?.title || sheets.find((sheet) => sheet.title)?.title || '');
+  const skipped = [...new Set([...(earlier?.skipped ?? []), ...files])];
+  const key = assignmentKey({ title, tasks });
+  // The files have turned out to belong to a known class. They must join it, and not replace it.
+  if (earlier === undefined && key in classes) {
+    show(study.store, { type: 'grades', of: key });
+    return grade(study, opened, assignment);
+  }
+  study.store.setState((now) => ({
+    classes: { ...now.classes, [key]: { ...earlier, title, tasks, sheets, skipped } },
+  }));
+  show(study.store, { type: 'grades', of: key });
+}
+
+/** The class to which late files belong. All goals have the same id, so the ids of the tasks are not enough. */
+function classOf(
+  classes: readonly Graded[],
+  sent: readonly (Answers | null)[],
+  assignment: Assignment | undefined,
+): Graded | undefined {
+  if (assignment) return classes.find((graded) => assignmentKey(graded) === assignmentKey(assignment));
+  return classes.find(({ title, tasks }) =>
+    sent.some((sheet) => isFor(tasks, sheet) && (sheet?.title || title) === title),
+  );
+}
+
+/** Null if this version can no longer ask one of the tasks. */
+export function gradesIn(sitting: Sitting, library: Library): Grades | null {
+  const graded = gradesOf(sitting, library, []);
+  return graded.ok ? graded.value : null;
+}

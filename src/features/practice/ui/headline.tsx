@@ -1,0 +1,38 @@
+import { type JSX, useEffect, useRef } from 'react';
+import { sayingOf } from '../../../ui/story/talk/saying';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+
+interface HeadlineProps {
+  readonly claim: string;
+  readonly reason: string;
+}
+
+/** A question or an answer, and a smaller line below it. It takes the focus, so that a screen reader reads it. */
+export function Headline({ claim, reason }: HeadlineProps): JSX.Element {
+  const measures = useStoryMeasures();
+  const heading = useRef<HTMLHeadingElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new text takes the focus
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [claim]);
+  // On a phone, the page would move the question itself into the small line.
+  const { claimFit, reasonFit } =
+    measures.kind === 'phone' ? { claimFit: 'small', reasonFit: 'small' } : sayingOf(claim, reason, measures);
+  return (
+    <div className="study-headline">
+      <h1 ref={heading} tabIndex={-1} className={`story-claim fits-${claimFit}`} data-testid="study-claim">
+        {clausesOf(claim).map((clause, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two clauses can be equal
+          <span key={i}>{clause}</span>
+        ))}
+      </h1>
+      <div className="story-because">
+        <p className={`story-reason fits-${reasonFit}`} data-testid="study-reason">
+          {reason}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+/** Chinese breaks best after its punctuation. A number stays with its unit. */
+const clausesOf = (claim: string): readonly string[] =>
+  claim.replace(/(\d) (?=m?s\b|\p{Script=Han})/gu, '$1\u00a0').match(/[^，。？]*[，。？]|[^，。？]+/g) ?? [];

@@ -1,0 +1,63 @@
+import { codedAnswers } from '../model/coded-answers';
+import type { Exercise } from '../model/exercise';
+import { homeworkId, type Titled, tidyName } from '../model/homework';
+import { writeCode } from '../model/homework-code';
+import { codeOf, isAnswered, itemOf, type Round, taskOf } from '../model/round';
+import { beginAs, judged, record } from './study-actions';
+import { changeRound, type StudyStore } from './study-store';
+import type { Study } from './use-study';
+
+export const homeworkIn = ({ assignment, items }: Round): Titled => ({
+  title: assignment?.title ?? '',
+  tasks: items.map(taskOf),
+});
+
+/** From here on the name does not change, because the numbers follow from it. */
+export const beginHomework = (store: StudyStore, key: string, { assignment, ...round }: Round): void =>
+  beginAs(store, key, { ...round, assignment: assignment && { ...assignment, student: tidyName(assignment.student) } });
+
+/** Takes the answer to the next prompt, without judging it. The next open task follows, or else the overview. */
+export function answerHomework(store: StudyStore, key: string, exercise: Exercise, text: string | null): void {
+  const round = store.getState().rounds[key];
+  const item = round?.items[round.position];
+  if (round === undefined || item === undefined || codeOf(round) !== null) return;
+  const given = [...item.given, text];
+  const changed = { ...round, items: round.items.with(round.position, { ...item, given }) };
+  changeRound(store, key, isAnswered(exercise, given) ? atNextOpen(changed) : changed);
+}
+
+export function atNextOpen(round: Round): Round {
+  const next = round.items.findIndex(({ given }, i) => i > round.position && given.length === 0);
+  return { ...round, position: next === -1 ? round.items.length : next };
+}
+
+export const answerAgain = (round: Round, position: number): Round => ({
+  ...round,
+  items: round.items.map((item, i) => (i === position ? itemOf(taskOf(item)) : item)),
+  position,
+});
+
+/** Makes the code, and only then judges the answers. `exercises` has null for a task that cannot be asked. */
+export function handIn(
+  { store, now }: Pick<Study, 'store' | 'now'>,
+  key: string,
+  exercises: readonly (Exercise | null)[],
+): void {
+  const round = store.getState().rounds[key];
+  if (!round?.assignment || codeOf(round) !== null) return;
+  const code = writeCode({
+    homework: homeworkId(homeworkIn(round)),
+    student: round.assignment.student,
+    answers: round.items.map(({ given }, i) => (exercises[i] ? codedAnswers(exercises[i], given) : [])),
+  });
+  const items = round.items.map((item, i) => {
+    const exercise = exercises[i];
+    if (!exercise) return item;
+    return judged(item, exercise, isAnswered(exercise, item.given) ? item.given : [...item.given, null], now());
+  });
+  changeRound(store, key, { ...round, items, assignment: { ...round.assignment, homework: { version: 1, code } } });
+  for (const [i, { result, isLookedUp }] of items.entries()) {
+    const source = exercises[i]?.source;
+    if (source && result && !isLookedUp) record(store, { ...source, ...result, said: 0 });
+  }
+}

@@ -1,0 +1,102 @@
+import { type JSX, useMemo } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { CopyField } from '../../../ui/files/copy-field';
+import type { Exercise } from '../model/exercise';
+import { poseHomework, tasksFor } from '../model/homework';
+import { codeOf, type Item } from '../model/round';
+import { answerText } from '../model/sheet';
+import { answerAgain, handIn, homeworkIn } from './homework-actions';
+import { useLibraryFor } from './library-for';
+import type { RoundProps } from './round-view';
+import { handOver } from './study-actions';
+import { changeRound, showList } from './study-store';
+import { useSay, useSpeech, useStudy } from './use-study';
+
+/** All answers of the student. They can change until the student hands them in. Then the code and the marks appear. */
+export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const study = useStudy();
+  const { items } = round;
+  const student = round.assignment?.student ?? '';
+  const library = useLibraryFor(items);
+  const tasks = JSON.stringify(tasksFor(homeworkIn(round), student));
+  const exercises = useMemo(
+    (): readonly (Exercise | null)[] =>
+      Array.from(JSON.parse(tasks), (task: Item) => poseHomework(task, library)).map((posed) =>
+        posed.ok ? posed.value : null,
+      ),
+    [tasks, library],
+  );
+  const code = codeOf(round);
+  const right = items.filter(({ result }) => result?.isRight).length;
+  const open = (position: number): void =>
+    changeRound(study.store, name, code === null ? answerAgain(round, position) : { ...round, position });
+  return (
+    <div className="study-paper study-homework">
+      <h1 data-testid="study-claim">{t(code === null ? 'study.homework.ready' : 'study.homework.paste')}</h1>
+      <p className="study-lead">{t(code === null ? 'study.homework.final' : 'study.homework.notSent')}</p>
+      {code !== null && <CopyField id="code" label={t('study.homework.codeOf', { student })} text={code} />}
+      <h2>{code === null ? student : t('study.end.title', { right, all: items.length, second: 0 })}</h2>
+      <ol className="study-tasks">
+        {items.map((item, i) => (
+          <li key={item.id}>
+            {code !== null && <Sign item={item} />} {say(exercises[i]?.title ?? [])}
+            <p className="study-how">
+              <Mine item={item} exercise={exercises[i] ?? null} />{' '}
+              <button type="button" className="study-link" data-testid="study-task" onClick={() => open(i)}>
+                {t(code === null ? 'study.homework.again' : 'study.homework.explain')}
+              </button>
+            </p>
+          </li>
+        ))}
+      </ol>
+      <div className="study-onward">
+        <button type="button" className="study-link" data-testid="study-sheet" onClick={() => showList(study.store)}>
+          {t('study.assignment.practise')}
+        </button>
+        <button
+          type="button"
+          className="study-link"
+          data-testid="study-another"
+          onClick={() => handOver(study, name, round)}
+        >
+          {t('study.assignment.another')}
+        </button>
+        {code === null && (
+          <button
+            type="button"
+            className="study-main"
+            data-testid="study-hand-in"
+            onClick={() => {
+              handIn(study, name, exercises);
+              window.scrollTo(0, 0);
+            }}
+          >
+            {t('study.homework.handIn')}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Sign({ item }: { readonly item: Item }): JSX.Element {
+  const t = useWords();
+  const score = (item.given[0] ?? null) === null ? undefined : item.result?.isRight;
+  const label = score === undefined ? 'study.homework.noAnswer' : `study.end.${score ? 'right' : 'wrong'}`;
+  return (
+    <span data-right={score} role="img" aria-label={t(label)}>
+      {score === undefined ? '–' : score ? '✓' : '✗'}
+    </span>
+  );
+}
+
+function Mine({ item, exercise }: { readonly item: Item; readonly exercise: Exercise | null }): string {
+  const t = useWords();
+  const speech = useSpeech();
+  if (exercise === null || (item.given[0] ?? null) === null) return t('study.homework.noAnswer');
+  if (exercise.kind === 'goal') return t('study.homework.acted');
+  const answers = exercise.prompts.map((prompt, i) => answerText(prompt, item.given[i] ?? '?', speech));
+  return t('study.youSaid', { answer: answers.join(' / ') });
+}

@@ -1,0 +1,77 @@
+import { type JSX, useEffect, useMemo, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Graded } from '../model/desk';
+import type { Grades, Mark } from '../model/grades';
+import type { Titled } from '../model/homework';
+import { marksOf, withStudents } from '../model/homework-grades';
+import { type Accepted, namesOf, sortCodes } from '../model/sort-codes';
+import { besideOf } from '../model/submission';
+import type { Library } from '../model/task';
+import { Report } from './class-report';
+import { CodeRemarks } from './code-remarks';
+import { gradesIn } from './files';
+import { useLibraryFor } from './library-for';
+import { OpenFiles } from './open-files';
+import { PasteCodes } from './paste-codes';
+
+/** The grades from the codes of a class, and the codes that do not count. Each `name` needs an element of its own. */
+export function HomeworkReport({ name, graded }: { readonly name: string; readonly graded: Graded }): JSX.Element {
+  const t = useWords();
+  const [homework] = useState<Titled>(graded);
+  const library = useLibraryFor(homework.tasks);
+  const codes = graded.homework?.codes;
+  const { accepted, rejected, notes } = useMemo(() => sortCodes(homework, codes ?? []), [homework, codes]);
+  const blank = useMemo(() => gradesIn({ tasks: homework.tasks, sheets: [] }, library), [homework, library]);
+  const students = useMarks({ homework, blank, library }, accepted);
+  const isBusy = blank !== null && students.length < accepted.length;
+  return (
+    <Report
+      name={name}
+      title={graded.title || t('study.homework.untitled')}
+      grades={
+        blank &&
+        withStudents(
+          blank,
+          namesOf(students, t),
+          students.map(({ marks }) => marks),
+        )
+      }
+      besides={students.map(({ submission }) => besideOf(submission))}
+      isBusy={isBusy}
+    >
+      <PasteCodes drafted={null}>
+        <OpenFiles label={t('study.code.open')} />
+      </PasteCodes>
+      <p role="status" data-testid="study-graded">
+        {t('study.code.graded', { isBusy, done: students.length, all: accepted.length, rejected: rejected.length })}
+      </p>
+      <CodeRemarks homework={homework} remarks={rejected} kind="rejected" />
+      {notes.length > 0 && <p>{t('study.code.notes')}</p>}
+      <CodeRemarks homework={homework} remarks={notes} kind="noted" />
+    </Report>
+  );
+}
+
+interface Grading {
+  readonly homework: Titled;
+  readonly blank: Grades | null;
+  readonly library: Library;
+}
+
+/** The students who are graded so far. Each has runs of their own, so it grades one at a time, and the page stays usable. */
+function useMarks({ homework, blank, library }: Grading, accepted: readonly Accepted[]) {
+  const [known, setKnown] = useState<ReadonlyMap<string, readonly Mark[]>>(new Map());
+  const next = accepted.find(({ submission }) => !known.has(submission.code));
+  useEffect(() => {
+    if (next === undefined || blank === null) return;
+    // A browser slows down the timers of a hidden tab, but not its messages.
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => setKnown(new Map(known).set(next.submission.code, marksOf(homework, blank, next, library)));
+    port2.postMessage(null);
+    return () => port1.close();
+  }, [next, known, homework, blank, library]);
+  return accepted.flatMap((each) => {
+    const marks = known.get(each.submission.code);
+    return marks ? { ...each, marks } : [];
+  });
+}

@@ -1,0 +1,123 @@
+import { type JSX, useMemo } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { problemText } from '../../../engine/scenario/transcript';
+import { longestName, poseHomework, tasksFor, tidyName } from '../model/homework';
+import { codeOf, type Item } from '../model/round';
+import { Answered, Decided } from './answered';
+import { ExerciseView } from './exercise-view';
+import { answerHomework, atNextOpen, beginHomework, homeworkIn } from './homework-actions';
+import { HomeworkEnd } from './homework-end';
+import { useLibraryFor } from './library-for';
+import { RoundLine, type RoundProps } from './round-view';
+import { changeRound } from './study-store';
+import { useStudy } from './use-study';
+
+/** Homework as the student sees it. Nothing says what is right until it is handed in. */
+export function HomeworkView({ name, round }: RoundProps): JSX.Element {
+  const item = round.items[round.position];
+  if (round.position < 0) return <Start name={name} round={round} />;
+  return item ? (
+    <TaskView key={`${name} ${round.position}`} name={name} round={round} item={item} />
+  ) : (
+    <HomeworkEnd name={name} round={round} />
+  );
+}
+
+function Start({ name, round }: RoundProps): JSX.Element {
+  const t = useWords();
+  const { store } = useStudy();
+  const { assignment } = round;
+  const { length } = tidyName(assignment?.student ?? '');
+  const problem = length === 0 || length > longestName ? t('study.homework.badName', { most: longestName }) : '';
+  return (
+    <form
+      className="study-paper study-homework"
+      onSubmit={(event) => {
+        event.preventDefault();
+        beginHomework(store, name, round);
+      }}
+    >
+      <h1>{assignment?.title || t('study.homework.untitled')}</h1>
+      <p className="study-lead">{t('study.homework.about', { count: round.items.length })}</p>
+      <label className="study-field">
+        {t('study.homework.student')}
+        <input
+          ref={(field) => field?.setCustomValidity(problem)}
+          className="field"
+          data-testid="study-student"
+          value={assignment?.student}
+          onChange={({ target }) =>
+            changeRound(store, name, { ...round, assignment: assignment && { ...assignment, student: target.value } })
+          }
+        />
+      </label>
+      <p className="study-how">{t('study.homework.nameCounts')}</p>
+      <p className="study-how">{t('study.homework.noExam')}</p>
+      <div className="study-onward">
+        <button type="submit" className="study-main" data-testid="study-begin">
+          {t('study.assignment.begin')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): JSX.Element {
+  const t = useWords();
+  const { store } = useStudy();
+  const { items, position } = round;
+  const { given } = item;
+  const task = JSON.stringify(tasksFor(homeworkIn(round), round.assignment?.student ?? '')[position]);
+  const library = useLibraryFor([item]);
+  const posed = useMemo(() => poseHomework(JSON.parse(task), library), [task, library]);
+  const isHandedIn = codeOf(round) !== null;
+  const onward = (
+    <div className="study-onward">
+      <button
+        type="button"
+        className="study-main"
+        data-testid="study-next"
+        onClick={() => changeRound(store, name, isHandedIn ? { ...round, position: items.length } : atNextOpen(round))}
+      >
+        {t(isHandedIn ? 'study.homework.toCode' : 'study.continue')}
+      </button>
+    </div>
+  );
+  if (!posed.ok)
+    return (
+      <div className="study-paper">
+        <p role="alert">{t('study.notPosed', { line: posed.problem.line, problem: problemText(posed.problem, t) })}</p>
+        {onward}
+      </div>
+    );
+  const exercise = posed.value;
+  const save = (moves: string[]): void =>
+    changeRound(store, name, { ...round, items: items.with(position, { ...item, moves }) });
+  return (
+    <>
+      <RoundLine exercise={exercise}>
+        <span>{t('study.position', { number: position + 1, all: items.length })}</span>
+      </RoundLine>
+      {!isHandedIn ? (
+        <ExerciseView
+          exercise={exercise}
+          given={given}
+          moves={{ saved: item.moves ?? [], save }}
+          isAssigned
+          isHomework
+          answer={(text) => answerHomework(store, name, exercise, text)}
+        >
+          {onward}
+        </ExerciseView>
+      ) : exercise.kind === 'server' ? (
+        <Decided exercise={exercise} prompt={exercise.prompts[0]} mine={given[0] ?? null}>
+          {onward}
+        </Decided>
+      ) : (
+        <Answered exercise={exercise} given={given}>
+          {onward}
+        </Answered>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,99 @@
+import { type JSX, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { verbatim } from '../../../ui/controls';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+import { isClearFor, type Prompt } from '../model/exercise';
+import { useRunKeys } from './use-run-keys';
+import { useSay } from './use-study';
+
+interface InputProps {
+  readonly prompt: Prompt;
+  readonly isHomework?: boolean;
+  answer(text: string): void;
+}
+
+/** The controls for one kind of answer. */
+export function Inputs(props: InputProps): JSX.Element {
+  const { input } = props.prompt;
+  return input === 'number' ? <Typed {...props} /> : input === 'order' ? <Ordered {...props} /> : <Chosen {...props} />;
+}
+
+/** The processes have buttons too, because a thumb does not reach the cards. */
+function Chosen({ prompt: { input, options }, answer }: InputProps): JSX.Element {
+  const say = useSay();
+  useRunKeys((place) => options[place] && answer(options[place].name));
+  return (
+    <div className="study-options" data-input={input}>
+      {options.map(({ name, label }, i) => (
+        <button key={name} type="button" data-testid="study-option" onClick={() => answer(name)}>
+          {input === 'process' ? null : <kbd>{i + 1}</kbd>}
+          {say(label)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** The user taps the events one after another. A second tap takes one back. */
+function Ordered({ prompt: { options }, answer }: InputProps): JSX.Element {
+  const say = useSay();
+  const [order, setOrder] = useState<readonly string[]>([]);
+  const tap = (name: string): void => {
+    const next = order.includes(name) ? order.filter((each) => each !== name) : [...order, name];
+    if (next.length === options.length) answer(next.join(' '));
+    else setOrder(next);
+  };
+  useRunKeys((place) => options[place] && tap(options[place].name));
+  return (
+    <div className="study-options" data-input="order">
+      {options.map(({ name, label }) => (
+        <button
+          key={name}
+          type="button"
+          data-testid="study-option"
+          aria-pressed={order.includes(name)}
+          onClick={() => tap(name)}
+        >
+          <span className="study-rank">{order.indexOf(name) + 1 || ''}</span>
+          {say(label)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Typed({ prompt, answer, isHomework }: InputProps): JSX.Element {
+  const t = useWords();
+  const { kind } = useStoryMeasures();
+  const [text, setText] = useState('');
+  useRunKeys();
+  return (
+    <form
+      className="study-typed"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (text.trim() !== '') answer(text);
+      }}
+    >
+      <input
+        className="field"
+        aria-label={t('study.how.number')}
+        data-testid="study-typed"
+        inputMode="decimal"
+        // biome-ignore lint/a11y/noAutofocus: it is the only thing to do here. On a phone, the keyboard would cover the picture
+        autoFocus={kind !== 'phone'}
+        data-limit={1000}
+        required
+        {...verbatim}
+        value={text}
+        onChange={({ target }) => {
+          setText(target.value);
+          target.setCustomValidity(isClearFor(prompt.answer, target.value) ? '' : t('study.oneNumber'));
+        }}
+      />
+      <button type="submit" className="study-main">
+        {t(isHomework ? 'study.continue' : 'study.check')}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,70 @@
+import { type JSX, useMemo } from 'react';
+import { createPortal } from 'react-dom';
+import { useWords } from '../../../engine/i18n/use-words';
+import { madeRunOf } from '../../../engine/runs/made-run';
+import { usePage } from '../../../state/page/use-page';
+import { toldRun } from '../../../state/player/told-run';
+import { PrintedStage } from '../../../ui/story/stage/printed-stage';
+import { protocolNameIn } from '../../../ui/story/talk/protocol-name';
+import { usePrint } from '../../../ui/use-print';
+import { type Assignment, poseTask } from '../model/assignment';
+import { type Exercise, worded } from '../model/exercise';
+import { fitsOnPaper, keyOf, sheetItem } from '../model/sheet';
+import { inFlightIn } from '../model/situation';
+import { useLibraryFor } from './library-for';
+import { useSpeech } from './use-study';
+
+/** Opens the print dialog of the browser with the questions, and their answers on a page of their own. */
+export function PrintedSheet({ assignment, done }: { readonly assignment: Assignment; done(): void }): JSX.Element {
+  const t = useWords();
+  const speech = useSpeech();
+  const library = useLibraryFor(assignment.tasks);
+  const exercises = assignment.tasks.flatMap((task) => {
+    const posed = poseTask(task, library, '');
+    return posed.ok && fitsOnPaper(posed.value) ? [{ exercise: posed.value, ...sheetItem(posed.value, speech) }] : [];
+  });
+  usePrint(done);
+  return createPortal(
+    <div className="study-printed" data-testid="study-printed">
+      <h1>{assignment.title || t('study.sheet.questions')}</h1>
+      <p>{t('study.assignment.student')} ____________________</p>
+      {exercises.map(({ exercise, id, question, options }, i) => (
+        <section key={id}>
+          <h2>{`${i + 1}. ${protocolNameIn(exercise.entry, exercise.whole, t).name}`}</h2>
+          <Picture exercise={exercise} />
+          <p>
+            {question} {worded(inFlightIn(exercise.entry, exercise.prompts[0].past), speech.language, speech.words)}
+          </p>
+          {exercise.kind === 'process' || options === null ? (
+            <p>____________________</p>
+          ) : (
+            <ol type="a">
+              {options.map((option) => (
+                <li key={option}>{option}</li>
+              ))}
+            </ol>
+          )}
+        </section>
+      ))}
+      <h1>{t('study.sheet.answers')}</h1>
+      <ol>
+        {exercises.map((item) => (
+          <li key={item.id}>
+            <strong>{keyOf(item, item.exercise)}</strong> — {item.because}
+          </li>
+        ))}
+      </ol>
+    </div>,
+    document.body,
+  );
+}
+
+function Picture({ exercise: { entry, prompts } }: { readonly exercise: Exercise }): JSX.Element {
+  const language = usePage((state) => state.language);
+  const [{ past }] = prompts;
+  const run = useMemo(
+    () => toldRun({ ...madeRunOf(past, entry, ''), language, isWorkbench: false }),
+    [past, entry, language],
+  );
+  return <PrintedStage {...{ run, entry }} trace={past} now={past.head.world.now} title="" />;
+}

@@ -1,0 +1,261 @@
+import { type JSX, useEffect } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { byLesson } from '../../../engine/lessons/contents';
+import { type Question, textsOf } from '../../../engine/questions/question';
+import { useLessonName } from '../../../ui/use-lesson-name';
+import { day, nextDue, type Standing, standingOf } from '../model/progress';
+import { questionOf } from '../model/round';
+import { Interview } from './interview';
+import { OpenFiles } from './open-files';
+import { saveData } from './save-data';
+import { EvictionNote, UnreadableNote } from './storage-notes';
+import {
+  beginPractice,
+  chosenOf,
+  continuePractice,
+  nextRound,
+  practiseOne,
+  roundToContinue,
+  watchAttempt,
+} from './study-actions';
+import { show } from './study-store';
+import { useSay, useStudy, useStudyState } from './use-study';
+import { useWhen } from './use-when';
+
+/** A prediction and its explanation take about this long. */
+const minutesEach = 2;
+
+/** The questions in the words of interviewers, and how well the user knows each of them. */
+export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const progress = useStudyState((state) => state.progress);
+  const open = useStudyState(() => roundToContinue(study));
+  const topic = useStudyState((state) => state.topic);
+  const { lessons } = study;
+  const groups = byLesson('question', chosenOf({ list: isAll ? 'all' : 'first', topic }, study), lessons);
+  const questions = groups.flatMap(({ members }) => members);
+  const topicName = useTopicName();
+  const lessonName = useLessonName();
+  const standings = questions.map(({ id }) => standingOf(progress, id));
+  const due = standings.filter(({ dueAt }) => dueAt !== null && dueAt <= study.now()).length;
+  const when = useWhen();
+  const next = nextDue(
+    progress,
+    questions.map(({ id }) => id),
+    study.now(),
+  );
+  const isNew = standings.every(({ mark }) => mark === 'unseen');
+  const round = nextRound(study, questions);
+  const isOpen =
+    open !== undefined && open.position < open.items.length && open.items.some(({ result }) => result !== null);
+  const last = open?.items[Math.min(open.position, open.items.length - 1)];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the user returns to the long list
+  useEffect(() => {
+    // After the page has scrolled to its top.
+    if (isAll && last && study.store.getState().hasReturned)
+      queueMicrotask(() =>
+        document.querySelector(`[data-testid="question-${questionOf(last)}"]`)?.scrollIntoView({ block: 'center' }),
+      );
+  }, []);
+  const begin = (): void => (isOpen ? continuePractice(study) : beginPractice(study, round));
+  const count = standings.filter(({ mark }) => mark === 'predicted').length;
+  const explained = standings.filter(({ mark }) => mark === 'explained').length;
+  return (
+    <div className="study-paper">
+      <h1 data-testid="study-claim">
+        {isNew ? t('study.sheet.new') : t('study.sheet.title', { explained, all: questions.length })}
+      </h1>
+      <p className="study-lead">
+        {t(`study.sheet.${isNew ? 'how' : explained === 0 && count > 0 ? 'untold' : 'due'}`, {
+          due,
+          count,
+          when: next === null ? 'never' : when(next),
+        })}
+      </p>
+      {(isOpen || round.length > 0) && (
+        <div className="study-onward is-top">
+          <button type="button" className="study-main" data-testid="study-begin" onClick={begin}>
+            {isOpen
+              ? t('study.continue')
+              : t('study.sheet.begin', {
+                  count: round.length,
+                  minutes: minutesEach * round.length,
+                  topic: (isAll && topicName) || 'all',
+                })}
+          </button>
+        </div>
+      )}
+      <Interview />
+      <EvictionNote />
+      <UnreadableNote />
+      <Assignments />
+      {isAll && <Topics />}
+      <div className="study-sheet" data-new={isNew || undefined}>
+        {groups.flatMap(({ lesson, members }) =>
+          members.map((question, i) => (
+            <Row key={question.id} question={question} standing={standingOf(progress, question.id)}>
+              {i === 0 && lessonName(lesson)}
+            </Row>
+          )),
+        )}
+      </div>
+      <Tools />
+    </div>
+  );
+}
+
+/** The name of the chosen part or lesson. Null if the list has all questions. */
+function useTopicName(): string | null {
+  const t = useWords();
+  const lessonName = useLessonName();
+  const { lessons } = useStudy();
+  const topic = useStudyState((state) => state.topic);
+  const lesson = lessons.find(({ id }) => id === topic);
+  return lesson ? lessonName(lesson) : lessons.some(({ part }) => part === topic) ? t(`course.part.${topic}`) : null;
+}
+
+/** The list is long, and most people need only a few parts of the course. A round stays in the chosen one. */
+function Topics(): JSX.Element {
+  const t = useWords();
+  const { store, lessons } = useStudy();
+  const chosen = useStudyState((state) => state.topic);
+  const chosenName = useTopicName();
+  const topics = lessons.flatMap(({ id, part }) => [part ?? [], id === chosen ? id : []].flat());
+  return (
+    <p className="study-topics">
+      {[...new Set(topics)].map((topic) => (
+        <button
+          key={topic}
+          type="button"
+          className="study-link"
+          aria-pressed={topic === chosen}
+          onClick={() => store.setState({ topic: topic === chosen ? null : topic })}
+        >
+          {topic === chosen ? chosenName : t(`course.part.${topic}`)}
+        </button>
+      ))}
+    </p>
+  );
+}
+
+/** The bar of a question is as long as the logarithm of its days, up to two months. Its label needs the other half. */
+const lengthOf = (days: number): string => `${Math.min(50, (50 * Math.log1p(days)) / Math.log1p(60))}%`;
+
+interface RowProps {
+  readonly question: Question;
+  readonly standing: Standing;
+  /** The lesson, before its first question. */
+  readonly children: string | false;
+}
+
+const mostMarks = 4;
+
+function Row({ question, standing: { attempts, mark, dueAt }, children }: RowProps): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const title = useSay()(textsOf(question, 'title') ?? []);
+  const when = useWhen();
+  const days = dueAt === null ? null : (dueAt - study.now()) / day;
+  return (
+    <div
+      className="study-entry"
+      data-mark={mark}
+      data-first={children ? true : undefined}
+      data-testid={`question-${question.id}`}
+    >
+      <strong className="study-topic">{children}</strong>
+      <button type="button" className="study-title" onClick={() => practiseOne(study, question.id)}>
+        {title} <KindTag kind={question.kind} />
+      </button>
+      <span className="study-due">
+        {days === null ? null : days <= 0 ? (
+          <b>{t('study.sheet.now')}</b>
+        ) : (
+          <>
+            <i style={{ width: lengthOf(days) }} />
+            {t('study.sheet.days', { when: when(dueAt ?? 0) })}
+          </>
+        )}
+      </span>
+      <span className="study-mark">{t(`study.mark.${mark}`)}</span>
+      <span className="study-attempts">
+        {attempts.slice(-mostMarks).map((attempt) => (
+          <button
+            key={attempt.at}
+            type="button"
+            data-right={attempt.isRight}
+            aria-label={t('study.sheet.attempt', { isRight: attempt.isRight })}
+            title={t('study.sheet.attempt', { isRight: attempt.isRight })}
+            onClick={() => watchAttempt(study, attempt, title)}
+          >
+            {attempt.isRight ? '✓' : '✗'}
+          </button>
+        ))}
+      </span>
+      <button
+        type="button"
+        className="study-read"
+        aria-label={t('study.sheet.readAbout', { title })}
+        onClick={() => study.main.getState().navigate({ screen: 'question', id: question.id })}
+      >
+        {t('study.sheet.read')}
+      </button>
+    </div>
+  );
+}
+
+/** The assignments that this device has opened. */
+function Assignments(): JSX.Element {
+  const t = useWords();
+  const { store } = useStudy();
+  const rounds = useStudyState((state) => state.rounds);
+  return (
+    <>
+      {Object.entries(rounds).flatMap(([key, { assignment, items }]) =>
+        assignment === null ? (
+          []
+        ) : (
+          <button
+            key={key}
+            type="button"
+            className="study-link study-assigned"
+            onClick={() => show(store, { type: 'round', key })}
+          >
+            {t('study.assignment.state', {
+              title: [assignment.title || t('study.assignment.untitled'), assignment.student]
+                .filter(Boolean)
+                .join(' · '),
+              done: items.filter(({ result, given }) => (assignment.homework ? given.length > 0 : result)).length,
+              all: items.length,
+            })}
+          </button>
+        ),
+      )}
+    </>
+  );
+}
+
+function Tools(): JSX.Element {
+  const t = useWords();
+  const progress = useStudyState((state) => state.progress);
+  return (
+    <footer className="study-tools">
+      <button
+        type="button"
+        className="study-link"
+        data-testid="study-save"
+        onClick={() => saveData('progress', progress)}
+      >
+        {t('study.sheet.save')}
+      </button>
+      <OpenFiles label={t('study.sheet.open')} />
+    </footer>
+  );
+}
+
+/** Marks the questions that are more than a prediction. */
+export function KindTag({ kind }: Pick<Question, 'kind'>): JSX.Element | null {
+  const t = useWords();
+  return kind === 'server' || kind === 'goal' ? <small className="study-kind">{t(`study.kind.${kind}`)}</small> : null;
+}

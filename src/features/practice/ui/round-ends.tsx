@@ -1,0 +1,147 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { textsOf } from '../../../engine/questions/question';
+import { sections } from '../../../state/page/routes';
+import { firstReview } from '../model/progress';
+import { questionOf, scoreOf, signOf, triesIn } from '../model/round';
+import type { RoundProps } from './round-view';
+import { saveAnswers } from './save-data';
+import { EvictionNote } from './storage-notes';
+import { beginAs, beginPractice, handOver, sequelOf } from './study-actions';
+import { changeRound, showList } from './study-store';
+import { useSay, useStudy } from './use-study';
+import { useWhen } from './use-when';
+
+/** Before an assignment. */
+export function RoundStart({ name, round }: RoundProps): JSX.Element {
+  const t = useWords();
+  const { store } = useStudy();
+  return (
+    <form
+      className="study-paper"
+      onSubmit={(event) => {
+        event.preventDefault();
+        beginAs(store, name, round);
+      }}
+    >
+      <h1>{round.assignment?.title || t('study.assignment.untitled')}</h1>
+      <p className="study-lead">{t('study.assignment.about', { count: round.items.length })}</p>
+      <Student name={name} round={round} />
+      <div className="study-onward">
+        <button type="submit" className="study-main" data-testid="study-begin">
+          {t('study.assignment.begin')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function Student({ name, round }: RoundProps): JSX.Element | null {
+  const t = useWords();
+  const { store } = useStudy();
+  const { assignment } = round;
+  return (
+    assignment && (
+      <label className="study-field">
+        {t('study.assignment.student')}
+        <input
+          className="field"
+          data-testid="study-student"
+          value={assignment.student}
+          onChange={({ target }) =>
+            changeRound(store, name, { ...round, assignment: { ...assignment, student: target.value } })
+          }
+        />
+      </label>
+    )
+  );
+}
+
+/** The result of a round, and what to do next. */
+export function RoundEnd({ name, round }: RoundProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const study = useStudy();
+  const { assignment } = round;
+  const titleOf = (id: string): string => {
+    const question = study.questions.find((each) => each.id === id);
+    return question ? say(textsOf(question, 'title') ?? []) : t('study.teacher.goal');
+  };
+  const tries = triesIn(round);
+  // An assignment counts every task.
+  const scored = tries.filter((each) => assignment !== null || each.some(({ isLookedUp }) => !isLookedUp));
+  const right = tries.filter((each) => each.at(-1)?.result?.isRight);
+  const { next, isBeyond } = sequelOf(study);
+  const [suggested] = next;
+  const when = useWhen();
+  const due = firstReview(study.store.getState().progress, round.items.map(questionOf), study.now());
+  return (
+    <div className="study-paper">
+      <h1 data-testid="study-claim">
+        {t(scored.length === 0 ? 'study.end.onlyRead' : 'study.end.title', {
+          right: right.length,
+          all: scored.length,
+          second: right.filter((each) => each.some((item) => scoreOf(item) === false)).length,
+        })}
+      </h1>
+      <p className="study-lead">
+        {!assignment && due !== null && t('study.end.again', { when: when(due) })}{' '}
+        {assignment
+          ? t('study.assignment.send')
+          : suggested
+            ? t(isBeyond ? 'study.end.beyond' : 'study.end.next', { title: titleOf(suggested) })
+            : t('study.sheet.nothingDue')}
+      </p>
+      {!assignment && due !== null && <EvictionNote />}
+      <ul className="study-results">
+        {tries.map((each) => (
+          <li key={each[0]?.id}>
+            {each.map((item) => (
+              <span
+                key={item.id}
+                data-right={scoreOf(item)}
+                role="img"
+                aria-label={t(`study.end.${item.isLookedUp ? 'read' : scoreOf(item) ? 'right' : 'wrong'}`)}
+              >
+                {signOf(item)}
+              </span>
+            ))}
+            {titleOf(questionOf(each[0] ?? { id: '' }))}
+          </li>
+        ))}
+      </ul>
+      <Student name={name} round={round} />
+      <div className="study-onward">
+        <button type="button" className="study-link" data-testid="study-sheet" onClick={() => showList(study.store)}>
+          {t(assignment ? 'study.assignment.practise' : 'study.end.sheet')}
+        </button>
+        {!assignment && (
+          <button type="button" className="study-link" onClick={() => study.main.getState().navigate(sections.course)}>
+            {t('study.end.course')}
+          </button>
+        )}
+        {assignment && (
+          <button type="button" className="study-link" onClick={() => handOver(study, name, round)}>
+            {t('study.assignment.another')}
+          </button>
+        )}
+        {assignment ? (
+          <button
+            type="button"
+            className="study-main"
+            data-testid="study-save-answers"
+            onClick={() => saveAnswers(round)}
+          >
+            {t('study.assignment.save')}
+          </button>
+        ) : (
+          suggested && (
+            <button type="button" className="study-main" onClick={() => beginPractice(study, next)}>
+              {t('study.end.more', { count: next.length })}
+            </button>
+          )
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,25 @@
+import { type JSX, useEffect } from 'react';
+import type { RouteTo } from '../../../state/page/route';
+import { useHeading } from '../../../ui/screen/use-heading';
+import { HomeworkView } from './homework-view';
+import { RoundView } from './round-view';
+import { keyWithId } from './study-route';
+import { useFallback } from './use-fallback';
+import { useStudyState } from './use-study';
+
+export function RoundScreen({ id }: RouteTo<'round'>): JSX.Element | null {
+  const rounds = useStudyState((state) => state.rounds);
+  const list = useStudyState((state) => state.list);
+  const name = keyWithId(rounds, id) ?? '';
+  const round = rounds[name];
+  useHeading(round?.assignment?.title || null);
+  useFallback(round ? null : { screen: 'questions', list }, 'study.missing.round');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each prompt begins at the top
+  useEffect(() => void window.scrollTo(0, 0), [round?.position, round?.items[round.position]?.given]);
+  if (round === undefined) return null;
+  return round.assignment?.homework ? (
+    <HomeworkView name={name} round={round} />
+  ) : (
+    <RoundView name={name} round={round} />
+  );
+}

@@ -1,0 +1,174 @@
+import { type JSX, type ReactNode, useMemo } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { problemText } from '../../../engine/scenario/transcript';
+import { playRoute } from '../../../state/page/route';
+import { protocolNameIn } from '../../../ui/story/talk/protocol-name';
+import { poseTask } from '../model/assignment';
+import type { Exercise } from '../model/exercise';
+import { standingOf } from '../model/progress';
+import { type Item, itemOf, questionOf, type Round, scoreOf, signOf, taskOf } from '../model/round';
+import { ExerciseView } from './exercise-view';
+import { Explain } from './explain';
+import { useLibraryFor } from './library-for';
+import { RoundEnd, RoundStart } from './round-ends';
+import { answer, askAboutRun, record, similarTask } from './study-actions';
+import { changeRound, type StudyState } from './study-store';
+import { useStudy, useStudyState } from './use-study';
+import { useWhen } from './use-when';
+
+export interface RoundProps {
+  readonly name: string;
+  readonly round: Round;
+}
+
+export function RoundView({ name, round }: RoundProps): JSX.Element {
+  const item = round.items[round.position];
+  if (round.position < 0) return <RoundStart name={name} round={round} />;
+  return item ? (
+    <ItemView key={`${round.position} ${item.id}`} {...{ name, round, item }} />
+  ) : (
+    <RoundEnd name={name} round={round} />
+  );
+}
+
+function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const { given, result } = item;
+  const { items, position } = round;
+  const task = JSON.stringify(taskOf(item));
+  const library = useLibraryFor([item]);
+  const posed = useMemo(() => poseTask(JSON.parse(task), library, ''), [task, library]);
+  const goOn = (more: readonly Item[] = []): void =>
+    changeRound(study.store, name, {
+      ...round,
+      items: items.toSpliced(position + 1, 0, ...more),
+      position: position + 1,
+    });
+  const next = (
+    <button type="button" className="study-main" data-testid="study-next" onClick={() => goOn()}>
+      {t(position + 1 < items.length ? 'study.next' : 'study.finish')}
+    </button>
+  );
+  if (!posed.ok)
+    return (
+      <div className="study-paper">
+        <p role="alert">{t('study.notPosed', { line: posed.problem.line, problem: problemText(posed.problem, t) })}</p>
+        {next}
+      </div>
+    );
+  const exercise = posed.value;
+  const { source } = exercise;
+  const isAssigned = round.assignment !== null;
+  const tick = (said: number[]): void => {
+    changeRound(study.store, name, { ...round, items: items.with(position, { ...item, said }) });
+    if (source && result && !item.isLookedUp) record(study.store, { ...source, ...result, said: said.length });
+  };
+  const save = (moves: string[]): void =>
+    changeRound(study.store, name, { ...round, items: items.with(position, { ...item, moves }) });
+  const moves = { saved: item.moves ?? [], save };
+  return (
+    <>
+      <RoundLine exercise={exercise} right={<Return item={item} round={round} />}>
+        <span>{t('study.position', { number: position + 1, all: items.length })}</span>
+        {items.length <= mostDots && <Dots items={items} position={position} />}
+      </RoundLine>
+      <ExerciseView {...{ exercise, given, isAssigned, moves }} answer={(text) => answer(study, name, exercise, text)}>
+        <Explain
+          exercise={exercise}
+          isRight={result?.isRight === true}
+          isAssigned={isAssigned}
+          said={item.said}
+          tick={tick}
+        />
+        <div className="study-onward">
+          {source && !isAssigned && (
+            <button type="button" className="study-link" onClick={() => goOn([itemOf(similarTask(study, exercise))])}>
+              {t('study.similar')}
+            </button>
+          )}
+          {next}
+        </div>
+      </ExerciseView>
+    </>
+  );
+}
+
+/** A question about the user's own run. */
+export function LiveView({ exercise, given, asked }: NonNullable<StudyState['live']>): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const { store, main } = study;
+  const leave = (): void => main.getState().navigate(playRoute);
+  return (
+    <>
+      <RoundLine exercise={exercise}>{t('study.live.title')}</RoundLine>
+      <ExerciseView
+        {...{ exercise, given }}
+        answer={(text) => store.setState({ live: { exercise, given: [text], asked } })}
+      >
+        <div className="study-onward">
+          <button type="button" className="study-link" onClick={() => askAboutRun(study)}>
+            {t('study.live.another')}
+          </button>
+          <button type="button" className="study-main" data-testid="study-next" onClick={leave}>
+            {t('study.leave')}
+          </button>
+        </div>
+      </ExerciseView>
+    </>
+  );
+}
+
+interface RoundLineProps {
+  readonly exercise: Exercise;
+  readonly right?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function RoundLine({ exercise: { entry, prompts }, right, children }: RoundLineProps): JSX.Element {
+  const { name, variant } = protocolNameIn(entry, prompts[0].past, useWords());
+  return (
+    <div className="study-line">
+      <strong>
+        {name} {variant && <small>{variant}</small>}
+      </strong>
+      {children}
+      {right}
+    </div>
+  );
+}
+
+/** A round of practice with all its repeats. More dots do not fit on a phone. */
+const mostDots = 10;
+
+function Dots({ items, position }: Pick<Round, 'items' | 'position'>): JSX.Element {
+  return (
+    <span className="study-dots" aria-hidden="true">
+      {items.map((item, i) => (
+        <i key={item.id} data-right={scoreOf(item)} data-present={i === position || undefined}>
+          {item.result && signOf(item)}
+        </i>
+      ))}
+    </span>
+  );
+}
+
+/** When the user last missed this question, or when it comes back. */
+function Return({ item, round }: { readonly item: Item; readonly round: Round }): JSX.Element | null {
+  const t = useWords();
+  const when = useWhen();
+  const { attempts, dueAt } = standingOf(
+    useStudyState((state) => state.progress),
+    questionOf(item),
+  );
+  const last = attempts.at(-1);
+  if (last === undefined || dueAt === null || round.assignment !== null) return null;
+  const isRepeated = round.items.slice(round.position + 1).some((other) => questionOf(other) === questionOf(item));
+  const before = last.isRight ? '' : t('study.missed', { when: when(last.at) });
+  return (
+    <span className="study-return">
+      {item.result === null ? before : isRepeated ? t('study.returnsSoon') : t('study.returns', { when: when(dueAt) })}
+    </span>
+  );
+}

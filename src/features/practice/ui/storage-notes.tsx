@@ -1,0 +1,60 @@
+import type { JSX } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import { saveAnswers, saveData } from './save-data';
+import type { StudyStore } from './study-store';
+import { useStudyState } from './use-study';
+
+/** Stays on every screen for as long as some work is not saved, and says how to keep each kind. */
+export function UnsavedBar({ store }: { readonly store: StudyStore }): JSX.Element | null {
+  const t = useWords();
+  const { unsaved, progress, rounds } = useStore(store);
+  if (unsaved === null) return null;
+  const hasHomework = unsaved.rounds.some((key) => rounds[key]?.assignment?.homework);
+  return (
+    <div className="study-unsaved" role="alert" data-testid="study-unsaved">
+      <p>
+        <strong>{t('study.unsaved.why', { reason: unsaved.reason })}</strong>{' '}
+        {unsaved.hasGrades && t('study.unsaved.grades')} {unsaved.hasDraft && t('study.unsaved.draft')}{' '}
+        {!unsaved.hasGrades && !unsaved.hasDraft && t(hasHomework ? 'study.unsaved.homework' : 'study.unsaved.answers')}
+      </p>
+      {Object.entries(rounds)
+        .filter(([key, { assignment }]) => unsaved.rounds.includes(key) && !assignment?.homework)
+        .map(([key, round]) => (
+          <button key={key} type="button" className="button" onClick={() => saveAnswers(round)}>
+            {t('study.assignment.save')}
+            {unsaved.rounds.length > 1 && ` (${round.assignment?.title} ${round.assignment?.student})`}
+          </button>
+        ))}
+      {unsaved.hasProgress && (
+        <button type="button" className="button" onClick={() => saveData('progress', progress)}>
+          {t('study.sheet.save')}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Stands next to due dates, if the browser might delete the progress before them. */
+export function EvictionNote(): JSX.Element | null {
+  const t = useWords();
+  const { progress, isPersistent, unsaved } = useStudyState((state) => state);
+  if (isPersistent !== false || progress.attempts.length === 0 || unsaved !== null) return null;
+  return (
+    <p className="study-storage" role="note" data-testid="study-eviction">
+      {t('study.eviction')}{' '}
+      <button type="button" className="study-link" onClick={() => saveData('progress', progress)}>
+        {t('study.eviction.save')}
+      </button>
+    </p>
+  );
+}
+
+export function UnreadableNote(): JSX.Element | null {
+  const t = useWords();
+  return useStudyState((state) => state.hasUnreadable) ? (
+    <p className="study-storage" role="alert">
+      {t('study.unreadable')}
+    </p>
+  ) : null;
+}

@@ -1,0 +1,246 @@
+import { stepIndex } from '../../../engine/kernel/ids';
+import { rewind } from '../../../engine/kernel/run';
+import { byLesson, frequentOf, listedIn } from '../../../engine/lessons/contents';
+import type { Question } from '../../../engine/questions/question';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { foresee } from '../../../engine/runs/foresee';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { currentState } from '../../../state/page/current-run';
+import { isStartByHand } from '../../../state/page/open-and-play';
+import { showAlone } from '../../../state/page/show-alone';
+import { poseTask } from '../model/assignment';
+import { asideKey, asideOf, assignmentKey, homeworkKey, keyWithoutNumber } from '../model/desk';
+import type { Exercise } from '../model/exercise';
+import type { Handout } from '../model/homework';
+import { liveExercise } from '../model/live';
+import { withOtherNumbers } from '../model/other-numbers';
+import { type Attempt, roundLength, roundOf, withAttempt } from '../model/progress';
+import {
+  type Given,
+  type Item,
+  isAnswered,
+  itemOf,
+  questionOf,
+  type Round,
+  taskOf,
+  verdictsOf,
+  withRepeat,
+} from '../model/round';
+import { type Task, taskFor, todaysTask } from '../model/task';
+import { libraryFor } from './library-for';
+import { changeRound, practice, type StudyState, show } from './study-store';
+import type { Study } from './use-study';
+
+const firstPlaces = 12;
+
+type Listing = Pick<Study, 'questions' | 'lessons'>;
+
+/** The first twelve, then the others in the order of the course. */
+export function inStudyOrder({ questions, lessons }: Listing): readonly Question[] {
+  const placeOf = ({ first }: Question): number => Math.min(first ?? Number.POSITIVE_INFINITY, firstPlaces + 1);
+  return byLesson('question', questions, lessons)
+    .flatMap(({ members }) => members)
+    .toSorted((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** The questions that the user has chosen: the frequent ones, those of a part or a lesson, or all. */
+export function chosenOf(
+  { list, topic }: Pick<StudyState, 'list' | 'topic'>,
+  { questions, lessons }: Listing,
+): readonly Question[] {
+  if (list === 'first') return frequentOf(questions, lessons);
+  const own = lessons.filter(({ id, part }) => id === topic || part === topic);
+  return own.length === 0
+    ? questions
+    : [...new Set(own.flatMap((each) => listedIn(each, 'question', questions, lessons)))];
+}
+
+/**
+ * What follows a round. The user finishes the chosen questions first, and hears when the short list is done. The questions of this
+ * round wait while there are others.
+ */
+export function sequelOf(study: Listing & Pick<Study, 'store' | 'now'>) {
+  const { list, topic, rounds } = study.store.getState();
+  const asked = rounds[practice]?.items.map(questionOf) ?? [];
+  const roundFrom = (questions: readonly Question[]): readonly string[] => {
+    const others = nextRound(
+      study,
+      questions.filter(({ id }) => !asked.includes(id)),
+    );
+    return others.length > 0 ? others : nextRound(study, questions);
+  };
+  const left = roundFrom(chosenOf({ list, topic }, study));
+  return { next: left.length > 0 ? left : roundFrom(study.questions), isBeyond: list === 'first' && left.length === 0 };
+}
+
+export const nextRound = (
+  { store, now, lessons }: Pick<Study, 'store' | 'now' | 'lessons'>,
+  questions: readonly Question[],
+): readonly string[] =>
+  roundOf(
+    store.getState().progress,
+    inStudyOrder({ questions, lessons }).map(({ id }) => id),
+    now(),
+  );
+
+export function beginPractice(
+  { store, seed, questions }: Pick<Study, 'store' | 'seed' | 'questions'>,
+  ids: readonly string[],
+): void {
+  const items = ids.map((id) => itemOf(todaysTask(questions, id, seed())));
+  changeRound(store, practice, { assignment: null, items, position: 0 });
+  show(store, { type: 'round', key: practice });
+}
+
+/** A round with the questions of a lesson, even if none is due. Null means what is due in all lessons. */
+export function practiseLesson(study: Study, lesson: string | null): void {
+  const place = { list: 'all', topic: lesson } as const;
+  const questions = chosenOf(place, study);
+  const next = nextRound(study, questions);
+  study.store.setState(place);
+  beginPractice(study, next.length > 0 ? next : questions.slice(0, roundLength).map(({ id }) => id));
+}
+
+/** The round of practice, unless the user has chosen another topic since. */
+export function roundToContinue(study: Listing & Pick<Study, 'store'>): Round | undefined {
+  const { rounds, list, topic } = study.store.getState();
+  if (list === 'first' || topic === null) return rounds[practice];
+  const ids = chosenOf({ list, topic }, study).map(({ id }) => id);
+  const fits = rounds[practice]?.items.every((item) => ids.includes(questionOf(item)));
+  return fits ? rounds[practice] : undefined;
+}
+
+/** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. */
+export function practiseOne(study: Listing & Pick<Study, 'store' | 'seed'>, question: string): void {
+  const items = roundToContinue(study)?.items ?? [];
+  const done = items.filter(({ result }) => result !== null);
+  const open = items.filter((item) => item.result === null && !item.isPicked && questionOf(item) !== question);
+  if (done.length === 0 || open.length === 0) return beginPractice(study, [question]);
+  const picked = { ...itemOf(todaysTask(study.questions, question, study.seed())), isPicked: true };
+  changeRound(study.store, practice, { assignment: null, items: [...done, picked, ...open], position: done.length });
+  show(study.store, { type: 'round', key: practice });
+}
+
+/** A question that the user has only looked at does not stay in the round. */
+export function continuePractice({ store }: Pick<Study, 'store'>): void {
+  const round = store.getState().rounds[practice];
+  const items = round?.items.filter(({ isPicked, given }) => !isPicked || given.length > 0);
+  if (round && items) changeRound(store, practice, { ...round, items });
+  show(store, { type: 'round', key: practice });
+}
+
+/** The same assignment continues where the student has left it. It begins before its first item, with the student's name. */
+export function beginAssignment({ store }: Study, { format, title, tasks }: Handout): void {
+  const isHomework = format === 'ensemble-homework';
+  const key = (isHomework ? homeworkKey : assignmentKey)({ title, tasks });
+  changeRound(store, key, store.getState().rounds[key] ?? newRound(title, tasks, isHomework));
+  show(store, { type: 'round', key });
+}
+
+const newRound = (title: string, tasks: readonly Task[], isHomework: boolean): Round => ({
+  assignment: isHomework ? { title, student: '', homework: { version: 1, code: null } } : { title, student: '' },
+  items: tasks.map(itemOf),
+  position: -1,
+});
+
+/**
+ * Another student takes over the device, and gets other numbers. In homework they follow from the name. The answers so far stay in the
+ * list of assignments.
+ */
+export function handOver({ store, questions }: Pick<Study, 'store' | 'questions'>, name: string, round: Round): void {
+  const key = keyWithoutNumber(name);
+  const { rounds } = store.getState();
+  if (key !== name && (rounds[key]?.position ?? -1) < 0) return show(store, { type: 'round', key });
+  const isHomework = round.assignment?.homework !== undefined;
+  const last = (rounds[key] ?? round).items.map(taskOf);
+  const tasks = isHomework ? last : last.map((task) => withOtherNumbers(task, questions));
+  const next = newRound(round.assignment?.title ?? '', tasks, isHomework);
+  store.setState({ rounds: { ...rounds, [asideKey(rounds, key)]: rounds[key] ?? round, [key]: next } });
+  show(store, { type: 'round', key });
+}
+
+/** A student who has already answered on this device gets those answers back, because the first ones count. */
+export function beginAs(store: Study['store'], key: string, round: Round): void {
+  const earlier = asideOf(store.getState().rounds, key, round);
+  if (earlier === undefined) changeRound(store, key, { ...round, position: 0 });
+  else show(store, { type: 'round', key: earlier });
+}
+
+/** Takes the answer to the next prompt. The last one counts at once, so that a reload cannot take it back. */
+export function answer(study: Study, key: string, exercise: Exercise, text: string | null): void {
+  const { store, now } = study;
+  const round = store.getState().rounds[key];
+  const item = round?.items[round.position];
+  if (round === undefined || item === undefined || item.result !== null) return;
+  const answered = judged(item, exercise, [...item.given, text], now());
+  const { result, isLookedUp } = answered;
+  const changed = { ...round, items: round.items.with(round.position, answered) };
+  const isRepeated = result?.isRight === false && round.assignment === null;
+  changeRound(store, key, isRepeated ? withRepeat(changed, similarTask(study, exercise)) : changed);
+  if (result !== null && !isLookedUp && exercise.source !== null)
+    record(store, { ...exercise.source, ...result, said: 0 });
+}
+
+/** The item with these answers. It has a result once they are complete. */
+export function judged(item: Item, exercise: Exercise, given: Given, at: number): Item {
+  const verdicts = verdictsOf(exercise, given);
+  const result = isAnswered(exercise, given) ? { at, isRight: verdicts.every(Boolean) } : null;
+  const isLookedUp = given.includes(null) && given.every((each, i) => each === null || verdicts[i]);
+  return { ...item, given, result, isLookedUp };
+}
+
+const mostTries = 5;
+
+/**
+ * Today's edition of the same question. It has another answer, if that is quick to find. Otherwise the user could just remember this one.
+ */
+export function similarTask(study: Study, { source, prompts }: Exercise): Task {
+  const draw = (): Task => todaysTask(study.questions, source?.question ?? '', study.seed());
+  const differs = (task: Task): boolean => {
+    const posed = poseTask(task, study, '');
+    return posed.ok && posed.value.prompts[0].answer !== prompts[0].answer;
+  };
+  return Array.from({ length: mostTries }, draw).find(differs) ?? draw();
+}
+
+export const record = (store: Study['store'], attempt: Attempt): void =>
+  store.setState(({ progress }) => ({ progress: withAttempt(progress, attempt) }));
+
+/** Asks about the run of the page, from its playhead on. Returns whether there is a question that the user has not just had. */
+export function askAboutRun({ main, store, explainers }: Study): boolean {
+  const { entry, step, ...run } = currentState(main);
+  const past = rewind(currentTrace(run), Math.max(step, lastBoot(currentTrace(run))));
+  const earlier = store.getState().live?.asked ?? [];
+  const about = (moment: AnyTrace) =>
+    liveExercise({ entry, explainer: explainers.get(entry.protocol.id), past: moment, earlier });
+  // After one question, the user has seen how the run ends. So the next one can begin there.
+  const exercise = about(past) ?? (earlier.length > 0 ? about(foresee(past, entry)) : null);
+  const notice = { id: 'study.live.nothing', values: {}, isError: false };
+  store.setState(
+    exercise === null ? { notice } : { live: { exercise, given: [], asked: [...earlier, exercise] }, notice: null },
+  );
+  return exercise !== null;
+}
+
+/** Before the processes have started, there is nothing to see. */
+const lastBoot = ({ setup }: AnyTrace): number => (setup.start === 'all' ? setup.processes.length - 1 : -1);
+
+/** Leaves the study mode for the page, where the user can step through the run and change it. */
+export function watch(
+  { main, entries }: Pick<Study, 'main' | 'entries'>,
+  trace: AnyTrace,
+  steps: number,
+  title: string,
+): void {
+  showAlone(main, { entries }, { trace, step: stepIndex(steps - 1) }, title);
+  if (!isStartByHand()) currentState(main).play();
+}
+
+export async function watchAttempt(study: Study, attempt: Attempt, title: string): Promise<void> {
+  const task = taskFor(attempt);
+  const library = await libraryFor(study, [task]);
+  const posed = library && poseTask(task, library, '');
+  if (posed?.ok) watch(study, posed.value.whole, posed.value.prompts[0].past.steps.length, title);
+  else if (posed)
+    study.store.setState({ notice: { id: 'study.grade.unknown', values: { hasFile: true }, isError: true } });
+}

@@ -1,0 +1,24 @@
+import { browserShelf } from '../../../engine/sharing/shelf';
+import { fakeStorage } from '../../../engine/sharing/storage-fixture';
+import { createPage } from '../../../state/page/create-page';
+import { memoryOver } from '../../../state/page/memory';
+import { playerOf } from '../../../state/player/player-fixture';
+import { deskKeeper } from '../model/desk-keeper';
+import { createStudyStore, type StudyStore } from './study-store';
+
+/** A tab that opens the study mode. It hears of other tabs only when the test calls `hear`. */
+export function studyTab(
+  local: Storage = fakeStorage(),
+  session: Storage = fakeStorage(),
+): { readonly store: StudyStore; hear(): void } {
+  let hear = (): void => undefined;
+  const store = createStudyStore(createPage(playerOf('---\nservers: 3\n---\n')), {
+    keep: deskKeeper(browserShelf(() => local)),
+    onChange: (callback) => {
+      hear = callback;
+    },
+    tab: memoryOver(() => session),
+    browser: memoryOver(() => local),
+  });
+  return { store, hear };
+}

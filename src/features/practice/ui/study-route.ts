@@ -1,0 +1,59 @@
+import * as v from 'valibot';
+import { crc32 } from '../../../engine/trace-formats/crc32';
+import type { Route } from '../../../state/page/route';
+import type { Desk } from '../model/desk';
+
+/** A screen of the study mode, as storage has it. */
+export const screenSchema = v.variant('type', [
+  v.object({ type: v.picklist(['first', 'all', 'teacher']) }),
+  v.object({ type: v.literal('round'), key: v.string() }),
+  /** Version 0.2.0 has only one class, and no key. */
+  v.object({ type: v.literal('grades'), of: v.optional(v.string()) }),
+]);
+export type Screen = v.InferOutput<typeof screenSchema>;
+
+/** The key of the round of practice. */
+export const practice = 'practice';
+
+/** The key of an assignment contains all its tasks, with their hidden goals. So an address has only its checksum. */
+const idOf = (key: string): string => (key === practice ? key : crc32(key));
+
+export const keyWithId = (stored: object, id: string): string | undefined =>
+  Object.keys(stored).find((key) => idOf(key) === id);
+
+/** If the round or the class is gone, the route leads to the list that had it. */
+export function routeOfScreen(screen: Screen, { rounds, classes }: Desk): Route {
+  switch (screen.type) {
+    case 'first':
+    case 'all':
+      return { screen: 'questions', list: screen.type };
+    case 'teacher':
+      return { screen: 'homework' };
+    case 'round':
+      return screen.key in rounds ? { screen: 'round', id: idOf(screen.key) } : { screen: 'questions', list: 'first' };
+    case 'grades': {
+      const key = screen.of ?? Object.keys(classes)[0] ?? '';
+      return key in classes ? { screen: 'grades', id: idOf(key) } : { screen: 'homework' };
+    }
+  }
+}
+
+/** Null for a route to which the study mode does not return. */
+export function screenOfRoute(route: Route, { rounds, classes }: Desk): Screen | null {
+  switch (route.screen) {
+    case 'questions':
+      return { type: route.list };
+    case 'homework':
+      return { type: 'teacher' };
+    case 'round': {
+      const key = keyWithId(rounds, route.id);
+      return key === undefined ? null : { type: 'round', key };
+    }
+    case 'grades': {
+      const key = keyWithId(classes, route.id);
+      return key === undefined ? null : { type: 'grades', of: key };
+    }
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,249 @@
+import { describe, expect, it } from 'vitest';
+import { fakeStorage, limit } from '../../../engine/sharing/storage-fixture';
+import type { Assignment } from '../model/assignment';
+import { assignmentKey, type Draft } from '../model/desk';
+import type { Round } from '../model/round';
+import { askForPersistence } from './persistence';
+import released from './stored-by-0.2.0.json' with { type: 'json' };
+import { beginAssignment, handOver, record } from './study-actions';
+import { studyTab } from './study-fixture';
+import { changeRound, deleteClass, type StudyStore, show, shownClass } from './study-store';
+import type { Study } from './use-study';
+
+const assignment: Assignment = {
+  format: 'ensemble-assignment',
+  title: 'Week 3',
+  tasks: [{ id: 'a/1' }, { id: 'b/1' }],
+};
+const key = assignmentKey(assignment);
+const attemptAt = (at: number) => ({ question: 'a', seed: 1, at, isRight: true, said: 0 });
+const roundIn = (store: StudyStore) => store.getState().rounds[key] as Round;
+const begin = (store: StudyStore) => beginAssignment({ store } as Study, assignment);
+const afterReload = (local: Storage) => studyTab(local).store.getState();
+
+function answer(store: StudyStore, student: string, position: number, text: string, at = 1): void {
+  const round = roundIn(store);
+  const items = round.items.map((item, i) =>
+    i === position ? { ...item, given: [text], result: { at, isRight: true } } : item,
+  );
+  changeRound(store, key, { assignment: { title: 'Week 3', student }, items, position: position + 1 });
+}
+
+/** Each student with the answers, the one at the device first. */
+const sittings = (local: Storage) =>
+  Object.entries(afterReload(local).rounds)
+    .toSorted(([a], [b]) => a.length - b.length)
+    .map(([, round]) => [round.assignment?.student, ...round.items.flatMap(({ given }) => given)].join(' '));
+
+function grade(store: StudyStore, title: string, ...names: string[]): void {
+  const { classes } = store.getState();
+  const sheets = names.map((name) => ({ format: 'ensemble-answers' as const, name, answers: [] }));
+  const graded = {
+    title,
+    tasks: assignment.tasks,
+    sheets: [...(classes[title]?.sheets ?? []), ...sheets],
+    skipped: [],
+  };
+  store.setState({ classes: { ...classes, [title]: graded } });
+}
+const students = (local: Storage) =>
+  Object.values(afterReload(local).classes).map(({ sheets }) => sheets.map(({ name }) => name));
+const draft = (store: StudyStore, changes: Partial<Draft>) =>
+  store.setState({ draft: { ...store.getState().draft, ...changes } });
+
+/** Two tabs that have opened after `before`, and that miss each other's events. */
+function twoTabs(before: (store: StudyStore) => void = () => undefined) {
+  const local = fakeStorage();
+  before(studyTab(local).store);
+  return { local, one: studyTab(local).store, other: studyTab(local).store };
+}
+
+describe('two tabs', () => {
+  it('keep an assignment that one has finished, whatever the other does', () => {
+    const { local, one, other } = twoTabs();
+    begin(one);
+    answer(one, 'Ann', 0, 'x');
+    answer(one, 'Ann', 1, 'y');
+    begin(other);
+    show(other, { type: 'all' });
+    expect(sittings(local)).toEqual(['Ann x y']);
+    expect(roundIn(other)).toEqual(roundIn(one));
+  });
+
+  it('count the first answer of a student', () => {
+    const { local, one, other } = twoTabs(begin);
+    answer(one, 'Ann', 0, 'first', 1);
+    answer(one, 'Ann', 1, 'more', 2);
+    answer(other, 'Ann', 0, 'second', 3);
+    expect(sittings(local)).toEqual(['Ann first more']);
+  });
+
+  it('keep the answers of two students apart', () => {
+    const { local, one, other } = twoTabs(begin);
+    answer(one, 'Ann', 0, 'x');
+    answer(other, 'Bob', 0, 'y');
+    expect(sittings(local)).toEqual(['Ann x', 'Bob y']);
+  });
+
+  it.each([true, false])('do not give the next student the answers of the last (handed over first: %s)', (isFirst) => {
+    const { local, one, other } = twoTabs((store) => {
+      begin(store);
+      answer(store, 'Ann', 0, 'x');
+    });
+    const steps = [
+      () => handOver({ store: one, questions: [] }, key, roundIn(one)),
+      () => answer(other, 'Ann', 1, 'y'),
+    ];
+    for (const step of isFirst ? steps : steps.toReversed()) step();
+    expect(sittings(local)).toEqual(['', 'Ann x y']);
+  });
+
+  it('join their grades, and deleted ones do not come back', () => {
+    const { local, one, other } = twoTabs((store) => {
+      grade(store, '1', 'Ann');
+      grade(store, '2', 'Bob');
+    });
+    deleteClass(one, '2');
+    grade(one, '1', 'Cy');
+    grade(other, '1', 'Di');
+    grade(other, '3', 'Eve');
+    expect(students(local)).toEqual([['Ann', 'Cy', 'Di'], ['Eve']]);
+  });
+
+  it('join the assignment of a teacher field by field', () => {
+    const { local, one, other } = twoTabs((store) => draft(store, { questions: ['a', 'b'] }));
+    draft(one, { title: 'Week 4', questions: ['b', 'c'] });
+    draft(other, { goal: 'Lead', questions: ['a', 'b', 'd'] });
+    expect(afterReload(local).draft).toMatchObject({ title: 'Week 4', goal: 'Lead', questions: ['b', 'c', 'd'] });
+  });
+
+  it.each([9, null])('join their attempts, and keep the newest date of the interview: %s', (interviewAt) => {
+    const setDate = (store: StudyStore, at: number | null) =>
+      store.setState(({ progress }) => ({ progress: { ...progress, interviewAt: at } }));
+    const { local, one, other } = twoTabs((store) => setDate(store, 5));
+    setDate(one, interviewAt);
+    record(one, attemptAt(2));
+    record(other, attemptAt(1));
+    expect(afterReload(local).progress).toMatchObject({ interviewAt, attempts: [{ at: 1 }, { at: 2 }] });
+  });
+
+  it('show the work of each other, but each returns to its own place', () => {
+    const [local, session] = [fakeStorage(), fakeStorage()];
+    const [one, other] = [studyTab(local, session), studyTab(local)];
+    show(one.store, { type: 'all' });
+    one.store.setState({ topic: 'raft' });
+    begin(other.store);
+    one.hear();
+    expect(Object.keys(one.store.getState().rounds)).toEqual([key]);
+    expect(afterReload(local).screen).toEqual({ type: 'round', key });
+    expect(studyTab(local, session).store.getState()).toMatchObject({
+      screen: { type: 'all' },
+      list: 'all',
+      topic: 'raft',
+    });
+  });
+});
+
+describe('the storage of version 0.2.0', () => {
+  it.each(Object.entries(released))('opens whole, also a second time and if storage is full: %s', (_, entries) => {
+    const { graded, ...old } = JSON.parse(entries['ensemble.study']);
+    const [local, full] = [fakeStorage(entries), fakeStorage(entries)];
+    limit(full, 0);
+    for (const storage of [local, local, full, full]) {
+      const state = afterReload(storage);
+      expect(state).toMatchObject(old);
+      expect(state.classes[shownClass(state) ?? ''] ?? null).toEqual(graded);
+      if ('ensemble.progress' in entries) expect(state.progress).toEqual(JSON.parse(entries['ensemble.progress']));
+    }
+  });
+
+  it('adds what a tab of that version does, but neither erases work nor brings deleted grades back', () => {
+    const text = released['grades in local storage']['ensemble.study'];
+    const local = fakeStorage({ 'ensemble.study': text });
+    const { store } = studyTab(local);
+    deleteClass(store, shownClass(store.getState()) ?? '');
+    begin(store);
+    answer(store, 'Ann', 0, 'x');
+    local.setItem('ensemble.study', text.replace('"goal":"Make S4 lead."', '"goal":"Other"'));
+    expect([students(local), sittings(local), afterReload(local).draft.goal]).toEqual([[], ['Ann x'], 'Other']);
+  });
+});
+
+describe('data from a later version', () => {
+  it.each(['progress', 'study', 'study.draft', `study.round:${key}`])('stays as it is under %s', (name) => {
+    const local = fakeStorage({ [`ensemble.${name}`]: '{"version":2}' });
+    const { store } = studyTab(local);
+    record(store, attemptAt(1));
+    draft(store, { title: 'Week 4' });
+    begin(store);
+    answer(store, 'Ann', 0, 'x');
+    expect(local.getItem(`ensemble.${name}`)).toBe('{"version":2}');
+    expect(sittings(local)).toEqual(['Ann x']);
+    expect(afterReload(local)).toMatchObject({
+      hasUnreadable: true,
+      progress: { attempts: [{ at: 1 }] },
+      draft: { title: 'Week 4' },
+    });
+  });
+
+  it('keeps the fields that this version does not know', () => {
+    const items = assignment.tasks.map(({ id }) => ({ id, given: [], result: null, later: id }));
+    const name = `ensemble.study.round:${key}`;
+    const local = fakeStorage({ [name]: JSON.stringify({ assignment: null, items, position: 0 }) });
+    answer(studyTab(local).store, 'Ann', 0, 'x');
+    expect(JSON.parse(local[name]).items).toMatchObject([{ given: ['x'], later: 'a/1' }, { later: 'b/1' }]);
+  });
+});
+
+describe('work that the browser does not save', () => {
+  const answerGoal = (store: StudyStore): void => {
+    begin(store);
+    answer(store, 'Ann', 0, 'x');
+  };
+  const blocked = new Proxy(fakeStorage(), {
+    get: () => {
+      throw new DOMException('', 'SecurityError');
+    },
+  });
+
+  it.each([
+    [{ hasProgress: true }, (store: StudyStore) => record(store, attemptAt(1))],
+    [{ rounds: [key] }, answerGoal],
+    [{ hasGrades: true }, (store: StudyStore) => grade(store, '1', 'Ann')],
+    [{ hasDraft: true }, (store: StudyStore) => draft(store, { title: 'Week 4' })],
+  ])('is reported on every screen, and saved as soon as there is room: %o', (what, work) => {
+    const nothing = { hasProgress: false, rounds: [], hasGrades: false, hasDraft: false };
+    const local = fakeStorage();
+    limit(local, 0);
+    const [full, forbidden] = [studyTab(local), studyTab(blocked)];
+    for (const { store } of [full, forbidden]) {
+      expect(store.getState().unsaved).toBeNull();
+      work(store);
+      show(store, { type: 'all' });
+    }
+    expect(full.store.getState().unsaved).toEqual({ ...nothing, ...what, reason: 'full' });
+    expect(forbidden.store.getState().unsaved).toEqual({ ...nothing, ...what, reason: 'forbidden' });
+    limit(local, 1e6);
+    full.hear();
+    const { progress, rounds, classes, draft, unsaved } = full.store.getState();
+    expect(unsaved).toBeNull();
+    expect(afterReload(local)).toMatchObject({ progress, rounds, classes, draft });
+  });
+
+  it('does not replace the answers of a student by the empty round of the next', () => {
+    const { local, one } = twoTabs(answerGoal);
+    limit(local, JSON.stringify(roundIn(one)).length - 1);
+    handOver({ store: one, questions: [] }, key, roundIn(one));
+    expect(sittings(local)).toEqual(['Ann x']);
+  });
+});
+
+it.each([true, false])('asks once for persistent storage, after the first answer (granted: %s)', async (isGranted) => {
+  const { store } = studyTab();
+  let asked = 0;
+  askForPersistence(store, { persisted: async () => false, persist: async () => ++asked > 0 && isGranted });
+  begin(store);
+  expect(asked).toBe(0);
+  for (const at of [1, 2]) record(store, attemptAt(at));
+  await expect.poll(() => [asked, store.getState().isPersistent]).toEqual([1, isGranted]);
+});

@@ -1,0 +1,28 @@
+import { browserShelf } from '../../../engine/sharing/shelf';
+import type { PageStore } from '../../../state/page/contract';
+import { memoryOver } from '../../../state/page/memory';
+import { unsaved } from '../../../state/player/unsaved';
+import { onStorageChange } from '../../../ui/on-storage-change';
+import { deskKeeper } from '../model/desk-keeper';
+import { askForPersistence } from './persistence';
+import { createStudyStore, type StudyStore } from './study-store';
+
+let only: StudyStore | null = null;
+
+/** The store of the study mode and the course, over the storage of this browser. */
+export function browserStudyStore(page: PageStore): StudyStore {
+  only ??= storeOver(page);
+  return only;
+}
+
+function storeOver(page: PageStore): StudyStore {
+  const store = createStudyStore(page, {
+    keep: deskKeeper(browserShelf(() => window.localStorage)),
+    onChange: (callback) => onStorageChange(window, callback),
+    tab: memoryOver(() => window.sessionStorage),
+    browser: memoryOver(() => window.localStorage),
+  });
+  store.subscribe(() => unsaved.setState({ study: store.getState().unsaved !== null }));
+  askForPersistence(store, window.navigator.storage);
+  return store;
+}

@@ -1,0 +1,262 @@
+import { type JSX, useEffect, useMemo, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { revisionOf } from '../../../engine/kernel/revision';
+import { rewind } from '../../../engine/kernel/run';
+import { byLesson } from '../../../engine/lessons/contents';
+import { textsOf } from '../../../engine/questions/question';
+import { exactLines } from '../../../engine/runs/exact-lines';
+import { frontMatterText } from '../../../engine/runs/front-matter-text';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { problemText } from '../../../engine/scenario/transcript';
+import { currentState } from '../../../state/page/current-run';
+import type { PlayerState } from '../../../state/player/contract';
+import { Check, verbatim } from '../../../ui/controls';
+import { CopyField } from '../../../ui/files/copy-field';
+import { isLocal } from '../../../ui/files/is-local';
+import { useLessonName } from '../../../ui/use-lesson-name';
+import { type Assignment, poseGoal, poseTask } from '../model/assignment';
+import { linkTo } from '../model/assignment-link';
+import type { Draft } from '../model/desk';
+import { homeworkOf } from '../model/homework';
+import { fitsOnPaper } from '../model/sheet';
+import { seenToday, type Task, taskFor } from '../model/task';
+import { AsAsked } from './class-report';
+import { useLibraryFor } from './library-for';
+import { changeCodes } from './open-codes';
+import { OpenFiles } from './open-files';
+import { PasteCodes } from './paste-codes';
+import { PrintedSheet } from './printed-sheet';
+import { KindTag } from './question-sheet';
+import { saveData } from './save-data';
+import { UnreadableNote } from './storage-notes';
+import { beginAssignment } from './study-actions';
+import { show } from './study-store';
+import { useSay, useStudy, useStudyState } from './use-study';
+
+/** Makes an assignment from shipped questions and a goal in the current run: as a link, a file, or on paper. */
+export function Teacher(): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const draft = useStudyState((state) => state.draft);
+  const classes = useStudyState((state) => state.classes);
+  const change = (changes: Partial<Draft>): void => study.store.setState({ draft: { ...draft, ...changes } });
+  const scenario = draft.goal === '' && draft.hidden === '' ? null : goalScenario(currentState(study.main), draft);
+  // If the page waited for the reader only at the first letter of a goal, the field would lose the focus.
+  const library = useLibraryFor([{ id: 'goal', scenario: '' }]);
+  const goal = useMemo(() => (scenario === null ? null : poseGoal(scenario, library, '')), [scenario, library]);
+  const own: readonly Task[] = goal?.ok && scenario !== null ? [{ id: 'goal', scenario }] : [];
+  const shipped = draft.questions.map((question) => taskFor({ question, seed: draft.seed, ...draft.seen?.[question] }));
+  const tasks = [...shipped, ...own];
+  const isHomework = draft.isHomework === true;
+  const drafted = isHomework && tasks.length > 0 ? { title: draft.title, tasks } : null;
+  const today = (questions: readonly string[]): Draft['seen'] =>
+    Object.fromEntries(questions.map((id) => [id, seenToday(study.questions, id)]));
+  const choose = (questions: string[]): void =>
+    change({ questions, seen: { ...draft.seen, ...today(questions.filter((id) => !draft.questions.includes(id))) } });
+  return (
+    <div className="study-paper study-teacher">
+      <h1>{t('study.teacher.title')}</h1>
+      <p className="study-lead">{t('study.teacher.about')}</p>
+      <UnreadableNote />
+      <PasteCodes drafted={drafted}>
+        <OpenFiles label={t('study.teacher.grade')} drafted={drafted} />
+        {Object.entries(classes).map(([key, { title, sheets, homework }]) => (
+          <button
+            key={key}
+            type="button"
+            className="study-link study-assigned"
+            onClick={() => show(study.store, { type: 'grades', of: key })}
+          >
+            {t('study.grade.open', {
+              title: title || t('study.assignment.untitled'),
+              count: (homework?.codes ?? sheets).length,
+            })}
+          </button>
+        ))}
+      </PasteCodes>
+      <Choice chosen={draft.questions} choose={choose} />
+      <div>
+        <label className="study-field">
+          {t('study.teacher.name')}
+          <input className="field" value={draft.title} onChange={({ target }) => change({ title: target.value })} />
+        </label>
+        <Kinds isHomework={isHomework} choose={(is) => change({ isHomework: is })} />
+        <details open={scenario !== null || undefined}>
+          <summary>{t('study.teacher.goal')}</summary>
+          <p className="study-how">{t('study.teacher.goalAbout', { title: currentState(study.main).title })}</p>
+          <label className="study-field">
+            {t('study.teacher.goalText')}
+            <input
+              className="field"
+              data-testid="study-goal"
+              value={draft.goal}
+              onChange={({ target }) => change({ goal: target.value })}
+            />
+          </label>
+          <label className="study-field">
+            {t('study.teacher.hidden')}
+            <textarea
+              className="field"
+              data-testid="study-hidden"
+              placeholder="expect leader S1"
+              {...verbatim}
+              value={draft.hidden}
+              onChange={({ target }) => change({ hidden: target.value })}
+            />
+          </label>
+          {goal?.ok === false && <p role="alert">{problemText(goal.problem, t)}</p>}
+        </details>
+        {tasks.length > 0 && (
+          <Handout
+            assignment={{ format: 'ensemble-assignment', title: draft.title, tasks }}
+            isHomework={isHomework}
+            mix={() => change({ seed: study.seed(), seen: today(draft.questions) })}
+          />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** The current run up to its playhead, then the hidden lines. */
+function goalScenario(state: PlayerState, { goal, hidden }: Draft): string {
+  const { entry, step } = state;
+  const past = rewind(currentTrace(state), step);
+  const fields = {
+    question: goal,
+    protocol: entry.protocol.id,
+    revision: revisionOf(past.setup),
+    ...entry.dialect.writeSetup(past.setup),
+  };
+  const lines = hidden
+    .split('\n')
+    .flatMap((line) => (line.trim() === '' ? [] : line.trim().replace(/^(?:expect )?/, 'expect ')));
+  return `${frontMatterText(fields)}${[...exactLines(past, entry), ...lines].join('\n')}\n`;
+}
+
+function Kinds({ isHomework, choose }: { readonly isHomework: boolean; choose(is: boolean): void }): JSX.Element {
+  const t = useWords();
+  return (
+    <fieldset className="study-kinds" aria-label={t('study.teacher.kind')}>
+      {(['homework', 'exercise'] as const).map((kind) => (
+        <label key={kind}>
+          <input
+            type="radio"
+            name="kind"
+            data-testid={`study-kind-${kind}`}
+            checked={isHomework === (kind === 'homework')}
+            onChange={() => choose(kind === 'homework')}
+          />
+          <span>
+            {t(`study.teacher.${kind}`)} <small>{t(`study.teacher.${kind}About`)}</small>
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+interface ChoiceProps {
+  readonly chosen: readonly string[];
+  choose(questions: string[]): void;
+}
+
+function Choice({ chosen, choose }: ChoiceProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const { questions, lessons } = useStudy();
+  const lessonName = useLessonName();
+  return (
+    <div className="study-choice">
+      {byLesson('question', questions, lessons).map(({ lesson, members: own }) => {
+        const count = own.filter(({ id }) => chosen.includes(id)).length;
+        return (
+          <details key={lesson?.id ?? ''}>
+            <summary>{t('study.teacher.topic', { topic: lessonName(lesson), count, all: own.length })}</summary>
+            {own.map((question) => (
+              <Check
+                key={question.id}
+                checked={chosen.includes(question.id)}
+                onChange={({ target }) =>
+                  choose(target.checked ? [...chosen, question.id] : chosen.filter((id) => id !== question.id))
+                }
+              >
+                {say(textsOf(question, 'title') ?? [])} <KindTag kind={question.kind} />
+              </Check>
+            ))}
+          </details>
+        );
+      })}
+    </div>
+  );
+}
+
+interface HandoutProps {
+  readonly assignment: Assignment;
+  readonly isHomework: boolean;
+  mix(): void;
+}
+
+function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
+  const t = useWords();
+  const study = useStudy();
+  const handout = isHomework ? homeworkOf(assignment) : assignment;
+  const text = JSON.stringify(handout);
+  // The codes come back when the draft has long been another one.
+  const remember = (): void => {
+    if (isHomework) changeCodes(study.store, assignment, (codes) => codes);
+  };
+  const chosen = useStudyState(({ draft }) => draft.questions);
+  const onPaper = study.questions.filter((each) => chosen.includes(each.id) && fitsOnPaper(each)).length;
+  const [link, setLink] = useState<string | null>(null);
+  const [isPrinting, setPrinting] = useState(false);
+  useEffect(() => {
+    let isCurrent = true;
+    void linkTo(JSON.parse(text), `${location.origin}${location.pathname}`).then((made) => isCurrent && setLink(made));
+    return () => {
+      isCurrent = false;
+    };
+  }, [text]);
+  const actions = {
+    try: () => beginAssignment(study, handout),
+    ...(onPaper > 0 && { print: () => setPrinting(true) }),
+    save: () => {
+      remember();
+      saveData(isHomework ? 'homework' : 'assignment', handout, assignment.title);
+    },
+    mix,
+  };
+  return (
+    <>
+      <h2>{t('study.teacher.count', { count: assignment.tasks.length })}</h2>
+      {link && <CopyField key={link} id="assignment" label={t('study.teacher.link')} text={link} onTake={remember} />}
+      {isHomework && <p className="study-how">{t('study.homework.noExam')}</p>}
+      {link && isLocal(link) && <p role="note">{t('study.teacher.local')}</p>}
+      <div className="study-tools">
+        {Object.entries(actions).map(([name, act]) => (
+          <button key={name} type="button" className="study-link" data-testid={`study-${name}`} onClick={act}>
+            {t(`study.teacher.${name}`, { count: onPaper })}
+          </button>
+        ))}
+      </div>
+      {onPaper < assignment.tasks.length && <p className="study-how">{t('study.teacher.noPaper')}</p>}
+      {isHomework && <p className="study-how">{t('study.teacher.example')}</p>}
+      <ol className="study-tasks">
+        {assignment.tasks.map((task) => (
+          <Preview key={task.id} {...task} />
+        ))}
+      </ol>
+      {isPrinting && <PrintedSheet assignment={assignment} done={() => setPrinting(false)} />}
+    </>
+  );
+}
+
+/** A task as the students will get it. */
+function Preview({ id, scenario, edition, revision }: Task): JSX.Element {
+  const library = useLibraryFor([{ id, scenario, edition }]);
+  const posed = useMemo(
+    () => poseTask({ id, scenario, edition, revision }, library, ''),
+    [id, scenario, edition, revision, library],
+  );
+  return <li>{posed.ok && <AsAsked exercise={posed.value} />}</li>;
+}

@@ -1,0 +1,93 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import { nameIn } from '../../../engine/kernel/world';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { useRun } from '../../../state/player/use-player';
+import { compactMeasures, type Measures } from '../../../ui/story/measures';
+import { describeCard } from '../../../ui/story/stage/describe-card';
+import { RulesOffBanner, useBanner } from '../../../ui/story/stage/rules-off';
+import { sceneries } from '../../../ui/story/stage/scenery';
+import { sizes as allSizes } from '../../../ui/story/stage/sizes';
+import { StillCards } from '../../../ui/story/stage/still-cards';
+import { useRow } from '../../../ui/story/stage/use-row';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+import type { Exercise, WrongRun } from '../model/exercise';
+import { watch } from './study-actions';
+import { usePlayed } from './use-run';
+import { useSay, useStudy } from './use-study';
+
+interface TwoRunsProps {
+  readonly exercise: Exercise;
+  readonly wrong: WrongRun;
+  /** False if the user has given another reason. Then the rule only leads to the same answer. */
+  readonly isYours: boolean;
+}
+
+/** The real run above the run by the user's rule. Both play from the question to the point where they differ. */
+export function TwoRuns({ exercise, wrong, isYours }: TwoRunsProps): JSX.Element {
+  const t = useWords();
+  const say = useSay();
+  const { entry, whole, prompts } = exercise;
+  const real = { name: t('study.real'), rule: say(wrong.realRule), result: say(exercise.says) };
+  const yours = { name: t(isYours ? 'study.yours' : 'study.needed'), rule: say(wrong.rule), result: say(wrong.lost) };
+  return (
+    <div className="study-two" data-testid="study-two" data-tall={sceneries.has(entry.story) || undefined}>
+      <Run {...real} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />
+      <Run {...yours} entry={entry} trace={wrong.trace} steps={wrong.asked + 1} />
+    </div>
+  );
+}
+
+interface RunProps {
+  readonly name: string;
+  readonly rule: string;
+  readonly result: string;
+  readonly entry: ProtocolEntry;
+  readonly trace: AnyTrace;
+  readonly steps: number;
+}
+
+const seconds = 4;
+const card = { top: 12, memory: 52, disk: 74 };
+const laptop: Measures = { ...compactMeasures(860, 140), margin: 2, card, fullCard: card };
+/** The picture of a protocol is higher than a row of cards, so it must be smaller. */
+const forScenery: Measures = { ...compactMeasures(1060, 400), margin: 2 };
+
+function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element {
+  const study = useStudy();
+  const words = useWords();
+  const page = useStoryMeasures();
+  const world = useRun(usePlayed(entry, trace, steps, seconds).getState().first, worldAtPlayhead);
+  const scenery = sceneries.get(entry.story);
+  const measures = page.kind === 'phone' ? page : scenery ? forScenery : laptop;
+  const sizes = allSizes[measures.kind];
+  const places = world.processes.map((process) => entry.story.place(process, world));
+  const { row } = useRow(world, places, noLanes, measures, scenery);
+  const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, measures);
+  const top = row.top - 12 - banner.height;
+  const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
+  return (
+    <section>
+      <header>
+        <button type="button" onClick={() => watch(study, trace, steps, `${name}: ${rule}`)}>
+          {name}
+        </button>
+        <p>{rule}</p>
+      </header>
+      <svg
+        className="story-stage"
+        viewBox={`0 ${top} ${measures.width} ${(row.end ?? row.bottom) - top + 2}`}
+        role="img"
+        aria-label={`${banner.text} ${label}`.trim()}
+      >
+        <RulesOffBanner banner={banner} top={top} />
+        <StillCards {...{ world, row, places, sizes, measures, trace, scenery }} now={world.now} lanes={noLanes} />
+      </svg>
+      <strong>{result}</strong>
+    </section>
+  );
+}
+
+const noLanes = [] as const;

@@ -1,0 +1,48 @@
+import { createContext, use } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import { assert } from '../../../engine/kernel/assert';
+import type { LessonHead } from '../../../engine/lessons/lesson';
+import type { PageStore } from '../../../state/page/contract';
+import { usePage } from '../../../state/page/use-page';
+import type { Clock } from '../../../state/player/playback';
+import { type Speech, type Wording, worded } from '../model/exercise';
+import type { LiveRun } from '../model/live';
+import type { QuestionArchive } from '../model/question-archive';
+import type { Library } from '../model/task';
+import type { StudyState, StudyStore } from './study-store';
+
+/** What the study mode needs from the app. */
+export interface Study extends Library {
+  /** In their order. The lists of questions follow them. */
+  readonly lessons: readonly LessonHead[];
+  /** By the name of the protocol. */
+  readonly explainers: ReadonlyMap<string, LiveRun['explainer']>;
+  readonly store: StudyStore;
+  /** The page that has opened the study mode. Each exercise has another one. */
+  readonly main: PageStore;
+  readonly clock: Clock;
+  /** Loads the earlier editions of the questions. `lateArchive` is for views: see `lateData`. */
+  loadArchive(): Promise<QuestionArchive>;
+  lateArchive(): Promise<QuestionArchive>;
+  /** The wall time, and a new seed. */
+  now(): number;
+  seed(): number;
+}
+
+export const StudyContext = createContext<Study | null>(null);
+
+export function useStudy(): Study {
+  const study = use(StudyContext);
+  assert(study !== null, 'the app provides the study mode');
+  return study;
+}
+
+export const useStudyState = <T>(selector: (state: StudyState) => T): T => useStore(useStudy().store, selector);
+
+export const useSpeech = (): Speech => ({ language: usePage((state) => state.language), words: useWords() });
+
+export function useSay(): (wording: Wording) => string {
+  const { language, words } = useSpeech();
+  return (wording) => worded(wording, language, words);
+}

@@ -1,0 +1,47 @@
+import type { Noted } from '../../../state/page/talk/speaker-notes';
+import type { Language } from '../../../state/player/contract';
+
+/** The content of the notes window. Its texts are already translated. */
+export interface NotesState extends Noted {
+  /** The id of the scenario. */
+  readonly scenario: string;
+  readonly isPlaying: boolean;
+  readonly isBlank: boolean;
+  readonly since: number;
+  readonly language: Language;
+  /** The theme that the page shows, so never `system`. */
+  readonly theme: 'light' | 'dark';
+}
+
+/** The messages to the notes window, and those from it. */
+export type ToNotes = { readonly type: 'state'; readonly state: NotesState } | { readonly type: 'over' };
+export type FromNotes =
+  | { readonly type: 'hello' }
+  /** Of two runs, the speaker has clicked the question of number `run`. */
+  | { readonly type: 'ask'; readonly what: NotesAsk; readonly run: number }
+  /** A key that the page must treat as its own. */
+  | { readonly type: 'press'; readonly press: KeyboardEventInit };
+export type NotesAsk = 'next' | 'previous' | 'blank' | 'togglePlay' | 'restartClock' | 'question';
+
+/** Each presentation has its own channel, so that two of them do not mix up their notes. */
+export const channelNameOf = (session: string): string => `ensemble.presenter.${session}`;
+
+/** The part of `BroadcastChannel` that we need, so that tests can replace it. */
+export interface Channel {
+  postMessage(message: ToNotes | FromNotes): void;
+  addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void;
+  close(): void;
+}
+
+/** Only our own pages use this channel. Ignore messages from another version of the page. */
+export const isToNotes = (data: unknown): data is ToNotes =>
+  isObject(data) && (data.type === 'over' || (data.type === 'state' && isObject(data.state)));
+
+export const isFromNotes = (data: unknown): data is FromNotes =>
+  isObject(data) &&
+  (data.type === 'hello' ||
+    (data.type === 'ask' && typeof data.what === 'string') ||
+    (data.type === 'press' && isObject(data.press)));
+
+const isObject = (data: unknown): data is Readonly<Record<string, unknown>> =>
+  typeof data === 'object' && data !== null;

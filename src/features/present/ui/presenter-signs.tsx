@@ -1,0 +1,31 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { putBeside } from '../../../state/page/compare/put-beside';
+import { formerRun, type Workshop } from '../../../state/page/compare/second-run';
+import { usePageStore } from '../../../state/page/use-page';
+import { isChanged } from '../../../state/player/branches';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { Button } from '../../../ui/controls';
+import { outlines, Sign } from '../../../ui/story/time/time-buttons';
+import { useStoryMeasures } from '../../../ui/story/use-story';
+
+/** Always visible: whether the run is paused, and in a run that the user has changed, a comparison with the one before. */
+export function PresenterSigns({ workshop }: { readonly workshop: Workshop }): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const page = usePageStore();
+  const { kind } = useStoryMeasures();
+  const isPlaying = usePlayer((state) => state.isPlaying);
+  const compare = (): void => putBeside(page, formerRun(player.getState(), workshop), workshop);
+  return (
+    <div className="presenter-signs">
+      {usePlayer(isChanged) ? <Button onClick={compare}>{t('presenter.compare')}</Button> : null}
+      {isPlaying || kind === 'phone' ? null : (
+        <span className="button primary" style={{ pointerEvents: 'none' }}>
+          <Sign outline={outlines.pause} />
+          {t('story.time.paused')}
+        </span>
+      )}
+    </div>
+  );
+}

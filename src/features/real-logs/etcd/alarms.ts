@@ -1,0 +1,109 @@
+import { type Alarm, type AlarmRules, anyOf, failedExit, type Level, type Series } from '../model/alarm-rules';
+import { logLimits } from '../model/limits';
+import type { Line, Lines } from './lines';
+
+/** By the first letter of a level: critical, fatal, panic, error and warning. */
+const levels: Readonly<Record<string, Level>> = { c: 'fatal', f: 'fatal', p: 'fatal', e: 'error', w: 'warning' };
+
+/** The level and the message: of etcd's text format, of its Raft library, and of zap's console format. */
+const layouts = [
+  /(?:^| )([A-Z]) \| (?:[\w/.-]+: )?(.*)/,
+  /raft[\d/]+ [\d:]+ ([A-Z])[A-Z]+: (.*)/,
+  /\t([a-z])[a-z]{3,4}\t(?:\S+\t)?\S+\.go:\d+\t(.*)/,
+];
+/** Go's runtime and systemd write these without a level. */
+const crash =
+  /(?:^\s{0,8}|[|\]:ZF] )((?:panic: |fatal error: |unexpected fault address).*)|etcd[\w@-]{0,40}\.service: [Mm]ain process exited.*/;
+
+// Syslog drops the level, so only the words are left.
+const inSyslog = / etcd(?:\[\d+\])?: (.*)/;
+const fatalWords =
+  /already been bootstrapped|permanently removed|is out of range|error (?:verifying|validating|setting up)|crc mismatch|address already in use|^listen tcp|cannot (?:access|fetch cluster|open database)/;
+const warningWords =
+  /\b(?:fail(?:ed|s|ure)?|cannot|could ?n[o']t|unable|error|exceeded|timed out|too (?:long|high|many)|overloaded|mismatch|denied|no such|is full)\b/;
+/** etcd logs these as warnings or below, although it then refuses all writes, or stops. */
+const errorWords = /database space (?:quota )?exceeded|alarm (?:\w+ )?raised|no space left|permanently removed/;
+
+function read(record: string): Alarm | null {
+  if (/etcd-client|retry_interceptor/.test(record)) return null;
+  const { level: logged, message = '' } = partsOf(record) ?? {};
+  const cause = field(record, 'error') ?? field(record, 'alarm');
+  const lifted = errorWords.test(`${message} ${cause}`)
+    ? 'error'
+    : message.startsWith('rejected connection')
+      ? 'warning'
+      : undefined;
+  const level = logged === 'fatal' ? logged : (lifted ?? logged);
+  if (level === undefined || message === '') return null;
+  const peer =
+    /(?:"(?:remote-peer-id(?:-from)?|remote-member-id|peer-id)": ?"|(?:(?:for|with|against) peer|(?:of|find) member|to (?:dial|read|write)|message to) )([\da-f]{8,16})\b/.exec(
+      record,
+    )?.[1] ?? null;
+  return { level, message: message.slice(0, logLimits.quote).trim(), cause, peer };
+}
+
+function partsOf(record: string): { readonly level: Level | undefined; readonly message: string } | null {
+  const named = field(record, 'level');
+  if (named !== null) return { level: levels[named.charAt(0)], message: field(record, 'msg') ?? '' };
+  const [, letter, text = ''] = layouts.map((layout) => layout.exec(record)).find((found) => found !== null) ?? [];
+  if (letter !== undefined) return { level: levels[letter.toLowerCase()], message: text };
+  const [whole, last = whole] = crash.exec(record) ?? [];
+  if (last !== undefined)
+    return last.startsWith('etcd') && !failedExit.test(last) ? null : { level: 'fatal', message: last };
+  const message = inSyslog.exec(record)?.[1] ?? '';
+  return { level: fatalWords.test(message) ? 'fatal' : warningWords.test(message) ? 'warning' : undefined, message };
+}
+
+/** A text in a JSON record, which can be cut off or have a prefix. */
+function field(record: string, name: string): string | null {
+  const start = record.indexOf(`"${name}":`);
+  const text = start < 0 ? undefined : /^ ?"((?:[^"\\]|\\.)*)/.exec(record.slice(start + name.length + 3))?.[1];
+  return text?.slice(0, logLimits.quote).replace(/\\(["\\])/g, '$1') ?? null;
+}
+
+const harmless = anyOf(
+  // The history tells these.
+  /TCP streaming connection|quorum is not active/,
+  /failed to (?:read|write) \w+ on .*(?:EOF|reset by peer|broken pipe)/,
+  // A planned stop.
+  /context canceled|use of closed network|[Ss]erver (?:closed|stopped|has (?:been )?stopped)|listener closed|raft: stopped|transport is closing|stopp(?:ed|ing) (?:in)?secure grpc|grpc: addrConn/,
+  // Probes that only open a connection.
+  /rejected connection.*\bEOF\b/,
+  // A start.
+  /simple token is not|[Dd]eprecated|recommended|recognized .*environment variable|no data-dir provided|'data-dir' was empty|check file permission/,
+  /already initialized|found invalid file|ignored file|[Ii]gnor(?:ed|ing) .*(?:key|cert)|(?:detect|update) (?:the )?storage (?:schema|version)/,
+);
+
+const transient = anyOf(
+  /(?:health check for peer|prober detected unhealthy|became inactive|failed to (?:dial|read|write|reach)|get (?:the )?(?:version|downgrade))(?!.*(?:x509|tls:))/,
+  /failed to find (?:member|remote peer)|sending buffer is full|leader changed|previous leader failure|from removed member/,
+  /publish error|failed to publish local member|ReadIndex response|read index response|health.*no leader/,
+);
+
+/** The probes of a peer go on failing for this long after it is back. */
+const probeLagMs = 35_000;
+
+/** It has passed if the peer that it is about is back or removed. Without a peer, its writer must have a leader afterwards. */
+function hasPassed({ by, peer, until, isPersistent }: Series, log: Lines): boolean {
+  if (until === null) return false;
+  if (peer === null)
+    return !isPersistent && log.all('knowsLeader', until - 2000).some((event) => (by ?? event.by) === event.by);
+  const about = (['reaches', 'counts', 'answers', 'knowsLeader', 'member', 'loses'] as const).flatMap((kind) =>
+    log.all(kind, until - probeLagMs).filter((event) => event.peer === peer && (by ?? event.by) === event.by),
+  );
+  const lost = about.findLast(({ kind, at }) => kind === 'loses' && at <= until)?.at ?? -Infinity;
+  return about.some((event) =>
+    event.kind === 'member' ? !event.isAdded : event.kind !== 'loses' && event.at >= lost - 100,
+  );
+}
+
+export const alarms: AlarmRules<Line> = {
+  hint: /[WEC] \| |warn|error|fatal|panic|WARN:|ERROR:|FATAL:|PANIC:| etcd[[:]|fault address|process exited|rejected conn/,
+  read,
+  signature:
+    /(?:\| |"caller": ?"|\t)(?:etcd(?:main|server|http)|raft(?:http)?|embed|mvcc|wal|snap|backend|membership|v3rpc|txn)[:/]| etcd[[:]|local-member-id|go\.etcd\.io\/etcd\/server|raft log/,
+  harmless,
+  transient,
+  hasPassed,
+  explained: { 'wrong-id': /cluster ID mismatch/, 'slow-disk': /slow fdatasync|sync duration of/ },
+};

@@ -1,0 +1,143 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { Claim, Proof, Token } from '../../../engine/kernel/story';
+
+/** What a system concludes from its lines. It has ids, numbers and times, and no text of a log. */
+export interface Account {
+  readonly servers: readonly Server[];
+  /** In the order of time. */
+  readonly reigns: readonly Reign[];
+  readonly syncs: readonly Sync[];
+  /** All but `no-quorum`, which follows from `searches`. Of several with one kind and id, the first counts. */
+  readonly findings: readonly Finding[];
+  readonly searches: readonly Search[];
+  readonly disks: readonly Disk[];
+  /** Everything for the stage that does not follow from the reigns and findings. */
+  readonly moments: readonly Moment[];
+  /** Answers to lines that look alarming. */
+  readonly remarks: readonly Said[];
+}
+
+export interface Server {
+  readonly id: string;
+  readonly name: string;
+  readonly isObserver: boolean;
+}
+
+/** A sentence with its proof. */
+export interface Said extends Pick<Claim, 'kind' | 'says' | 'because'> {
+  readonly proof: Proof;
+  readonly contest?: Claim['contest'];
+}
+
+/** An epoch or a term in which a server served as the leader. */
+export interface Reign {
+  readonly id: string;
+  readonly epoch: number;
+  readonly from: number;
+  readonly wonBy: 'epoch' | 'zxid' | 'id' | null;
+  /** The servers that are known to have elected it. */
+  readonly voters: readonly string[];
+  readonly proof: Proof;
+  readonly ending: Ending | null;
+}
+
+export interface Ending {
+  readonly cause: 'closed' | 'silent' | 'quorum-lost' | 'handover' | 'higher-term' | 'unknown';
+  readonly at: number;
+  /** Whether nobody could write from then until the next leader. */
+  readonly isOutage: boolean;
+  readonly isCoarse: boolean;
+  /** Whether lines show that the leader was the silent one, so that it gets a diagnosis. */
+  readonly isBlamed: boolean;
+  /** Whether too few servers have a log to know the cause. */
+  readonly lacksLogs: boolean;
+  readonly because: Sentence;
+  readonly proof: Proof;
+}
+
+export interface Sync {
+  readonly id: string;
+  readonly epoch: number;
+  readonly mode: 'DIFF' | 'TRUNC' | 'SNAP';
+  readonly at: number;
+  readonly lines: readonly number[];
+}
+
+export interface Finding extends Said {
+  readonly kind:
+    | 'unresolved-name'
+    | 'wrong-address'
+    | 'no-call-back'
+    | 'wrong-id'
+    | 'bad-epoch'
+    | 'slow-disk'
+    | 'silent'
+    | 'no-quorum';
+  readonly id: string | null;
+  readonly at: number;
+  /** What to check next. */
+  readonly advice: Sentence;
+  /** The id of the lesson that explains it. */
+  readonly lesson: string;
+}
+
+/** A time in which a server looked for a leader. */
+export interface Search {
+  readonly by: string;
+  readonly from: number;
+  readonly to: number;
+  readonly lines: readonly number[];
+}
+
+/** Where a log ends: the two halves of a zxid, or a term and an index. */
+export type Position = readonly [era: number, count: number];
+
+/** What a line reveals about the disk of a server. */
+export interface Disk {
+  readonly id: string;
+  readonly at: number;
+  readonly epoch: number;
+  readonly position: Position;
+}
+
+/** The servers at an election. `disk` is null if no line shows it. */
+export type Cluster = readonly (Server & { readonly isUp: boolean; readonly disk: Disk | null })[];
+
+export interface State {
+  readonly role: 'unknown' | 'starting' | 'looking' | 'elected' | 'joining' | 'follows' | 'leads' | 'closed' | 'silent';
+  readonly era: number | null;
+  /** The name of the server that it votes for or follows. */
+  readonly other: string | null;
+  /** The end of its log, as the product writes it. */
+  readonly position: string | null;
+  readonly isInferred: boolean;
+}
+
+/** Something that happens to one server. */
+export interface Moment {
+  readonly at: number;
+  readonly id: string;
+  readonly change?: Partial<State>;
+  /** A message that arrives at this time. */
+  readonly sent?: { readonly to: string; readonly token: Token };
+  readonly said?: Said;
+}
+
+export const unknownState: State = { role: 'unknown', era: null, other: null, position: null, isInferred: false };
+
+/** A change to another role. It keeps only the position. */
+export const becomes = (
+  role: State['role'],
+  era: number | null = null,
+  other: string | null = null,
+): Partial<State> => ({ role, era, other, isInferred: false });
+
+export const tokenOf = (form: Token['form'], label: string): Token => ({
+  form,
+  label,
+  era: 'vacant',
+  final: false,
+  wave: `${form} ${label}`,
+});
+
+export const known = (lines: readonly number[]): Proof => ({ lines, inferredBy: null });

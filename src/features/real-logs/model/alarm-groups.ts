@@ -1,0 +1,92 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import { type Account, becomes, known, type Moment, type Reign, type Said } from './account';
+import { type Level, levels, type Series } from './alarm-rules';
+import { dateAndTime } from './calendar';
+import { logLimits } from './limits';
+import { distinct, groupBy, type Log } from './log';
+import { shared } from './sentences';
+import type { Fact } from './system';
+
+/** Equal alarms of all servers. `message` and `cause` are text of a log, and must not reach a run. */
+export interface AlarmGroup extends Said, Pick<Series, 'message' | 'cause' | 'count' | 'at' | 'until'> {
+  readonly kind: Level;
+  readonly ids: readonly string[];
+  readonly peers: readonly string[];
+}
+
+type NameOf = (id: string) => string;
+const linesIn = ({ quotes }: Series): readonly number[] => quotes.map(({ id }) => id);
+
+/** The worst level comes first. Of errors the earliest does, because it can have caused the others, and of warnings the most frequent. */
+export function alarmGroups(series: readonly Series[], nameOf: NameOf): readonly AlarmGroup[] {
+  const inOrder = series.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  return [...groupBy(inOrder, ({ shape }) => shape).values()]
+    .flatMap((same) => (same[0] ? groupOf(same[0], same, nameOf) : []))
+    .sort((a, b) => levels.indexOf(a.kind) - levels.indexOf(b.kind) || (a.kind === 'warning' ? b.count - a.count : 0));
+}
+
+function groupOf(first: Series, same: readonly Series[], nameOf: NameOf): AlarmGroup {
+  const { level, message, cause, at } = first;
+  const ids = distinct(same.flatMap(({ by }) => by ?? []));
+  const peers = distinct(same.flatMap(({ peer }) => peer ?? []));
+  const count = same.reduce((sum, each) => sum + each.count, 0);
+  const until = at === null ? null : Math.max(...same.map((each) => each.until ?? at));
+  // The count would be wrong for the named ones alone.
+  const whose = same.some(({ by }) => by === null) ? 'alarm.nameless' : 'alarm.named';
+  const values = { level, names: ids.map(nameOf), peers: peers.map(nameOf) };
+  return {
+    kind: level,
+    says: shared(peers.length > 0 ? `${whose}.about` : whose, values),
+    because: howOften({ ...first, count, until }),
+    proof: known(same.flatMap(linesIn).slice(0, logLimits.proof)),
+    message,
+    cause,
+    count,
+    at,
+    until,
+    ids,
+    peers,
+  };
+}
+
+function howOften({ count, at, until, hasStamp }: Series): Sentence {
+  if (at === null) return shared('alarm.count', { count });
+  const [from = '', to = ''] = [at, until ?? at].map((time) => dateAndTime(time).slice(0, 19));
+  return shared(!hasStamp ? 'alarm.after' : from === to ? 'alarm.at' : 'alarm.between', { count, from, to });
+}
+
+/** A process takes this long to exit. */
+const exitMs = 2000;
+
+/** Tells fatal lines in the history. If a log ends with one, its server no longer counts as the leader or as a follower. */
+export function withFatalLines(account: Account, series: readonly Series[], log: Log<Fact>): Account {
+  const fatal = series.filter(({ level }) => level === 'fatal').sort((a, b) => (a.until ?? 0) - (b.until ?? 0));
+  const moments = account.servers.flatMap(({ id, name }): Moment[] => {
+    const last = fatal.findLast(({ by }) => by === id);
+    if (last === undefined || last.until === null) return [];
+    const because = last.hasStamp ? null : shared('fatal.later');
+    const said = { kind: 'fatal', says: shared('fatal', { name }), because, proof: known(linesIn(last)) };
+    const goesOn = log
+      .of(id, last.until + 1)
+      .some(({ kind, at }) => kind === 'start' || at > (last.until ?? 0) + exitMs);
+    return [{ at: last.until + (last.hasStamp ? 0 : 1), id, said, ...(!goesOn && { change: becomes('unknown') }) }];
+  });
+  const ended = (reign: Reign): Reign => {
+    const { at, said } = moments.find(({ id, at, change }) => id === reign.id && at >= reign.from && change) ?? {};
+    if (reign.ending !== null || at === undefined || said === undefined) return reign;
+    return {
+      ...reign,
+      ending: {
+        cause: 'unknown',
+        at: at + 1,
+        isOutage: false,
+        isCoarse: false,
+        isBlamed: false,
+        lacksLogs: false,
+        because: shared('fatal.last'),
+        proof: said.proof,
+      },
+    };
+  };
+  return { ...account, moments: [...account.moments, ...moments], reigns: account.reigns.map(ended) };
+}

@@ -1,0 +1,157 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import {
+  type Account,
+  becomes,
+  type Cluster,
+  type Ending,
+  type Moment,
+  type Reign,
+  type State,
+  unknownState,
+} from './account';
+import { timeOfDay } from './calendar';
+import { logLimits } from './limits';
+import { distinct, type Log, within } from './log';
+import { sayerOf, shared, spanText } from './sentences';
+import type { Fact } from './system';
+
+/** What happened, in the order of time. Each election is a chapter. */
+export interface History {
+  readonly chapters: readonly Chapter[];
+  readonly moments: readonly Moment[];
+  readonly lastStates: ReadonlyMap<string, State>;
+}
+
+export interface Chapter {
+  readonly at: number;
+  readonly title: Sentence;
+  /** When its leader began to serve, and in which epoch. Null if it has none. */
+  readonly leader: { readonly name: string; readonly epoch: number; readonly from: number } | null;
+  /** Whether it begins with an outage. */
+  readonly isOutage: boolean;
+  readonly cluster: Cluster;
+}
+
+export interface Outage {
+  readonly from: number;
+  readonly to: number | null;
+  readonly plusMinusMs: number;
+  readonly lines: readonly number[];
+}
+
+export const outagesOf = (reigns: readonly Reign[]): readonly Outage[] =>
+  reigns.flatMap(({ ending }, i) => (ending?.isOutage ? [outageOf(ending, reigns[i + 1])] : []));
+
+const outageOf = ({ at, isCoarse, proof }: Ending, next: Reign | undefined): Outage => ({
+  from: at,
+  to: next?.from ?? null,
+  plusMinusMs: isCoarse ? 2000 : 1000,
+  lines: distinct([...proof.lines.slice(0, logLimits.proof - 1), ...(next?.proof.lines.slice(0, 1) ?? [])]),
+});
+
+export function historyOf(account: Account, log: Log<Fact>, catalogue: string): History {
+  const { reigns, findings } = account;
+  const all: readonly Moment[] = [
+    // With whole seconds, a campaign has the same time as its success, so the order of these two matters.
+    ...account.moments,
+    ...reigns.flatMap((reign, i) => momentsOfReign(reign, reigns[i + 1], account, catalogue)),
+    // The end of a reign already tells that its leader fell silent.
+    ...findings.flatMap(({ kind, at, id, says, because, proof }) =>
+      reigns.some(({ ending }) => ending?.proof === proof)
+        ? []
+        : [{ at, id: id ?? '', said: { kind, says, because, proof } }],
+    ),
+    ...afterLogs(account, log),
+  ];
+  const lastStates = new Map<string, State>();
+  const moments = all
+    .toSorted((a, b) => a.at - b.at)
+    .flatMap(({ change, ...rest }): Moment[] => {
+      const before = lastStates.get(rest.id) ?? unknownState;
+      // Beyond its log, only other servers say what it did.
+      const isHearsay = change?.role !== undefined && rest.at > log.endOf(rest.id);
+      const state = { ...before, ...change, ...(isHearsay && { isInferred: true }) };
+      lastStates.set(rest.id, state);
+      if (Object.values(state).join() !== Object.values(before).join()) return [{ ...rest, change: state }];
+      return rest.said || rest.sent ? [rest] : [];
+    });
+  return { chapters: chaptersOf(account, moments[0]?.at ?? 0, catalogue), moments, lastStates };
+}
+
+const nameIn = ({ servers }: Account, id: string): string => servers.find((server) => server.id === id)?.name ?? '?';
+
+function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account, catalogue: string): readonly Moment[] {
+  const say = sayerOf(catalogue);
+  const { id, epoch, from, voters, proof, ending } = reign;
+  const name = nameIn(account, id);
+  const isKnown = proof.inferredBy === null;
+  const names = voters.map((voter) => nameIn(account, voter));
+  const says = say(isKnown ? 'leads' : 'probablyLeads', { name, epoch });
+  const because = !isKnown ? shared('leads.hearsay') : names.length > 1 ? shared('leads.voters', { names }) : null;
+  const begins = { at: from, id, change: becomes('leads', epoch), said: { kind: 'leads', says, because, proof } };
+  if (ending === null) return [begins];
+  const { cause, at } = ending;
+  const said = { kind: cause, says: shared(`ended.${cause}`, { name }), because: ending.because, proof: ending.proof };
+  const changes = {
+    closed: becomes('closed'),
+    silent: { ...becomes('silent', epoch), isInferred: true },
+    unknown: becomes('unknown'),
+  };
+  // Otherwise it believes that it leads until its own log says that it does not.
+  const isGone = cause === 'closed' || cause === 'silent' || cause === 'unknown';
+  const ends = { at, id, said, ...(isGone && { change: changes[cause] }) };
+  if (!ending.isOutage || next === undefined) return [begins, ends];
+  const outage = {
+    kind: 'outage',
+    // Without the cause, it can have begun before any line shows it.
+    says: shared(cause === 'unknown' ? 'outage.atLeast' : 'outage', { time: spanText(next.from - at) }),
+    because: shared('outage.because', { from: timeOfDay(at), to: timeOfDay(next.from) }),
+    proof: { lines: outageOf(ending, next).lines, inferredBy: shared('rule.outage') },
+  };
+  return [begins, ends, { at: next.from + 1, id: next.id, said: outage }];
+}
+
+/**
+ * A quiet server logs nothing, so the end of its log alone changes nothing. But a log that lacks a later change of the leader is
+ * incomplete. From its last line on, only the followers show that a leader still led.
+ */
+function afterLogs({ servers, reigns }: Account, log: Log<Fact>): readonly Moment[] {
+  const changes = reigns.flatMap(({ from, ending }) => (ending === null ? [from] : [from, ending.at]));
+  return servers.flatMap(({ id }): Moment[] => {
+    const at = log.endOf(id) + 1;
+    const others = reigns.flatMap(({ id: leader, ending }) =>
+      ending && (leader !== id || !['closed', 'silent'].includes(ending.cause)) ? ending.at : [],
+    );
+    const later = others.filter((end) => end > at).map((end) => ({ at: end, id, change: becomes('unknown') }));
+    if (at === -Infinity || (changes.at(-1) ?? 0) < at) return later;
+    const isLeader = reigns.some((reign) => reign.id === id && reign.from < at && (reign.ending?.at ?? Infinity) > at);
+    return [{ at, id, change: isLeader ? { isInferred: true } : becomes('unknown') }, ...later];
+  });
+}
+
+function chaptersOf(account: Account, start: number, catalogue: string): readonly Chapter[] {
+  const { reigns } = account;
+  const beginnings = [null, ...reigns.flatMap(({ ending }) => ending ?? [])];
+  return beginnings.map((ending, i) => {
+    const [at, reign] = [ending?.at ?? start, reigns[i]];
+    const leader = reign ? { name: nameIn(account, reign.id), epoch: reign.epoch, from: reign.from } : null;
+    const time = timeOfDay(at);
+    const title = leader
+      ? sayerOf(catalogue)('chapter', { time, name: leader.name, epoch: leader.epoch })
+      : shared('chapter', { time });
+    return { at, title, leader, isOutage: ending?.isOutage ?? false, cluster: clusterOf(account, at, reign) };
+  });
+}
+
+/** The servers of the election between a time and a reign. One that was away shows its disk when it returns. */
+function clusterOf({ servers, disks }: Account, from: number, reign: Reign | undefined): Cluster {
+  const to = reign?.from ?? Infinity;
+  const [during, later] = [within(disks, from, to), within(disks, to, to + dayMs)];
+  return servers.slice(0, logLimits.servers).map((server) => {
+    const isOwn = ({ id }: { readonly id: string }): boolean => id === server.id;
+    const [disk, next] = [during.findLast(isOwn), later.find(isOwn)];
+    const isUp = disk !== undefined || server.id === reign?.id || reign?.voters.includes(server.id) === true;
+    return { ...server, isUp, disk: disk ?? (next && next.epoch < (reign?.epoch ?? 0) ? next : null) };
+  });
+}
+const dayMs = 86_400_000;

@@ -1,0 +1,54 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { Series } from './alarm-rules';
+import { type Clock, clocksOf } from './clocks';
+import { logOf } from './log';
+import { fileReader, newCollection } from './read/collector';
+import { harvestOf } from './read/harvest';
+import { eachLine, type LogFile } from './read/lines';
+import { eventsOf } from './read/owners';
+import { shortNames } from './read/short-names';
+import { type Report, reportOf } from './report';
+import { shared } from './sentences';
+import type { Event, System } from './system';
+
+export type ReadLogs =
+  | { readonly ok: true; readonly report: Report }
+  | { readonly ok: false; readonly problem: Sentence };
+
+/** Reads the logs of one cluster, and says what happened. If they are from two products, the one with more events counts. */
+export async function readLogs(files: readonly LogFile[], systems: readonly System[]): Promise<ReadLogs> {
+  const collection = newCollection(systems);
+  const names = shortNames(files.map(({ name }) => name));
+  for (const [i, { chunks }] of files.entries()) {
+    const name = names[i] ?? '';
+    const { take, end } = fileReader(collection, name);
+    const problem = await eachLine({ name, chunks }, take);
+    if (problem !== null) return { ok: false, problem };
+    end();
+  }
+  const [harvest] = systems.map((each) => harvestOf(collection, each)).sort((a, b) => b.weight - a.weight);
+  if (!harvest?.weight) return { ok: false, problem: shared('problem.unknown', { files: names }) };
+  const { system, used, dateless, lostAlarms } = harvest;
+  const events = eventsOf(harvest.entries);
+  const stamped = logOf(events);
+  const clocks = clocksOf(stamped.named, system.messages(stamped));
+  const agree = [...clocks.values()].every(({ offsetMs }) => offsetMs === 0);
+  const log = agree ? stamped : logOf(events.map((event) => corrected(event, clocks)));
+  const unused = names.filter((name) => !used.includes(name));
+  const series = harvest.series.map((each) => correctedSeries(each, clocks));
+  return {
+    ok: true,
+    report: reportOf(system, log, clocks, { ...collection.counts, unused, dateless, lostAlarms, series }),
+  };
+}
+
+function corrected(event: Event, clocks: ReadonlyMap<string, Clock>): Event {
+  const offset = clocks.get(event.by)?.offsetMs ?? 0;
+  return offset === 0 ? event : { ...event, at: event.at - offset, until: event.until - offset };
+}
+
+function correctedSeries(series: Series, clocks: ReadonlyMap<string, Clock>): Series {
+  const { by, at, until } = series;
+  const offset = clocks.get(by ?? '')?.offsetMs ?? 0;
+  return at === null || until === null ? series : { ...series, at: at - offset, until: until - offset };
+}

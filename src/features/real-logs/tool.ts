@@ -1,0 +1,22 @@
+import type { Tool } from '../../engine/kernel/search-hints';
+
+export const realLogsDialog = 'overview-logs';
+
+/** What the search knows about the reader of real logs. */
+export const tool: Tool = {
+  id: realLogsDialog,
+  address: '#logs',
+  labelId: 'check.logs.show',
+  aboutId: 'check.logs.about',
+  phrases: [
+    'real logs',
+    'log file',
+    'log files',
+    'my logs',
+    'etcd logs',
+    'zookeeper logs',
+    '真实日志',
+    '日志文件',
+    '日志分析',
+  ],
+};

@@ -1,0 +1,168 @@
+import { type CSSProperties, type JSX, useEffect, useMemo, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { assert } from '../../../engine/kernel/assert';
+import { instant } from '../../../engine/kernel/ids';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import type { Registry } from '../../../engine/runs/registry';
+import { currentTrace, runUpTo, worldAtPlayhead } from '../../../engine/runs/selectors';
+import type { PageStore } from '../../../state/page/contract';
+import { createPage } from '../../../state/page/create-page';
+import { playFromStart } from '../../../state/page/open-and-play';
+import { sealedPlayer } from '../../../state/page/study-player';
+import { PageProvider, usePage, usePageStore } from '../../../state/page/use-page';
+import { beginStory } from '../../../state/player/beginning';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { browserClock } from '../../../ui/browser-clock';
+import { useMeasures } from '../../../ui/story/measures';
+import { StoryStage } from '../../../ui/story/stage/story-stage';
+import { StoryTime } from '../../../ui/story/time/story-time';
+import { PlayButtons } from '../../../ui/story/time/time-buttons';
+import { MeasuresContext, useScene } from '../../../ui/story/use-story';
+import { frameOf } from '../../course/ui/picture/frame';
+import { dateAndTime, timeOfDay } from '../model/calendar';
+import { type ObservedRun, observedRun } from '../model/play/observed-run';
+import type { Report } from '../model/report';
+import { shared } from '../model/sentences';
+import { systems } from '../systems';
+import { reading } from './reading';
+import { Evidence, Sentences } from './sentences';
+import '../../course/ui/picture/picture.css';
+
+interface HistoryProps {
+  readonly report: Report;
+  readonly registry: Registry;
+}
+
+/** The observed run has a player of its own. The page never sees it, so it cannot save, link or export it. */
+export function History({ report, registry }: HistoryProps): JSX.Element {
+  const main = usePageStore();
+  const language = usePage((state) => state.language);
+  const [first, setFirst] = useState(0);
+  const { run, page } = useMemo(() => {
+    const system = systems.find(({ name }) => name === report.system);
+    assert(system !== undefined, 'a known system has made the report');
+    const run = observedRun(report, system, first);
+    // The player knows no protocol.
+    const trace = run.trace as unknown as AnyTrace;
+    const player = sealedPlayer({ entry: run.entry, trace, language, clock: browserClock(window) });
+    beginStory(player);
+    return { run, page: createPage(player) };
+  }, [report, first, language]);
+  useEffect(() => () => page.getState().first.getState().pause(), [page]);
+  return (
+    <PageProvider page={page}>
+      <Played {...{ report, run }} playFrom={setFirst} simulate={(text) => simulate(main, registry, text)} />
+    </PageProvider>
+  );
+}
+
+async function simulate(page: PageStore, { entries }: Registry, text: string): Promise<void> {
+  // It contains the YAML library.
+  const reader = await import('../../../state/player/scenario-file').catch(() => null);
+  const scenario = reader?.readScenarioFile({ file: 'real-logs', text }, entries).scenario;
+  if (!scenario) return reading.setState({ problem: shared(reader ? 'problem.notContinued' : 'problem.notLoaded') });
+  page.getState().moveOn((first) => {
+    playFromStart(first, scenario);
+    return {
+      origin: { scenario: first.getState().scenario, route: { screen: 'logs' } },
+    };
+  });
+}
+
+interface PlayedProps {
+  readonly report: Report;
+  readonly run: ObservedRun;
+  /** Plays another part of a long history, from this moment on. */
+  playFrom(first: number): void;
+  simulate(scenario: string): void;
+}
+
+function Played({ report: { chapters, moments, quotes }, run, playFrom, simulate }: PlayedProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const { start, list } = run.trace.setup.config;
+  const chapterAt = (at: number): number =>
+    Math.max(
+      0,
+      chapters.findLastIndex((each) => each.at <= start + at / 1000),
+    );
+  const chosen = usePlayer((state) => chapterAt(worldAtPlayhead(state).now));
+  // An observation can wait a moment for its step.
+  const seek = (at: number): void => player.getState().stopAt(instant(at + 3));
+  const choose = (position: number): void => {
+    const moment = moments.findIndex(({ at }) => at >= (chapters[position]?.at ?? 0));
+    if (moment < run.first || moment >= run.end) playFrom(Math.max(0, moment));
+    // At an observation without a sentence, the last one of the previous chapter would still stand.
+    else seek(list.find(({ at, said }) => said !== null && chapterAt(at) >= position)?.at ?? 0);
+  };
+  const goOn = (): void => {
+    const state = player.getState();
+    simulate(run.entry.continued?.(runUpTo(currentTrace(state), state.step)) ?? '');
+  };
+  const told = list.flatMap(({ at, said }) => {
+    if (said === null || chapterAt(at) !== chosen) return [];
+    const before = (
+      <button key={at} type="button" className="real-link" onClick={() => seek(at)}>
+        {timeOfDay(start + at / 1000)}
+      </button>
+    );
+    return [{ said, before }];
+  });
+  return (
+    <section aria-label={t('real-logs.history')} data-testid="history">
+      <div className="field-row">
+        <PlayButtons />
+        <select
+          className="field is-wide"
+          aria-label={t('real-logs.elections')}
+          value={chosen}
+          onChange={({ target }) => choose(Number(target.value))}
+        >
+          {chapters.map(({ at, title }, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the elections keep their order
+            <option key={i} value={i}>{`${dateAndTime(at).slice(5, 10)} ${t(title)}`}</option>
+          ))}
+        </select>
+        <button type="button" className="button primary" onClick={goOn}>
+          {t('real-logs.continue')}
+        </button>
+      </div>
+      <Picture quotes={quotes} />
+      <p>{t('real-logs.key')}</p>
+      <Sentences key={chosen} all={told} quotes={quotes} />
+      {run.end < moments.length && (
+        <button type="button" className="button" onClick={() => playFrom(run.end)}>
+          {t('real-logs.playOn')}
+        </button>
+      )}
+    </section>
+  );
+}
+
+/** The present sentence, the stage and the time line, in the frame of a lesson. */
+function Picture({ quotes }: Pick<Report, 'quotes'>): JSX.Element {
+  const t = useWords();
+  const { kind } = useMeasures(false);
+  const { measures, top } = useMemo(() => frameOf(kind, 'time', undefined), [kind]);
+  const pause = usePlayer((state) => state.pause);
+  const scene = useScene();
+  const { says, because, proof } = scene?.claim ?? {};
+  const size = { '--width': measures.width, '--top': top, '--height': measures.height } as CSSProperties;
+  return (
+    <MeasuresContext value={measures}>
+      <div className="real-now" data-testid="real-now" onClickCapture={pause}>
+        <h2 aria-live="polite">{says && t(says)}</h2>
+        <p>{because && t(because)}</p>
+        {proof && <Evidence key={scene?.at} {...{ proof, quotes }} />}
+      </div>
+      <div className="story stop-picture" style={size} data-kind={measures.kind}>
+        <div className="stop-stage">
+          <div>
+            <StoryStage />
+            <StoryTime />
+          </div>
+        </div>
+      </div>
+    </MeasuresContext>
+  );
+}

@@ -1,0 +1,160 @@
+import { type JSX, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Registry } from '../../../engine/runs/registry';
+import { usePageStore } from '../../../state/page/use-page';
+import { Cover } from '../../../ui/modal/cover';
+import { HeadStart } from '../../../ui/story/talk/story-head';
+import type { Report } from '../model/report';
+import { realLogsDialog } from '../tool';
+import { Alarms } from './alarms';
+import { History } from './history';
+import { waiting } from './log-files';
+import { reading, startReading, stopReading } from './reading';
+import styles from './real-logs.css?url';
+import { Evidence, Sentences } from './sentences';
+
+/** Asks for logs, and then shows the diagnosis next to the history. */
+export function LogsDialog({ registry }: { readonly registry: Registry }): JSX.Element {
+  const t = useWords();
+  const { percent, report, problem } = useStore(reading);
+  const { logs } = useStore(waiting);
+  useEffect(() => {
+    if (logs === null) return;
+    startReading(logs);
+    waiting.setState({ logs: null });
+  }, [logs]);
+  const isShown = report !== null && percent === null;
+  return (
+    <Cover
+      id={realLogsDialog}
+      label={t('real-logs.title')}
+      title={t('real-logs.title')}
+      head={<HeadStart section="check" />}
+      first="button[aria-pressed]"
+      choices={
+        <nav aria-label={t('real-logs.title')}>
+          <button type="button" aria-pressed="true">
+            {t('real-logs.title')}
+          </button>
+          {isShown && (
+            <button type="button" onClick={() => stopReading({ report: null, problem: null })}>
+              {t('real-logs.other')}
+            </button>
+          )}
+        </nav>
+      }
+    >
+      {/* The first load of the page has no room for it. React waits until it has arrived. */}
+      <link rel="stylesheet" href={styles} precedence="late" />
+      {problem && (
+        <p className="real-problem" role="alert">
+          {t(problem)}
+        </p>
+      )}
+      <div className="real">
+        {percent !== null ? <Progress percent={percent} /> : report ? <Diagnosis report={report} /> : <Invitation />}
+        {isShown && report.servers.length > 0 && <History {...{ report, registry }} />}
+      </div>
+    </Cover>
+  );
+}
+
+function Invitation(): JSX.Element {
+  const t = useWords();
+  const chooser = useRef<HTMLInputElement>(null);
+  return (
+    <section>
+      <h1>{t('real-logs.question')}</h1>
+      <p>{t('real-logs.invitation')}</p>
+      <p className="field-row">
+        <button type="button" className="button primary" onClick={() => chooser.current?.click()}>
+          {t('real-logs.choose')}
+        </button>
+        <button type="button" className="button" onClick={() => startReading('example')}>
+          {t('real-logs.example')}
+        </button>
+      </p>
+      <input
+        ref={chooser}
+        type="file"
+        multiple
+        hidden
+        onChange={({ target: { files } }) => files?.length && startReading([...files])}
+      />
+      {/* The page takes a paste itself. But a phone pastes only into a field, and its keyboard can do that without the event. */}
+      <textarea
+        className="field"
+        rows={5}
+        onChange={({ target: { value } }) => /\d:\d\d:\d/.test(value) && startReading([new File([value], 'pasted')])}
+        aria-label={t('real-logs.paste')}
+        placeholder={t('real-logs.paste')}
+      />
+      <p>{t('real-logs.private')}</p>
+      <h2>{t('real-logs.where')}</h2>
+      <pre>{commands.join('\n')}</pre>
+    </section>
+  );
+}
+
+const commands = [
+  'docker compose logs > all.log',
+  'kubectl logs -l app=zookeeper --prefix --tail=-1 > pods.log',
+  'journalctl -u etcd -o short-precise > node-1.log',
+];
+
+function Progress({ percent }: { readonly percent: number }): JSX.Element {
+  const t = useWords();
+  return (
+    <p className="field-row">
+      <label>
+        {t('real-logs.reading', { percent })} <progress max={100} value={percent} />
+      </label>
+      <button type="button" className="button" onClick={() => stopReading()}>
+        {t('real-logs.cancel')}
+      </button>
+    </p>
+  );
+}
+
+function Diagnosis({ report }: { readonly report: Report }): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const { verdict, findings, alarms, quotes } = report;
+  return (
+    <section aria-label={t('real-logs.diagnosis')} data-testid="diagnosis">
+      {(verdict ? [verdict] : findings).map((said, i) => {
+        const [Heading, finding] = [i === 0 ? 'h1' : 'h2', findings[i]] as const;
+        return (
+          <div key={`${said.kind} ${finding?.id}`} data-kind={said.kind}>
+            <Heading>{t(said.says)}</Heading>
+            {said.because && <p>{t(said.because)}</p>}
+            <Evidence proof={said.proof} quotes={quotes} />
+            {finding && (
+              <p>
+                <strong>{t('real-logs.next')}</strong> {t(finding.advice)}{' '}
+                <button
+                  type="button"
+                  className="real-link"
+                  onClick={() => page.getState().navigate({ screen: 'lesson', id: finding.lesson, stop: 0 })}
+                >
+                  {t('real-logs.lesson')}
+                </button>
+              </p>
+            )}
+          </div>
+        );
+      })}
+      {alarms.length > 0 && <Alarms alarms={alarms} quotes={quotes} />}
+      {(['remarks', 'notes'] as const).map(
+        (part) =>
+          report[part].length > 0 && (
+            <div key={part}>
+              <h2>{t(`real-logs.${part}`)}</h2>
+              <Sentences all={report[part].map((said) => ({ said }))} quotes={quotes} />
+            </div>
+          ),
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,51 @@
+import { createStore } from 'zustand/vanilla';
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { Report } from '../model/report';
+import { shared } from '../model/sentences';
+import type { Logs } from './log-files';
+import type { News } from './worker';
+
+interface Reading {
+  /** Null unless a worker reads. */
+  readonly percent: number | null;
+  /** It stays if the next files are refused. */
+  readonly report: Report | null;
+  readonly problem: Sentence | null;
+}
+
+/** Only memory has the logs. They outlast the dialog, so that the user can return from a lesson or a run. */
+export const reading = createStore<Reading>()(() => ({ percent: null, report: null, problem: null }));
+
+let worker: Worker | null = null;
+
+/** Ending the worker stops it at once, and frees its memory. */
+export function stopReading(result: Partial<Reading> = {}): void {
+  worker?.terminate();
+  worker = null;
+  reading.setState({ percent: null, ...result });
+}
+
+export function startReading(logs: Logs): void {
+  stopReading({ percent: 0, problem: null });
+  const own = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+  worker = own;
+  const fail = (): void => {
+    if (worker === own) stopReading({ problem: shared('problem.notLoaded') });
+  };
+  own.onerror = fail;
+  own.onmessage = ({ data }: MessageEvent<News>) => {
+    if (worker !== own) return;
+    if (typeof data === 'number') reading.setState({ percent: data });
+    else stopReading(data.ok ? { report: data.report } : { problem: data.problem });
+  };
+  if (logs === 'example') exampleFiles().then((files) => own.postMessage(files), fail);
+  else own.postMessage(logs);
+}
+
+const example = import.meta.glob<string>('../*/example/*.log', {
+  query: '?raw',
+  import: 'default',
+});
+
+const exampleFiles = (): Promise<readonly File[]> =>
+  Promise.all(Object.entries(example).map(async ([path, load]) => new File([await load()], path.replace(/.*\//, ''))));

@@ -1,0 +1,194 @@
+import type { Facts } from '../../../engine/kernel/protocol';
+import type { Proof } from '../../../engine/kernel/story';
+import { type Finding, known, type Said } from '../model/account';
+import { distinct, groupBy, linesOf } from '../model/log';
+import { spanText } from '../model/sentences';
+import { isNamed } from '../model/system';
+import type { Lines, Seen } from './lines';
+import type { ZooKeeperReign } from './reigns';
+import { nameOf, say } from './say';
+import { silencesOf } from './silences';
+import { twinsOf } from './twins';
+
+const lessons = {
+  'unresolved-name': 'running-an-ensemble',
+  'wrong-address': 'running-an-ensemble',
+  'no-call-back': 'electing-a-leader',
+  'wrong-id': 'running-an-ensemble',
+  'bad-epoch': 'the-leader-dies',
+  'slow-disk': 'path-of-a-write',
+  silent: 'network-splits',
+} as const;
+
+interface Details {
+  /** Which of the texts of this kind. */
+  readonly variant: string;
+  readonly values?: Facts;
+  readonly proof?: Proof;
+}
+
+/** The first event has the time of the finding. In its texts, `name` is the server that it is about, and `by` the one that logs it. */
+function finding(
+  kind: keyof typeof lessons,
+  id: string,
+  events: readonly Seen[],
+  { variant, values, proof }: Details,
+): Finding {
+  const all = { name: nameOf(id), by: nameOf(events[0]?.by ?? null), ...values };
+  return {
+    kind,
+    id: isNamed(id) ? id : null,
+    at: events[0]?.at ?? 0,
+    says: say(`${kind}.${variant}`, all),
+    because: say(`${kind}.${variant}.because`, all),
+    advice: say(`${kind}.${variant}.advice`, all),
+    lesson: lessons[kind],
+    proof: proof ?? known(linesOf(events)),
+  };
+}
+
+const eachServer = <T extends Seen>(events: readonly T[], idOf: (event: T) => string): readonly [string, T[]][] => [
+  ...groupBy(events, idOf),
+];
+const byPeer = ({ peer }: { readonly peer: string }): string => peer;
+const byWriter = ({ by }: Seen): string => by;
+
+export function findingsOf(log: Lines, reigns: readonly ZooKeeperReign[]): readonly Finding[] {
+  const twins = sameIds(log);
+  return [
+    ...unresolvedNames(log),
+    // The second server with an id tries to listen at the address of the first.
+    ...wrongAddresses(log).filter(({ id }) => twins.every((twin) => twin.id !== id)),
+    ...missingCalls(log),
+    ...twins,
+    ...eachServer(log.all('notListed'), byPeer).map(([id, events]) =>
+      finding('wrong-id', id, events, { variant: 'unlisted' }),
+    ),
+    ...eachServer(log.all('badEpoch'), byWriter).map(([id, events]) =>
+      finding('bad-epoch', id, events, { variant: events[0]?.how ?? '' }),
+    ),
+    ...eachServer(log.all('slowDisk'), byWriter).map(([id, events]) => {
+      const time = spanText(events.reduce((most, { tookMs }) => Math.max(most, tookMs), 0));
+      return finding('slow-disk', id, events, { variant: 'fsync', values: { time } });
+    }),
+    ...silentServers(log, reigns),
+  ];
+}
+
+const isUnresolved = (event: Seen): boolean =>
+  event.cause === 'unresolved' || ('host' in event && event.host === 'unresolved');
+
+const unresolvedNames = (log: Lines): readonly Finding[] => [
+  ...eachServer(log.all('cannotOpen').filter(isUnresolved), byPeer).map(([id, events]) =>
+    finding('unresolved-name', id, events, { variant: 'peer' }),
+  ),
+  ...eachServer([...log.all('cannotListen'), ...log.all('listens')].filter(isUnresolved), byWriter).map(
+    ([id, events]) => finding('unresolved-name', id, events, { variant: 'own' }),
+  ),
+];
+
+function wrongAddresses(log: Lines): readonly Finding[] {
+  const listening = groupBy(log.all('listens'), byWriter);
+  // A log can end in the middle of a port.
+  const mayEqual = (a: Seen<'listens' | 'cannotOpen'>, b: typeof a): boolean =>
+    a.port === b.port || (a.cause === null && log.endOf(a.by) === a.at && String(b.port).startsWith(String(a.port)));
+  const failed = log.all('cannotOpen').filter((dial) => !isUnresolved(dial));
+  const missed = failed.flatMap((dial) => {
+    const own = listening.get(dial.peer) ?? [];
+    // Its address can change with a restart.
+    const listens = own.findLast(({ at }) => at <= dial.until);
+    const isHidden = listens?.host === 'loopback' && dial.host !== 'loopback';
+    const isOtherPort = listens !== undefined && own.every((each) => !mayEqual(each, dial) && !mayEqual(dial, each));
+    if (listens === undefined || !(isHidden || isOtherPort)) return [];
+    const values = { dialled: String(dial.port), port: String(listens.port) };
+    return [
+      finding('wrong-address', dial.peer, [dial, listens], { variant: isOtherPort ? 'port' : 'loopback', values }),
+    ];
+  });
+  const refused = log.all('cannotListen').filter(({ cause }) => cause === 'bind');
+  return [
+    ...missed,
+    ...eachServer(refused, byWriter).map(([id, events]) => finding('wrong-address', id, events, { variant: 'bind' })),
+  ];
+}
+
+/** A server drops its connection to a larger id, which must then call back. A healthy start needs one or two attempts. */
+const missingCalls = (log: Lines): readonly Finding[] =>
+  log
+    .all('smallerId')
+    .filter(({ count, at, until }) => count >= 5 && until - at >= 15_000)
+    .filter(
+      ({ by, peer, at, until }) =>
+        !log.of(by, at, until - 1000).some((event) => event.kind === 'vote' && event.sender === peer),
+    )
+    .map((event) => {
+      const values = { count: event.count, time: spanText(event.until - event.at) };
+      return finding('no-call-back', event.peer, [event], { variant: 'peer', values });
+    });
+
+const sameIds = (log: Lines): readonly Finding[] => [
+  ...eachServer(log.all('ownId'), byWriter).map(([id, events]) =>
+    finding('wrong-id', id, events, { variant: 'twice' }),
+  ),
+  ...twinsOf(log).map((pair) => finding('wrong-id', pair[0].by, pair, { variant: 'twice' })),
+];
+
+function silentServers(log: Lines, reigns: readonly ZooKeeperReign[]): readonly Finding[] {
+  const leaders = reigns.flatMap(({ id, ending }) =>
+    ending?.isBlamed
+      ? [
+          {
+            ...finding('silent', id, [], { variant: 'leader', proof: ending.proof }),
+            at: ending.at,
+            lesson: 'the-leader-dies',
+          },
+        ]
+      : [],
+  );
+  const learners = silencesOf(log).flatMap(({ peer, timeout, goodbye, limits, isBlamed }) =>
+    isBlamed
+      ? [
+          finding('silent', peer, [timeout, goodbye], {
+            variant: 'learner',
+            values: { time: spanText(limits.silenceMs) },
+          }),
+        ]
+      : [],
+  );
+  return [...leaders, ...learners];
+}
+
+/** What the alarming lines mean that are not part of a finding. */
+export function remarksOf(log: Lines, findings: readonly Finding[]): readonly Said[] {
+  const remark = (kind: string, events: readonly Seen[], values: Facts = {}): Said[] =>
+    events.length === 0
+      ? []
+      : [
+          {
+            kind,
+            says: say(`remark.${kind}`, values),
+            because: say(`remark.${kind}.because`, values),
+            proof: known(linesOf(events)),
+          },
+        ];
+  const explained = new Set(findings.flatMap(({ kind, id }) => (kind === 'slow-disk' || kind === 'silent' ? [] : id)));
+  const lastVotes = new Map(log.all('vote').map(({ sender, at }) => [sender, at]));
+  const isBack = ({ peer, at }: Seen<'cannotOpen'>): boolean => (lastVotes.get(peer) ?? 0) > at;
+  const dials = log.all('cannotOpen').filter(({ peer }) => !explained.has(peer));
+  const [passing, lasting] = [dials.filter(isBack), dials.filter((dial) => !isBack(dial))];
+  const namesIn = (events: readonly Seen<'cannotOpen'>[]): Facts => ({
+    names: distinct(events.map(({ peer }) => nameOf(peer))),
+  });
+  return [
+    ...remark('unreached', lasting, namesIn(lasting)),
+    ...remark('wasDown', passing, namesIn(passing)),
+    ...remark(
+      'smallerId',
+      log.all('smallerId').filter(({ peer }) => !explained.has(peer)),
+    ),
+    ...remark(
+      'bug',
+      log.all('lostLeader').filter(({ cause }) => cause === 'bug'),
+    ),
+  ];
+}

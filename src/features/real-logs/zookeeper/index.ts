@@ -1,0 +1,42 @@
+import { systemOf } from '../model/system';
+import { alarms } from './alarms';
+import { continued } from './continued';
+import { findingsOf, remarksOf } from './findings';
+import { causeIn, idIn, type Line, rules } from './lines';
+import { messages } from './messages';
+import { disksOf, momentsOf } from './moments';
+import { reignsOf } from './reigns';
+import { catalogue, nameOf } from './say';
+import { searchesOf, serversOf, sessionsOf } from './sessions';
+import { syncsOf } from './syncs';
+
+/** The logs of Apache ZooKeeper 3.4 to 3.9, at the level INFO. */
+export const zookeeperLogs = systemOf<Line>({
+  name: 'zookeeper',
+  catalogue,
+  home: import.meta.url,
+  latencyMs: 30,
+  rules,
+  alarms,
+  nameOf,
+  idIn,
+  causeIn,
+  messages,
+  account(log) {
+    const [servers, sessions] = [serversOf(log), sessionsOf(log)];
+    const reigns = reignsOf(log, sessions, servers);
+    const syncs = syncsOf(log, sessions, reigns);
+    const findings = findingsOf(log, reigns);
+    return {
+      servers,
+      reigns,
+      syncs,
+      findings,
+      searches: searchesOf(log),
+      disks: disksOf(log),
+      moments: momentsOf(log, { servers, sessions, reigns, syncs }),
+      remarks: remarksOf(log, findings),
+    };
+  },
+  continued,
+});

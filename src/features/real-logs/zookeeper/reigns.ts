@@ -1,0 +1,122 @@
+import type { Reign, Server } from '../model/account';
+import { distinct, linesOf, reignAt } from '../model/log';
+import { isNamed } from '../model/system';
+import { type Election, electionOf } from './election';
+import { endingOf } from './ending';
+import { idIn, type Lines, type Seen } from './lines';
+import { say } from './say';
+import { type Session, winnerOf } from './sessions';
+
+/** A leadership, with the sessions of its leader and its learners. */
+export interface Leadership {
+  readonly id: string;
+  readonly epoch: number;
+  readonly from: number;
+  /** Null if only the learners show it. */
+  readonly serves: Seen<'serves'> | null;
+  readonly sessions: Session[];
+}
+
+export interface ZooKeeperReign extends Reign, Leadership {
+  readonly election: Election | null;
+}
+
+/** The longest usual time between an election and its first sync: `initLimit` ticks. */
+const joinMs = 20_000;
+
+/** `LEADING` is no leadership, because two servers can log it at once. Only a quorum of supporters makes one. */
+export function reignsOf(
+  log: Lines,
+  sessions: readonly Session[],
+  servers: readonly Server[],
+): readonly ZooKeeperReign[] {
+  const found: Leadership[] = sessions.flatMap((session) => ownLeadership(session, log));
+  const learners = sessions.filter(({ events }) => events.gets).sort((a, b) => readyAt(a) - readyAt(b));
+  const unplaced = learners.filter((session) => !place(session, found, log));
+  found.sort((a, b) => a.from - b.from);
+  // A log can begin long after the election, or lack the votes.
+  const fragments = sessions.filter(
+    ({ events: { looking, elected, gets, serves } }) => !(looking ?? elected ?? gets ?? serves),
+  );
+  for (const session of [...unplaced, ...fragments]) {
+    const { upToDate, gets, lostLeader, givesUp } = session.events;
+    const at = upToDate?.at ?? (gets ? gets.at + 2000 : (lostLeader ?? givesUp)?.at) ?? -Infinity;
+    reignAt(found, at)?.sessions.push(session);
+  }
+  const observers = servers.flatMap(({ id, isObserver }) => (isObserver ? id : []));
+  const voters = servers.flatMap(({ id, isObserver }) => (isObserver ? [] : id));
+  const elections = found.map((each) => electionOf(each, log, observers));
+  return found.map((each, i) => {
+    const { id, serves, sessions: own } = each;
+    const [election = null, next] = [elections[i], found[i + 1]];
+    const witnesses = own.flatMap(({ events, votes }) => [
+      events.upToDate,
+      events.gets,
+      votes.findLast(({ leader }) => leader === id),
+    ]);
+    const ending = endingOf(each, next, log, voters);
+    // The next leader has writes of a later epoch, so the logs lack a leader in between.
+    const isGap = (elections[i + 1]?.winner.zxid[0] ?? 0) > each.epoch;
+    return {
+      ...each,
+      election,
+      wonBy: election?.wonBy ?? null,
+      voters: serves?.supporters ?? distinct(own.map(({ by }) => by).filter((by) => voters.includes(by))),
+      proof: serves
+        ? { lines: linesOf(serves), inferredBy: null }
+        : { lines: linesOf(...witnesses), inferredBy: say('rule.leader') },
+      ending: ending && isGap ? { ...ending, isOutage: false } : ending,
+    };
+  });
+}
+
+const readyAt = ({ events: { upToDate, gets } }: Session): number => (upToDate ?? gets)?.at ?? 0;
+
+function ownLeadership(session: Session, log: Lines): Leadership[] {
+  const { serves } = session.events;
+  if (serves === undefined) return [];
+  const { by, epoch, at, supporters } = serves;
+  const isAmong = (id: string): boolean => supporters.length === 0 || supporters.includes(id);
+  const isOwn =
+    isNamed(by) && isAmong(by) && (idIn(serves.quotes[0]?.text ?? '') === by || hasWon(session, serves, log));
+  const id = isOwn ? by : winnerOf(log.all('vote', at - joinMs, at).filter((vote) => vote.epoch < epoch));
+  return id !== null && isAmong(id) ? [{ id, epoch, from: at, serves, sessions: [session] }] : [];
+}
+
+/** A line without an id has that of the lines around it, which can be a fragment of another log. But no leader joins itself. */
+const hasWon = ({ by, events: { elected } }: Session, serves: Seen, log: Lines): boolean =>
+  elected?.leads === true &&
+  !log.all('joins', elected.at, serves.at).some((join) => join.by === by && join.peer === by);
+
+/** Adds a learner to its leadership, which is a new one if the leader has no log. Returns whether its votes say which. */
+function place(session: Session, found: Leadership[], log: Lines): boolean {
+  const id = winnerOf(session.votes);
+  if (id === null || id === session.by) return false;
+  const [epoch, at] = [epochOf(session, id), readyAt(session)];
+  const own = found.filter((each) => each.id === id);
+  // Each election that fails after its discovery uses up an epoch, which the votes do not show.
+  const same =
+    own.find((each) => each.epoch === epoch) ??
+    own.find((each) => each.epoch > epoch && each.from <= at + joinMs && each.serves);
+  if (same !== undefined) same.sessions.push(session);
+  else if (hasServed(session, log) && found.every((each) => each.epoch !== epoch))
+    found.push({ id, epoch, from: at, serves: null, sessions: [session] });
+  return true;
+}
+
+/** A learner never logs the epoch that it joins. Each of these is a lower bound, and one of them is almost always exact. */
+function epochOf({ by, votes, events: { gets, inEpoch, lostLeader }, next }: Session, leader: string): number {
+  const ofVotes = votes
+    .filter((vote) => vote.leader === leader)
+    .map(({ state, epoch, zxid }) => (state === 'LOOKING' ? epoch + 1 : Math.max(epoch, zxid[0] + 1)));
+  const isDirect = lostLeader !== undefined && next?.events.start === undefined;
+  const later = isDirect ? next?.votes.find((vote) => vote.sender === by && vote.leader === by) : undefined;
+  return [...ofVotes, gets?.zxid[0] ?? 0, inEpoch?.epoch ?? 0, later?.epoch ?? 0].reduce((a, b) => Math.max(a, b));
+}
+
+/** A learner of 3.4 logs nothing after the start of its sync. So there, a sync that does not fail at once counts. */
+function hasServed({ by, votes, events: { upToDate, gets, lostLeader } }: Session, log: Lines): boolean {
+  if (upToDate !== undefined) return true;
+  const saysSo = log.all('upToDate').some((event) => event.by === by) || votes.some(({ isOld }) => !isOld);
+  return !saysSo && (lostLeader?.at ?? Infinity) > (gets?.at ?? 0) + 1000;
+}

@@ -1,0 +1,90 @@
+import type { Tool } from '../../../engine/kernel/search-hints';
+import { lessonOf } from '../../../engine/lessons/contents';
+import { inLanguage } from '../../../engine/lessons/lesson-text';
+import { groupOf } from '../../../engine/runs/opening';
+import type { ScenarioSource } from '../../../engine/runs/registry';
+import { readHeader } from '../../../engine/scenario/script';
+import { commandFindables } from './command-findables';
+import { type Findable, linkTo } from './findable';
+import { lessonFindables } from './lesson-findables';
+import type { Library, Reader } from './library';
+import { protocolsOf } from './protocol-name';
+import { pageFindables, questionFindables } from './study-findables';
+
+/** The first ones are about the first protocol. */
+export function* findablesOf(library: Library, reader: Reader): Generator<Findable> {
+  const terms = new Map(library.hints.flatMap((each) => Object.entries(each.terms)));
+  const messages = new Map(library.hints.flatMap((each) => Object.entries(each.messages)));
+  const introductions = new Set(library.hints.flatMap((each) => each.introductions));
+  for (const findable of withoutHints(library, reader)) {
+    const link = linkTo(findable);
+    const [own, explained = []] = [terms.get(link), messages.get(link)];
+    // Only the first part of a lesson, a question or a page gets them.
+    for (const hints of [terms, messages]) hints.delete(link);
+    const { texts } = findable;
+    yield {
+      ...findable,
+      lesson: lessonIdOf(findable, library),
+      isIntroduction: introductions.delete(link),
+      messages: explained,
+      texts: { ...texts, terms: [...(texts.terms ?? []), own ?? ''], body: [...(texts.body ?? []), ...explained] },
+    };
+  }
+}
+
+function lessonIdOf({ kind, id }: Findable, { lessons }: Library): string | null {
+  if (kind === 'tool' || kind === 'command') return null;
+  return kind === 'lesson' ? id : (lessonOf({ kind: kind === 'points' ? 'question' : kind, id }, lessons)?.id ?? null);
+}
+
+function* withoutHints(library: Library, reader: Reader): Generator<Findable> {
+  for (const source of library.scenarios) yield runFindable(source, library, reader);
+  for (const question of library.questions) yield* questionFindables(question, library, reader);
+  for (const page of library.pages) yield* pageFindables(page, library, reader);
+  for (const lesson of library.lessons) yield* lessonFindables(lesson, library, reader);
+  for (const tool of library.tools) yield toolFindable(tool, reader);
+  yield* commandFindables(reader);
+}
+
+/** These were not written to answer a question. A run without a rule shows what does not happen. */
+const weights = { statement: 0.68, counterexample: 0.6, rule: 0.8, second: 0.75 };
+
+function runFindable(source: ScenarioSource, library: Pick<Library, 'entries'>, { language, t }: Reader): Findable {
+  const { fields } = source.parts;
+  const { question, title, summary } = readHeader(fields);
+  const protocols = protocolsOf(fields, library.entries, t);
+  const titles = Object.values(question ?? title);
+  return {
+    kind: 'run',
+    id: source.id,
+    title: inLanguage(question ?? title, language),
+    answer: inLanguage(summary, language),
+    texts: {
+      title: titles,
+      terms: question === null ? [] : Object.values(title),
+      answer: Object.values(summary),
+      body: source.parts.lines.flatMap((line) => /^note\b(.*)/.exec(line)?.[1] ?? []),
+      context: [...protocols, t(groupOf(source, library))],
+    },
+    names: [source.id, ...titles],
+    protocols,
+    weight: question !== null ? 1 : fields.rules === undefined ? weights.statement : weights.counterexample,
+  };
+}
+
+function toolFindable(
+  { id, labelId, aboutId, nameIds = [], phrases = [], rule, isSecond }: Tool,
+  { t }: Reader,
+): Findable {
+  const [title, about, protocols] = [t(labelId), t(aboutId), nameIds.map((name) => t(name))];
+  return {
+    kind: rule === undefined ? 'tool' : 'rule',
+    id: rule ?? id,
+    title,
+    answer: rule === undefined ? about : t('check.danger', { danger: about }),
+    texts: { title: [title], terms: phrases, answer: [about], context: protocols },
+    names: [title, ...phrases],
+    protocols,
+    weight: rule !== undefined ? weights.rule : isSecond ? weights.second : 1,
+  };
+}

@@ -1,0 +1,70 @@
+import { ownValue } from '../../../engine/kernel/own-value';
+import { type Body, type Lesson, plainText, type Stop } from '../../../engine/lessons/lesson';
+import { titleOf } from '../../../engine/lessons/lesson-text';
+import { withGaps } from '../../../engine/questions/values';
+import type { Findable } from './findable';
+import type { Library, Reader } from './library';
+import { protocolsOf } from './protocol-name';
+
+/** A stop is one moment of a story, and says less alone than an answer does. A task says least. */
+const weights: Readonly<Record<Stop['kind'], number>> = {
+  remember: 1,
+  watch: 0.85,
+  break: 0.85,
+  predict: 0.75,
+  try: 0.6,
+};
+
+/** The lesson and its stops. Performing all lessons would take seconds, so a value from a run is a gap in the text. */
+export function lessonFindables(lesson: Lesson, library: Library, { language, t }: Reader): readonly Findable[] {
+  const { id } = lesson;
+  const [title, titles] = [titleOf(lesson, language), Object.values(lesson.title)];
+  const bodyOf = ({ bodies }: Stop): Body => ownValue(bodies, language) ?? (bodies.en as Body);
+  const headlinesOf = ({ bodies }: Stop): readonly string[] =>
+    Object.values(bodies).map(({ headline }) => withGaps(headline));
+  const stops = performedIn(lesson, library, { language, t }).flatMap(({ stop, protocols }, i): readonly Findable[] => {
+    const body = bodyOf(stop);
+    // Its key points are those of a question, which the search finds by itself.
+    if (body.headline === '') return [];
+    const answer = Object.values(stop.bodies).map((each) => textOf(stop, each));
+    const texts = { title: headlinesOf(stop), answer, context: [...titles, ...protocols] };
+    const heading = { title: `${title} › ${withGaps(body.headline)}`, answer: textOf(stop, body) };
+    return [
+      { kind: 'lesson', id, stop: i + 1, stopId: stop.id, ...heading, texts, protocols, weight: weights[stop.kind] },
+    ];
+  });
+  const story = lesson.stops.filter(({ kind }) => kind === 'watch');
+  const protocols = [...new Set(stops.flatMap((stop) => stop.protocols ?? []))];
+  const texts = { title: titles, body: lesson.stops.flatMap(headlinesOf), context: protocols };
+  const answer = story.map((stop) => withGaps(bodyOf(stop).headline)).join(' ');
+  return [{ kind: 'lesson', id, title, answer, texts, names: [id, ...titles], protocols }, ...stops];
+}
+
+interface Staged {
+  readonly stop: Stop;
+  readonly protocols: readonly string[];
+}
+
+/** The stops that this build has, each with the protocol on its stage. */
+function performedIn({ stops }: Lesson, { entries, scenarios }: Library, { t }: Reader): readonly Staged[] {
+  let protocols: readonly string[] = [];
+  return stops.flatMap((stop) => {
+    const open = stop.directions.findLast(({ text }) => text.startsWith('open '));
+    if (open !== undefined) {
+      const setup = open.fields ?? scenarios.find(({ id }) => open.text === `open ${id}`)?.parts.fields;
+      protocols = setup === undefined ? [] : protocolsOf(setup, entries, t);
+    }
+    return protocols.length === 0 ? [] : { stop, protocols };
+  });
+}
+
+/** The list of a prediction has wrong options, and that of a `break` only names the runs. */
+const textOf = ({ kind }: Stop, { blocks }: Body): string =>
+  withGaps(
+    blocks
+      .flatMap((block) => {
+        if (block.type === 'paragraph') return plainText(block.phrases);
+        return !('items' in block) || kind === 'predict' || kind === 'break' ? [] : block.items.map(plainText);
+      })
+      .join(' '),
+  );

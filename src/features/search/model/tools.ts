@@ -1,0 +1,52 @@
+import { checkAddress, checkDialogs, goalDialog } from '../../../engine/findings/check-dialogs';
+import { bugName, ruleRows } from '../../../engine/findings/rule-rows';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { Model } from '../../../engine/kernel/model';
+import type { Tool } from '../../../engine/kernel/search-hints';
+import phrases from './synonyms/tools.json' with { type: 'json' };
+
+export const costsId = 'overview-costs';
+
+/** The table of what a write costs in these protocols. */
+export const costsTool = (measured: readonly ProtocolEntry[]): Tool => ({
+  id: costsId,
+  address: '#table=costs',
+  labelId: 'costs.show',
+  aboutId: 'costs.about',
+  nameIds: measured.map(({ portrait, protocol }) => `${portrait.catalogue}.name.${protocol.id}`),
+  phrases: phrases.costs,
+});
+
+/** The dialogs of the checker: its own, one for each goal, and one for each rule. */
+export function checkerTools(models: readonly Model[], entries: readonly ProtocolEntry[]): readonly Tool[] {
+  const catalogueOf = (id: string) => entries.find(({ protocol }) => protocol.id === id)?.portrait.catalogue;
+  const nameOf = (id: string): string => `${catalogueOf(id)}.name.${id}`;
+  const own = (['cluster', 'rules', 'rule', 'decided'] as const).map((name) => ({
+    id: checkDialogs[name],
+    labelId: `check.show.${name}`,
+    aboutId: `check.about.${name}`,
+    phrases: phrases[name],
+  }));
+  const goals = [...new Set(models.flatMap((model) => model.goals.map(({ id }) => id)))].map((goal) => ({
+    id: goalDialog(goal),
+    labelId: `check.ask.${goal}`,
+    aboutId: 'check.about.goal',
+    nameIds: models
+      .filter((model) => model.goals.some(({ id }) => id === goal))
+      .map(({ protocol }) => nameOf(protocol.id)),
+    isSecond: true,
+  }));
+  const rules = ruleRows(models).map(({ id, protocol, rule, bugs }) => ({
+    id,
+    labelId: `${catalogueOf(protocol)}.rule.${rule}`,
+    aboutId: `${catalogueOf(protocol)}.rule.${rule}.otherwise`,
+    nameIds: [nameOf(protocol)],
+    phrases: [...bugs.map(bugName), ...bugs.flatMap((bug) => ('number' in bug ? String(bug.number) : []))],
+    rule: `${protocol}/${rule}`,
+  }));
+  return [...own, ...goals, ...rules].map((tool) => ({
+    ...tool,
+    address: checkAddress(tool.id),
+    isOnlyFound: tool.id !== checkDialogs.cluster && tool.id !== checkDialogs.rules,
+  }));
+}

@@ -1,0 +1,87 @@
+import { type JSX, useEffect } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { Explainer, Finding, Question } from '../../../engine/kernel/describe';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Tally } from '../../../engine/kernel/story';
+import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
+import { usePageStore } from '../../../state/page/use-page';
+import { usePlayer } from '../../../state/player/use-player';
+import { openQuestion, stopAsking } from '../../../ui/story/talk/asking';
+import { ChapterLine } from '../../../ui/story/talk/chapters';
+import { RowButton } from '../../../ui/story/talk/next-question';
+import { QuorumRow } from '../../../ui/story/talk/quorum-row';
+import { sayingOf } from '../../../ui/story/talk/saying';
+import { Says } from '../../../ui/story/talk/says';
+import { SpokenClaim } from '../../../ui/story/talk/spoken-claim';
+import { useScene, useStoryMeasures } from '../../../ui/story/use-story';
+import { bestQuestion, lastReason } from './run-questions';
+import './answer.css';
+
+interface AnswerProps {
+  readonly asked: Question;
+  readonly explainer: Explainer<ProtocolTypes>;
+}
+
+/** The question replaces the chapters, and its answer replaces the claim. */
+export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
+  const t = useWords();
+  const measures = useStoryMeasures();
+  const page = usePageStore();
+  const scene = useScene();
+  const trace = usePlayer(currentTrace);
+  // Its own time is that of its last step. The playhead can be later.
+  const world = { ...usePlayer(worldAtPlayhead), now: usePlayer(({ playhead }) => playhead) };
+  const { portrait, story } = usePlayer((state) => state.entry);
+  const tallies = story.tallies(world);
+  const best = asked === openQuestion ? bestQuestion(explainer, trace, world, scene?.claim ?? null, tallies) : asked;
+  const findings = best === null ? [] : explainer.answer(trace, world, best);
+  const said = findings.filter(({ isTitle }) => !isTitle).map(({ sentence }) => sentence);
+  const sentences = best === null ? lastReason(portrait, trace, world) : said;
+  const question = t((best ?? asked).asked);
+  const [claim = t('why.nothing'), reason = '', ...others] = sentences.map((sentence) => t(sentence));
+  const because = [reason, ...others].join('\n');
+  const tally = countedIn(findings, tallies);
+  const [quorum] = tally?.quorums ?? [];
+  // The row of a tally says itself what a majority is.
+  const known = quorum && t('story.majority', { of: quorum.have.length + quorum.missing.length, need: quorum.need });
+  const rest = others.filter((text) => text !== known);
+  useEffect(() => {
+    page.setState({ answer: { trace, question, now: { says: claim, because } } });
+    return () => page.setState({ answer: null });
+  }, [page, trace, question, claim, because]);
+  return (
+    <>
+      <ChapterLine>
+        <button
+          type="button"
+          className="story-question"
+          title={t('story.back')}
+          onClick={stopAsking}
+          data-testid="asked"
+        >
+          {question}
+          <span aria-hidden="true">✕</span>
+        </button>
+      </ChapterLine>
+      <Says saying={sayingOf(claim, reason, measures)} />
+      <QuorumRow
+        // A phone and a projector have no room for both.
+        tally={['projector', 'phone'].includes(measures.kind) && rest.length > 0 ? null : tally}
+        next={<RowButton text={t('story.back')} name="back" onClick={stopAsking} />}
+        answer={rest.join(' ')}
+        reason={reason}
+      />
+      <SpokenClaim text={claim} />
+    </>
+  );
+}
+
+/** The tally that an answer is about: one of its findings has the same count of the same thing. */
+const countedIn = (findings: readonly Finding[], tallies: readonly Tally[]): Tally | null =>
+  tallies.find(({ of, quorums: [quorum] }) =>
+    findings.some(
+      ({ count, sentence: { values } }) =>
+        count?.have === quorum?.have.filter(({ coming }) => !coming).length &&
+        Object.entries(of.values).every(([key, value]) => values[key] === value),
+    ),
+  ) ?? null;

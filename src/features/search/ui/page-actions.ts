@@ -1,0 +1,60 @@
+import type { PageStore } from '../../../state/page/contract';
+import { currentState } from '../../../state/page/current-run';
+import { playRoute } from '../../../state/page/route';
+import { presenting } from '../../../state/page/talk/presenting';
+import { capsOf } from '../../../ui/keys-sheet/caps-of';
+import { keyBindings } from '../../../ui/keys-sheet/keys';
+import { turnLanguage, turnTheme } from '../../../ui/preferences';
+import { type ActionName, actionNames } from '../model/command-findables';
+
+/** Something that the page can do with any run. Its text is `find.action.<action>`. */
+export interface PageAction {
+  readonly action: ActionName;
+  /** The key that does the same. */
+  readonly cap: string | undefined;
+}
+
+const caps: ReadonlyMap<string, string> = new Map(
+  Object.entries(keyBindings).map(([key, action]) => [action, capsOf(key).join(' ')]),
+);
+
+const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageStore) => void>> = {
+  present: () => presenting.begin(Date.now()),
+  notes: () => presenting.begin(Date.now(), { withNotes: true }),
+  study: (page) => page.getState().navigate({ screen: 'resume', last: 'screen' }),
+  quiz: (page) => page.getState().navigate({ screen: 'quiz' }),
+  share: (page) => page.getState().openDialog('share'),
+  export: (page) => page.getState().openDialog('export'),
+  build: (page) => page.getState().openDialog('builder'),
+  partition: (page) => page.getState().openDialog('partition'),
+  beside: (page) => page.getState().openDialog('beside'),
+  workbench: (page) => page.getState().setWorkbench(!page.getState().isWorkbench),
+  keys: (page) => page.getState().openDialog('keys'),
+  undo: (page) => currentState(page).undo(),
+  redo: (page) => currentState(page).redo(),
+  language: turnLanguage,
+  theme: turnTheme,
+};
+
+/** Shows the run first, unless the action has a screen of its own. */
+export function take(action: keyof typeof perform, page: PageStore): void {
+  if (action !== 'study' && action !== 'quiz') page.getState().navigate(playRoute);
+  perform[action](page);
+}
+
+export const pageActions: readonly PageAction[] = actionNames.map((action) => ({ action, cap: caps.get(action) }));
+
+const numbers = ['one|一', 'two|两', 'three|三', 'four|四', 'five|五', 'six|六', 'seven|七', 'eight|八', 'nine|九'];
+
+/** The ways to ask for a cluster. The group is its size. */
+const wishes = [
+  /^(\w+|\p{Script=Han})(?:[\s-]+(?:servers?|nodes?)(?: cluster)?|\s*台(?:服务器)?)$/iu,
+  /^(?:(?:build|create|start|an?|new) )*(?:[\w-]+ )?cluster (?:of|with) (\w+)(?: servers?| nodes?)?$/i,
+  /^(?:新建|创建|搭建?)(?:一个)?\s*(\d+|\p{Script=Han})\s*台(?:服务器)?的?[\w\s-]*集群$/u,
+];
+
+/** The size of a cluster, if a query is only that, such as "seven servers", "new cluster of seven" or "7 台". */
+export function clusterSize(query: string): number | null {
+  const [word = ''] = wishes.flatMap((wish) => wish.exec(query.trim())?.[1] ?? []);
+  return Number(word) || numbers.findIndex((names) => names.split('|').includes(word.toLowerCase())) + 1 || null;
+}

@@ -1,0 +1,196 @@
+import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import type { Question } from '../../../engine/kernel/describe';
+import { isDeed, isMistaken } from '../../../engine/runs/command-line';
+import { currentTrace } from '../../../engine/runs/selectors';
+import type { Said } from '../../../engine/story/said';
+import { followTo, openLink, openTool } from '../../../state/page/open-link';
+import { playRoute, type Route } from '../../../state/page/route';
+import { usePageStore } from '../../../state/page/use-page';
+import type { PlayerState } from '../../../state/player/contract';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { useWhenLoaded } from '../../../ui/late/use-when-loaded';
+import { ask } from '../../../ui/story/talk/asking';
+import type { Result } from '../model/findable';
+import { isAboutRun, isQuestion } from '../model/intent';
+import { chooseFile } from './earlier-runs';
+import type { FindPageProps } from './find-page';
+import type { ListedRun, ListedTool, Listing } from './listing';
+import { clusterSize, take } from './page-actions';
+import { besideHits, useAskThere, useOffered, useRunQuestions } from './run-questions';
+import { type Hit, useSearch } from './use-search';
+
+/** What the search has found, or something about the current run: a question or a command. */
+export type Choice = Hit | Question | Said | string;
+
+export interface Find {
+  readonly query: string;
+  /** The list that takes the place of the questions, or null. */
+  readonly group: 'own' | 'tools' | null;
+  readonly kind: 'question' | 'result';
+  /** If not, the choices are only the nearest ones. */
+  readonly isAnswered: boolean;
+  /** Why there can be more to find. */
+  readonly missing: 'waiting' | 'partial' | null;
+  readonly choices: readonly Choice[];
+  /** The choices that are probably no answer. */
+  readonly weak: readonly Choice[];
+  /** The ids of the listed runs that bring no picture. */
+  readonly undrawn: readonly string[];
+  /** Whether the chosen run is loading. */
+  readonly isOpening: boolean;
+  /** The position of the choice that Enter takes, or -1. */
+  readonly active: number;
+  /** Whether the last command was not possible. */
+  readonly isRefused: boolean;
+  write(query: string): void;
+  openGroup(name: Find['group']): void;
+  activate(place: number): void;
+  choose(choice: Choice): void;
+  onKeyDown(event: KeyboardEvent): void;
+}
+
+/** The search that opened the last run or text. The next visit continues there, so that the user can read another result. */
+let last: Pick<Find, 'query' | 'group'> & { readonly key: string | null } = { query: '', group: null, key: '' };
+
+/** What the entrance lists: the questions, the tools, or what fits the typed words. */
+export function useFind(props: FindPageProps): Find {
+  const { listing, loadRun, typed, earlier } = props;
+  const player = usePlayerStore();
+  const page = usePageStore();
+  const { list, search = last } = page.getState().where.dialog ?? {};
+  const [query, setQuery] = useState(list ? '' : search.query);
+  const [opened, setOpened] = useState(list ?? search.group);
+  const [moved, activate] = useState<number | null>(null);
+  const [isRefused, setRefused] = useState(false);
+  const [isEntered, setEntered] = useState(false);
+  // Before the next key, or that key would replace this text.
+  useLayoutEffect(() => {
+    const text = typed();
+    if (text === null) return;
+    // Also on a phone, where the field has no focus at first.
+    document.querySelector<HTMLElement>('.find-field')?.focus();
+    if (text === '') return;
+    setQuery(text.replace(/\n$/, ''));
+    setEntered(text.endsWith('\n'));
+  }, [typed]);
+  const questions = useMemo(() => questionsIn(listing), [listing]);
+  const found = useSearch(props, query);
+  const missing = found === null || found.state === 'whole' ? null : found.state;
+  const about = useRunQuestions(query);
+  const offered = useOffered(query);
+  // The first run opens by itself. Undo can take back another one, and every act.
+  const isChosen = usePlayer(({ undoable }) => undoable.length > 0);
+  const askThere = useAskThere();
+  const isFound = found === null || found.isAnswer || about.length > 0 || offered.length > 0;
+  const isCommand = usePlayer((state) => isMeantAsCommand(query.trim(), isFound || missing === 'waiting', state));
+
+  const group = found === null ? opened : null;
+  // An answer about this run needs no other runs that only have the same words.
+  const hitsBeside = about.length + offered.length > 0 && found?.isAnswer === false ? none : found?.hits;
+  const ofGroup = useMemo(
+    (): readonly Listed[] => (group === 'tools' ? listing.tools.filter(({ isOnlyFound }) => !isOnlyFound) : none),
+    [group, listing],
+  );
+  const hits = hitsBeside ?? (group === null ? questions : ofGroup);
+  const undrawn = useMemo(() => hits.flatMap((hit) => (isRun(hit) && hit.strip === null ? hit.id : [])), [hits]);
+  const { whenLoaded, isLoading: isOpening } = useWhenLoaded();
+  const commands = new Set([...(isCommand ? [query.trim()] : []), ...offered]);
+  const choices = [...commands, ...besideHits<Choice>(query, about, hits, isChosen)];
+  const isAnswered = isFound || isCommand;
+  const before =
+    query === search.query && group === search.group ? choices.findIndex((each) => keyOf(each) === search.key) : 0;
+  // Without an answer, Enter must not open a wrong one.
+  const active = moved ?? (isAnswered ? Math.max(0, before) : -1);
+  const kind = found !== null || group !== null ? 'result' : 'question';
+
+  const write = (text: string): void => {
+    setQuery(text);
+    activate(null);
+    setRefused(false);
+    setEntered(false);
+  };
+  const openGroup = (name: Find['group']): void => {
+    setOpened(name);
+    write('');
+  };
+  const choose = (choice: Choice): void => {
+    const { navigate, openDialog } = page.getState();
+    const { command, dismissNotice, stopAt } = player.getState();
+    const left = { query, group, key: keyOf(choice) };
+    if (left.key !== null) openDialog('picker', { search: left });
+    if (isRun(choice) || isInCourse(choice)) last = left;
+    if (isRun(choice))
+      return whenLoaded(loadRun(choice.id), (workshop) => openLink(page, { kind: 'run', id: choice.id }, workshop));
+    if (isInCourse(choice)) return followTo(page, placeInCourse(choice));
+    if (typeof choice === 'string') return command(choice) ? navigate(playRoute) : setRefused(true);
+    if ('labelId' in choice) return openTool(page, choice);
+    if ('action' in choice) {
+      if (choice.action === 'build') return openDialog('builder', { cluster: { query, size: clusterSize(query) } });
+      if (choice.action === 'own') return openGroup('own');
+      return choice.action === 'open' ? chooseFile(earlier.openFile) : take(choice.action, page);
+    }
+    navigate(playRoute);
+    if (!('because' in choice)) return ask(player, choice);
+    dismissNotice();
+    stopAt(choice.at);
+    askThere(query);
+  };
+  const chosen = choices[active];
+  // The best result may still come. A command, the id of a run and a question about this run need no index.
+  const isCertain =
+    isCommand || offered.length > 0 || found?.isAnswer === true || (about.length > 0 && isAboutRun(query));
+  const isEarly = missing === 'waiting' && !isCertain && moved === null;
+  useEffect(() => {
+    if (!isEntered || isEarly) return;
+    setEntered(false);
+    if (chosen !== undefined) choose(chosen);
+  });
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'ArrowDown') activate(Math.min(active + 1, choices.length - 1));
+    else if (event.key === 'ArrowUp') activate(Math.max(active - 1, 0));
+    else if (event.key === 'Enter' && isEarly) setEntered(true);
+    else if (event.key === 'Enter' && choices.length > 0) chosen === undefined ? activate(0) : choose(chosen);
+    else return;
+    event.preventDefault();
+  };
+  return {
+    ...{ query, group, kind, isAnswered, choices, undrawn, active, isRefused },
+    ...{ write, openGroup, activate, choose, onKeyDown },
+    missing,
+    isOpening,
+    weak: found?.weak ?? none,
+  };
+}
+
+/** If nothing else fits, a wrong command is still a command, and Enter says what is wrong. A question never is one. */
+export function isMeantAsCommand(text: string, isFound: boolean, state: PlayerState): boolean {
+  // In “duplicate client commands”, the first word is an adjective.
+  if (isFound && /^duplicate(?! all )(?: [a-z]+){2,}$/.test(text)) return false;
+  const trace = currentTrace(state);
+  return isDeed(text, state.entry, trace) || (!isFound && !isQuestion(text) && isMistaken(text, state.entry, trace));
+}
+
+export const isRun = (choice: Choice): choice is ListedRun => typeof choice === 'object' && 'strip' in choice;
+
+export const isInCourse = (choice: Choice): choice is Result => typeof choice === 'object' && 'isWeak' in choice;
+
+/** Null for a choice that acts on the current run. */
+function keyOf(choice: Choice): string | null {
+  if (isRun(choice)) return `run ${choice.id}`;
+  if (isInCourse(choice)) return `${choice.kind} ${choice.id}`;
+  return typeof choice === 'object' && 'labelId' in choice ? `tool ${choice.id}` : null;
+}
+
+const placeInCourse = ({ kind, id, stopId }: Result): Route =>
+  kind === 'lesson'
+    ? { screen: kind, id, stop: stopId ?? 0 }
+    : { screen: kind === 'background' ? kind : 'question', id };
+
+/** The user's own runs have another list. */
+const none: readonly ListedRun[] = [];
+
+type Listed = ListedRun | ListedTool;
+const placeOf = (each: Listed): number => each.entrance ?? 0;
+
+const questionsIn = ({ runs, tools }: Listing): readonly Listed[] =>
+  [...runs, ...tools].filter((each) => placeOf(each) > 0).sort((a, b) => placeOf(a) - placeOf(b));

@@ -1,0 +1,53 @@
+import { useMemo } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { usePage } from '../../../state/page/use-page';
+import { usePlayer } from '../../../state/player/use-player';
+import type { Result } from '../model/findable';
+import { protocolName } from '../model/protocol-name';
+import { search } from '../model/search';
+import { searchCommands } from '../model/search-commands';
+import type { FindPageProps } from './find-page';
+import type { ListedRun, ListedTool } from './listing';
+import { clusterSize, type PageAction, pageActions } from './page-actions';
+import { useSearchIndex } from './use-search-index';
+
+/** A `Result` is a place in the course. */
+export type Hit = ListedRun | ListedTool | PageAction | Result;
+
+interface Found {
+  readonly hits: readonly Hit[];
+  readonly weak: readonly Hit[];
+  readonly isAnswer: boolean;
+  /** `waiting`: the index is not ready. `partial`: it did not load. */
+  readonly state: 'whole' | 'waiting' | 'partial';
+}
+
+/** What fits the query, best first. Null without a query. */
+export function useSearch(props: FindPageProps, query: string): Found | null {
+  const t = useWords();
+  const protocol = usePlayer(({ entry }) => protocolName(entry, t));
+  const { data: index, hasFailed } = useSearchIndex(props, query);
+  const language = usePage((state) => state.language);
+  const findCommands = useMemo(() => searchCommands({ language, t }), [language, t]);
+  const { runs, tools } = props.listing;
+  return useMemo(() => {
+    if (query.trim() === '') return null;
+    const results = index === null ? findCommands(query) : search(index, query, protocol);
+    const hitOf = (result: Result): Hit | undefined => {
+      const { kind, id } = result;
+      if (kind === 'run') return runs.find((each) => each.id === id);
+      if (kind === 'rule' || kind === 'tool') return tools.find((each) => (each.rule ?? each.id) === id);
+      return kind === 'command' ? pageActions.find(({ action }) => action === id) : result;
+    };
+    // These need no index.
+    const certain = [
+      ...pageActions.filter(({ action }) => action === 'build' && clusterSize(query) !== null),
+      ...runs.filter(({ id }) => id === query.trim()),
+    ];
+    const hitsOf = (isWeak: boolean): readonly Hit[] =>
+      results.flatMap((result) => (result.isWeak === isWeak ? (hitOf(result) ?? []) : []));
+    const [answers, weak] = [[...certain, ...hitsOf(false)], hitsOf(true)];
+    const state = index !== null ? 'whole' : hasFailed ? 'partial' : 'waiting';
+    return { hits: [...new Set([...answers, ...weak])], weak, isAnswer: answers.length > 0, state };
+  }, [runs, tools, index, hasFailed, findCommands, query, protocol]);
+}

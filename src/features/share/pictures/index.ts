@@ -1,0 +1,11 @@
+/** The page loads this module when the user exports the first picture. */
+export { headingOf } from '../../../state/player/own-acts';
+export { animate } from './animation';
+export { openEasel } from './easel';
+export { handout } from './handout';
+export { onPaper, otherBranches, runBeside, sequelsOf, typedLink } from './handout-texts';
+export { rasterOf } from './raster';
+export { ruleHandout } from './rule-handout';
+export { stagePainter } from './stage-svg';
+export { timeFile } from './time-svg';
+export { gathered } from './work';

@@ -1,0 +1,41 @@
+import { describe, expect, test } from 'vitest';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { instant } from '../../../engine/kernel/ids';
+import { endOf } from '../../../engine/runs/timeline';
+import { playerOf } from '../../../state/player/player-fixture';
+import { easel, handoutInput } from './picture-fixture';
+import { stagePainter } from './stage-svg';
+
+const player = playerOf('---\nservers: 3\n---\nrun settled\ncrash leader\nrun settled\npartition S1 / S2 S3\nrun 1s\n');
+player.getState().toEnd();
+const part = handoutInput(player);
+const end = endOf(part.trace);
+const look = { theme: 'light', width: 960, t: createTranslator('en') } as const;
+
+describe('a picture of the stage', () => {
+  test('says the claim and the reason of its moment', () => {
+    const svg = stagePainter(part, look, easel)(instant(0));
+    expect(svg).toContain('>Three servers, and none of them leads yet.</text>');
+    expect(svg).toContain('>Each first votes for itself.');
+  });
+
+  test('shows the quorum, as the page does', () => {
+    expect(stagePainter(part, look, easel)(instant(10_000))).toMatch(/>Votes for S3<.*<title>\d of 2/s);
+  });
+
+  test('needs no other files or style sheets, in each theme', () => {
+    for (const theme of ['light', 'dark'] as const) {
+      const paint = stagePainter(part, { ...look, theme }, easel);
+      for (const share of [0, 0.1, 0.5, 1])
+        expect(paint(instant(Math.floor(end * share)))).not.toMatch(/var\(|currentcolor|class=|style=|NaN|undefined/i);
+    }
+  });
+
+  test('has the same height at every moment, because an animation needs that', () => {
+    const paint = stagePainter(part, look, easel);
+    const sizeOf = (svg: string) => /width="960" height="\d+"/.exec(svg)?.[0];
+    const first = sizeOf(paint(instant(0)));
+    expect(first).toBeDefined();
+    for (const share of [0.1, 0.5, 1]) expect(sizeOf(paint(instant(Math.floor(end * share))))).toBe(first);
+  });
+});

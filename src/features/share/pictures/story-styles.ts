@@ -1,0 +1,6 @@
+const storySheets = import.meta.glob<string>(
+  ['../../../ui/story/story.css', '../../../ui/story/stage/stage.css', '../../../ui/story/time/time.css'],
+  { query: '?raw', import: 'default', eager: true },
+);
+
+export const storyStyles: string = Object.values(storySheets).join('\n');

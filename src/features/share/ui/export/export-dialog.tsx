@@ -1,0 +1,65 @@
+import { type JSX, useEffect, useState } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import type { PlayerState } from '../../../../state/player/contract';
+import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { Button } from '../../../../ui/controls';
+import { Modal } from '../../../../ui/modal/modal';
+import { shownTheme } from '../../../../ui/preferences';
+import type { SharePorts } from '../ports';
+import { KindList } from './kind-list';
+import type { KindGroup } from './kinds';
+import type { ExportSettings } from './settings';
+import { SettingsFields } from './settings-fields';
+import { type Exporter, useExport } from './use-export';
+import './export-dialog.css';
+
+export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const steps = usePlayer((state) => currentTrace(state).steps.length);
+  const [settings, setSettings] = useState(() => settingsAtFirst(player.getState()));
+  const exporter = useExport(ports.link, settings);
+  const list = (group: KindGroup): JSX.Element => (
+    <KindList key={group} group={group} isBusy={exporter.state.type === 'busy'} make={exporter.make} />
+  );
+  // Enter saves the handout.
+  useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-handout]')?.focus(), []);
+  return (
+    <Modal id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
+      {list('print')}
+      <p>{t('export.explanation', { count: steps })}</p>
+      <SettingsFields settings={settings} change={(part) => setSettings({ ...settings, ...part })} />
+      <div className="export-kinds">{(['look', 'read', 'programs'] as const).map(list)}</div>
+    </Modal>
+  );
+}
+
+function settingsAtFirst(state: PlayerState): ExportSettings {
+  return {
+    ...{ range: 'whole', from: 1, to: Math.max(1, currentTrace(state).steps.length) },
+    ...{ theme: shownTheme(), width: 960, speed: 1 },
+  };
+}
+
+/** Shows the progress with a button to cancel, and then the result. */
+function ExportFooter({ exporter: { state, cancel } }: { readonly exporter: Exporter }): JSX.Element {
+  const t = useWords();
+  const isBusy = state.type === 'busy';
+  const making = isBusy ? t('export.making', { what: t(`export.${state.kind}`) }) : '';
+  return (
+    <div className="export-footer field-row" data-testid="export-footer" data-state={state.type}>
+      <p className="is-wide" role={state.type === 'failed' ? 'alert' : 'status'} data-testid="export-said">
+        {isBusy ? making : state.said.map((sentence) => t(sentence)).join(' ')}
+      </p>
+      {isBusy && (
+        <>
+          <progress max={1} value={state.share} aria-label={making} />
+          <Button data-testid="export-cancel" onClick={cancel}>
+            {t('export.cancel')}
+          </Button>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+import type { Translate } from '../../../../engine/i18n/translator';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { runFormats, writeRun } from '../../../../engine/trace-formats/write-run';
+import { fileNameOf } from '../../../../state/page/checking';
+import type { Whereabouts } from '../../../../state/page/contract';
+import type { PlayerState } from '../../../../state/player/contract';
+import { gathered, type Work } from '../../pictures/work';
+import type { MadeLink } from '../ports';
+import { exportedText } from './exported-text';
+import { type ExportKind, isPicture } from './kinds';
+import { fileOf, makePicture } from './make-picture';
+import { type ExportSettings, rangeOf } from './settings';
+
+/** A file, or the reason why there is none. */
+export type Made =
+  | { readonly name: string; readonly blob: Blob; readonly said?: readonly Sentence[] }
+  | { readonly problem: Sentence };
+
+/** The run at the moment of the click. */
+export interface Source {
+  readonly state: PlayerState;
+  readonly where: Whereabouts;
+  readonly t: Translate;
+  /** Makes a link to the run. */
+  link(): Promise<MadeLink>;
+}
+
+export const refused = (reason: string, values: Facts = {}): Made => ({
+  problem: { id: `export.problem.${reason}`, values },
+});
+
+/** Exports the current branch. The modules for pictures load on demand. */
+export async function makeFile(kind: ExportKind, settings: ExportSettings, source: Source, work: Work): Promise<Made> {
+  const { state, t } = source;
+  const range = rangeOf(settings, currentTrace(state), state.step);
+  const base = `ensemble-${fileNameOf(state)}`;
+  if (kind === 'scenario') return fileOf(`${base}.txt`, [exportedText(state)], 'text/plain');
+  if (range === null) return refused('range');
+  const isWhole = settings.range === 'whole';
+  const stem = isWhole ? base : `${base}.${range.from + 1}-${range.to + 1}`;
+  if (isPicture(kind)) return makePicture(kind, { settings, source, range, base, stem }, work);
+  const { extension, mediaType } = runFormats[kind];
+  const options = { title: state.title, words: t, range: isWhole ? undefined : range };
+  const pieces = await gathered(writeRun(kind, currentTrace(state), state.entry, options), work);
+  // Without this mark, Excel reads the file in the code page of the system.
+  return fileOf(`${stem}.${extension}`, kind === 'csv' ? ['\ufeff', ...pieces] : pieces, mediaType);
+}

@@ -1,0 +1,115 @@
+import { stepIndex } from '../../../../engine/kernel/ids';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { instantOf } from '../../../../engine/runs/timeline';
+import { otherSide } from '../../../../engine/runs/two-runs';
+import type { StepRange } from '../../../../engine/trace-formats/step-range';
+import { momentsIn } from '../../../../state/page/compare/lock-step';
+import { toldRun } from '../../../../state/player/told-run';
+import fontFile from '../../../../ui/story/fonts/source-sans-3.woff2?url';
+import type { StagePart } from '../../pictures/stage-svg';
+import type { Work } from '../../pictures/work';
+import type { PictureKind } from './kinds';
+import type { Made, Source } from './make-file';
+import type { ExportSettings } from './settings';
+
+export interface PictureWish {
+  readonly settings: ExportSettings;
+  readonly source: Source;
+  readonly range: StepRange;
+  /** File names without their extension. `stem` also contains the steps. */
+  readonly base: string;
+  readonly stem: string;
+}
+
+export const fileOf = (name: string, parts: readonly BlobPart[], type: string): Made => ({
+  name,
+  blob: new Blob([...parts], { type }),
+});
+
+/** The time line has small letters, so we paint it larger than its own size. */
+const timeScale = 2;
+
+export async function makePicture(kind: PictureKind, wish: PictureWish, work: Work): Promise<Made> {
+  const { settings, source, range, base, stem } = wish;
+  const { state, t } = source;
+  const pictures = await import('../../pictures');
+  const easel = pictures.openEasel(document);
+  const look = { theme: settings.theme, width: settings.width, t, font: await fontText() };
+  const drawn = async (name: string, svg: string, scale: number): Promise<Made> =>
+    kind.endsWith('svg')
+      ? fileOf(`${name}.svg`, [svg], 'image/svg+xml')
+      : { name: `${name}.png`, blob: await pictures.rasterOf(document, scale).png(svg) };
+  try {
+    switch (kind) {
+      case 'stage-svg':
+      case 'stage-png': {
+        const svg = pictures.stagePainter(partOf(state), look, easel)(state.playhead);
+        return await drawn(`${base}.step-${state.step + 1}`, svg, 1);
+      }
+      case 'time-svg':
+      case 'time-png': {
+        const part = partOf(state);
+        const [from, to] = [
+          instantOf(part.trace, stepIndex(range.from - 1)),
+          instantOf(part.trace, stepIndex(range.to)),
+        ];
+        return await drawn(`${stem}.time`, pictures.timeFile({ ...part, from, to }, look, easel), timeScale);
+      }
+      case 'animation': {
+        const made = await pictures.animate(
+          partOf(state),
+          range,
+          { ...look, speed: settings.speed },
+          { easel, document },
+          work,
+        );
+        const values = { frames: made.frames, seconds: Math.round(made.seconds) };
+        return { name: `${stem}.gif`, blob: made.blob, said: [{ id: 'export.said.frames', values }] };
+      }
+      case 'handout': {
+        const input = { ...(await aboutHandout(source, pictures)), font: look.font, range };
+        const { pair } = source.where;
+        const parts =
+          pair && momentsIn(pair).length > 0 && settings.range === 'whole'
+            ? pictures.ruleHandout(pair, input, easel)
+            : await pictures.handout(input, easel, work);
+        return fileOf(`${stem}.handout.html`, parts, 'text/html');
+      }
+    }
+  } finally {
+    easel.close();
+  }
+}
+
+const partOf = (state: Source['state']): StagePart => ({
+  ...{ run: toldRun(state), trace: currentTrace(state), entry: state.entry, title: state.title },
+});
+
+async function aboutHandout({ t, ...source }: Source, pictures: typeof import('../../pictures')) {
+  const state = pictures.onPaper(source.state);
+  const made = await source.link();
+  const link = made.ok ? made.link : null;
+  const typed = made.ok && made.isShipped ? pictures.typedLink(state, made.link.replace(/#.*/s, '')) : null;
+  const { pair } = source.where;
+  const beside = pictures.runBeside(state, pair?.runs[otherSide(pair.side)].getState(), t);
+  const others = [...beside, ...pictures.sequelsOf(source.where), ...pictures.otherBranches(state, t)];
+  const { title, summary: text } = pictures.headingOf(state, t);
+  // Under the question of the scenario, the acts alone would read as its answer.
+  const summary = text === state.summary ? text : t('export.handout.changed', { text });
+  return { ...partOf(state), title, summary, link, typed, others, language: state.language, t };
+}
+
+/** The font as a data URL. Without it, a picture has another font, but is still complete. */
+async function fontText(): Promise<string | null> {
+  try {
+    const file = await (await fetch(fontFile)).blob();
+    return await new Promise((resolve, reject) => {
+      const reader = new FileReader();
+      reader.onload = () => resolve(String(reader.result));
+      reader.onerror = reject;
+      reader.readAsDataURL(file);
+    });
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,29 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { Route } from '../../../state/page/route';
+
+/** A link, or the reason why there is none. */
+export type MadeLink =
+  | ({ readonly ok: true; readonly link: string } & LinkFacts)
+  | { readonly ok: false; readonly problem: Sentence };
+
+/** `isLong`: some programs cut this link off. `isShipped`: the page has its scenario. `isName`: it does not contain the run. */
+type LinkFacts = Readonly<Record<'isLong' | 'isShipped' | 'isName', boolean>>;
+
+/** The panels that an embedded page can show. */
+export const embedPanels = ['stage', 'tape', 'guide', 'inspector', 'events', 'commands'] as const;
+export type EmbedPanel = (typeof embedPanels)[number];
+
+export interface EmbedWishes {
+  readonly panels: readonly EmbedPanel[];
+  readonly from: number | null;
+  readonly to: number | null;
+  readonly autoplay: boolean;
+}
+
+export interface SharePorts {
+  linkTo(place: Route): string;
+  /** A link to the current moment of the run. */
+  link(): Promise<MadeLink>;
+  /** The HTML of an iframe that shows the run of a link. */
+  iframe(link: string, title: string, wishes: EmbedWishes): string;
+}

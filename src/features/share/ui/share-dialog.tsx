@@ -1,0 +1,73 @@
+import { type JSX, useEffect, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { factsOf } from '../../../state/page/routes';
+import { useOpenDialog, usePage } from '../../../state/page/use-page';
+import { usePlayer } from '../../../state/player/use-player';
+import { CopyField } from '../../../ui/files/copy-field';
+import { isLocal } from '../../../ui/files/is-local';
+import { Modal } from '../../../ui/modal/modal';
+import { EmbedFields } from './embed-fields';
+import type { MadeLink, SharePorts } from './ports';
+import './share-dialog.css';
+
+/** A link to what the dialog covers. */
+export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Element {
+  const t = useWords();
+  const place = usePage(({ where }) => where.route);
+  if (factsOf(place).frame !== 'course') return <ShareRun ports={ports} />;
+  const link = ports.linkTo(place);
+  return (
+    <Modal id="share" title={t('course.share.title')}>
+      <p>{t('course.share.about', { view: place.screen })}</p>
+      <CopyField id="link" label={t('share.link')} text={link} isCopied />
+      {isLocal(link) && <p role="alert">{t('course.share.local')}</p>}
+    </Modal>
+  );
+}
+
+/** A link to the current view, and the HTML to embed it in another page. */
+function ShareRun({ ports }: { readonly ports: SharePorts }): JSX.Element {
+  const t = useWords();
+  const open = useOpenDialog();
+  // The link for the moment when the dialog opened. Null until it is ready.
+  const [made, setMade] = useState<MadeLink | null>(null);
+  useEffect(() => void ports.link().then(setMade), [ports]);
+  return (
+    <Modal
+      id="share"
+      title={t('share.title')}
+      footer={
+        <>
+          <button type="button" className="button" data-testid="share-to-lecture" onClick={() => open('lecture')}>
+            {t('story.addToLecture')}
+          </button>
+          <button type="button" className="button" onClick={() => open('export')}>
+            {t('find.export')}
+          </button>
+        </>
+      }
+    >
+      {made === null ? <p role="status">{t('share.making')}</p> : <Made made={made} ports={ports} />}
+    </Modal>
+  );
+}
+
+/** The link, and what it contains. */
+export function Made({ made, ports }: { readonly made: MadeLink; readonly ports: SharePorts }): JSX.Element {
+  const t = useWords();
+  const title = usePlayer((state) => state.title);
+  if (!made.ok) return <p role="alert">{t(made.problem)}</p>;
+  const warnings = [...(isLocal(made.link) ? ['local'] : []), ...(made.isLong ? ['long'] : [])];
+  return (
+    <>
+      <p>{t(made.isName ? 'share.name' : 'share.explanation')}</p>
+      <CopyField id="link" label={t('share.link')} text={made.link} isCopied />
+      {warnings.map((id) => (
+        <p key={id} role="alert">
+          {t(`share.${id}`, { count: made.link.length })}
+        </p>
+      ))}
+      <EmbedFields link={made.link} title={title} ports={ports} />
+    </>
+  );
+}

@@ -1,0 +1,116 @@
+import { type JSX, useState } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { Branch } from '../../../../engine/runs/made-run';
+import { putBeside } from '../../../../state/page/compare/put-beside';
+import { runOfBranch, type Workshop } from '../../../../state/page/compare/second-run';
+import { usePageStore } from '../../../../state/page/use-page';
+import { inTreeOrder } from '../../../../state/player/branch-tree';
+import { longestName } from '../../../../state/player/branching';
+import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { Button } from '../../../../ui/controls';
+import { Modal } from '../../../../ui/modal/modal';
+import { branchName } from '../../../../ui/panels/branch-name';
+import './branches.css';
+
+/** All branches of the run. An act in the past starts another one, and the old future stays in its own. */
+export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): JSX.Element {
+  const t = useWords();
+  const branches = usePlayer((state) => state.branches);
+  const notice = usePlayer((state) => state.notice);
+  const undo = usePlayer((state) => state.undo);
+  return (
+    <Modal id="branches" title={t('branches.title')}>
+      <ul className="branches">
+        {inTreeOrder(branches).map(({ branch, depth }) => (
+          <BranchRow key={branch.id} branch={branch} depth={depth} workshop={workshop} />
+        ))}
+      </ul>
+      {branches.length === 1 ? <p>{t('branches.alone')}</p> : null}
+      {notice?.about === 'deletion' ? (
+        <p role="status">
+          {t(notice)}{' '}
+          <Button data-testid="restore" onClick={() => undo()}>
+            {t('branches.restore')}
+          </Button>
+        </p>
+      ) : null}
+    </Modal>
+  );
+}
+
+interface BranchRowProps {
+  readonly workshop: Workshop;
+  readonly branch: Branch;
+  readonly depth: number;
+}
+
+function BranchRow({ branch, depth, workshop }: BranchRowProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const isCurrent = usePlayer((state) => state.branch === branch.id);
+  const [isNaming, setNaming] = useState(false);
+  const { id } = branch;
+  const name = branchName(branch, player.getState(), t);
+  const page = usePageStore();
+  const { chooseBranch, deleteBranch } = player.getState();
+  const choose = (): void => {
+    page.getState().openDialog(null);
+    chooseBranch(id);
+  };
+  const button = (what: string, perform: () => void): JSX.Element => (
+    <Button
+      className="quiet"
+      data-testid={`${what}-${id}`}
+      aria-label={t(`branches.${what}.name`, { name })}
+      onClick={perform}
+    >
+      {t(`branches.${what}`)}
+    </Button>
+  );
+  return (
+    <li className="field-row" style={{ paddingInlineStart: `${depth}em` }}>
+      {isNaming ? (
+        <NameField branch={branch} done={() => setNaming(false)} />
+      ) : (
+        <Button
+          className="quiet branch-name is-wide"
+          aria-current={isCurrent}
+          data-testid={`branch-${id}`}
+          onClick={choose}
+        >
+          {name}
+        </Button>
+      )}
+      {isCurrent
+        ? null
+        : button('compare', () => putBeside(page, runOfBranch(player.getState(), id, workshop), workshop))}
+      {button('rename', () => setNaming(true))}
+      {branch.parent === null ? null : button('delete', () => deleteBranch(id))}
+    </li>
+  );
+}
+
+/** Enter saves the name, and so does leaving the field. */
+function NameField({ branch, done }: { readonly branch: Branch; readonly done: () => void }): JSX.Element {
+  const t = useWords();
+  const rename = usePlayer((state) => state.renameBranch);
+  const [text, write] = useState(branch.name);
+  const save = (): void => {
+    rename(branch.id, text);
+    done();
+  };
+  return (
+    <input
+      className="field is-wide"
+      data-testid="branch-name"
+      aria-label={t('branches.name')}
+      data-limit={longestName}
+      value={text}
+      // biome-ignore lint/a11y/noAutofocus: the user has just asked to rename this branch
+      autoFocus
+      onChange={({ target }) => write(target.value)}
+      onKeyDown={({ key }) => (key === 'Enter' ? save() : undefined)}
+      onBlur={save}
+    />
+  );
+}

@@ -1,0 +1,43 @@
+import type { Instant } from '../../../engine/kernel/ids';
+import type { TimeLayout } from '../../../ui/story/time/time-layout';
+import type { TimeScale } from '../../../ui/story/time/time-scale';
+
+/** A part of a run: from one instant to another. */
+export type Span = readonly [from: number, to: number];
+
+/** Every millisecond has the same width. What lies outside the span keeps its place outside, so that arrows keep their slope. */
+export function evenScale(
+  [from, to]: Span,
+  end: Instant,
+  { left, right }: Pick<TimeLayout, 'left' | 'right'>,
+): TimeScale {
+  const width = (right - left) / (to - from);
+  const ends = [0, Math.max(end, to)] as const;
+  return {
+    reading: { seconds: ends, instants: ends as readonly number[] as readonly Instant[], squeezed: [] },
+    seconds: ends,
+    positions: ends.map((when) => left + (when - from) * width),
+    readable: [from as Instant, to as Instant],
+  };
+}
+
+/** The playhead enters a new span here. So most of it shows what comes next, and a little what has just happened. */
+const entry = 0.2;
+
+/** The same span while it contains the playhead. Otherwise the one of this length around the playhead. */
+export function spanAround(now: number, length: number, before: Span): Span {
+  const [from, to] = before;
+  if (to - from === length && now >= from && now <= to) return before;
+  const start = Math.max(0, now - entry * length);
+  return [start, start + length];
+}
+
+/** Round distances between the lines of the axis. */
+export function ticksIn([from, to]: Span, most: number): { readonly every: number; readonly ticks: readonly number[] } {
+  const least = (to - from) / most;
+  const power = 10 ** Math.floor(Math.log10(least));
+  const every = [1, 2, 5, 10].map((factor) => factor * power).find((distance) => distance >= least) ?? least;
+  const first = Math.ceil(from / every);
+  const count = Math.floor(to / every) - first + 1;
+  return { every, ticks: Array.from({ length: count }, (_, i) => (first + i) * every) };
+}

@@ -1,0 +1,61 @@
+import { type JSX, memo, useDeferredValue, useMemo, useRef, useState } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Step } from '../../../../engine/kernel/trace';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { ownName } from '../../../../ui/own-name';
+import { EventRows } from './event-rows';
+import { type Matches, matchSteps, passes } from './step-filter';
+import { searchText } from './step-words';
+import { useSummaries } from './use-summaries';
+import './events.css';
+
+/** All events, those of one family of messages, or those that contain a text. */
+export const EventList = memo(function EventList(): JSX.Element {
+  const t = useWords();
+  const { portrait } = usePlayer((state) => state.entry);
+  const [chosen, choose] = useState<string | null>(null);
+  const [text, setText] = useState('');
+  const family = chosen !== null && portrait.families.includes(chosen) ? chosen : null;
+  const { rows } = useMatches(family, useDeferredValue(text.trim()));
+  return (
+    <section className="events" aria-label={t('events.title')} data-testid="events">
+      <header>
+        <h2>{t('events.title')}</h2>
+        <input
+          type="search"
+          value={text}
+          placeholder={t('events.search')}
+          aria-label={t('events.search')}
+          onChange={({ target }) => setText(target.value)}
+        />
+      </header>
+      <fieldset className="tab-list" aria-label={t('events.families')}>
+        {[null, ...portrait.families].map((each) => (
+          <button key={each} type="button" aria-pressed={each === family} onClick={() => choose(each)}>
+            {each === null ? t('events.all') : ownName(t, portrait, `family.${each}`)}
+          </button>
+        ))}
+      </fieldset>
+      <EventRows rows={rows} />
+    </section>
+  );
+});
+
+/** The steps that pass the filter. Keeps the last result, so that a growing run only checks its new steps. */
+function useMatches(family: string | null, text: string): Matches {
+  const t = useWords();
+  const trace = useCalmPlayer(currentTrace);
+  const { portrait } = usePlayer((state) => state.entry);
+  const summaryOf = useSummaries();
+  const filter = useMemo(() => ({ family, text, quiet: [...portrait.quiet, 'connection'] }), [family, text, portrait]);
+  const known = useRef<Matches | null>(null);
+  return useMemo(() => {
+    const tools = { t, portrait, setup: trace.setup };
+    const isMatch = (step: Step<ProtocolTypes>): boolean =>
+      passes(filter, summaryOf(step), (summary) => searchText(summary, portrait.narrate(trace, step), tools));
+    known.current = matchSteps(known.current, trace.steps, { key: filter, isMatch });
+    return known.current;
+  }, [trace, filter, summaryOf, t, portrait]);
+}

@@ -1,0 +1,100 @@
+import { memo } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../../../engine/i18n/use-words';
+import type { ProcessFigure } from '../../../../engine/kernel/describe';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { lifeOf } from '../../../../engine/kernel/story';
+import { nameIn } from '../../../../engine/kernel/world';
+import { currentTrace, worldAtPlayhead, worldBefore } from '../../../../engine/runs/selectors';
+import { useOpenDialog } from '../../../../state/page/use-page';
+import { currentScene } from '../../../../state/player/told-run';
+import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { ownName } from '../../../../ui/own-name';
+import { type LogSource, LogTable } from '../../../../ui/panels/log-table';
+import { chosenTab, type Overview, type ProtocolPanel } from '../../../../ui/panels/panel';
+import { eraClass } from '../../../../ui/story/stage/mark';
+import { fieldRows } from './figure-changes';
+import { inspectedProcess } from './inspected';
+import { StateChart } from './state-chart';
+import { StateTable } from './state-table';
+import { TabList } from './tab-list';
+import { useFigure } from './use-figure';
+import './inspector.css';
+
+interface InspectorProps {
+  readonly panels: readonly ProtocolPanel[];
+  readonly tools?: readonly Overview[] | undefined;
+  readonly hasTallPanels?: boolean | undefined;
+}
+
+/** One process: its state, and what it knows. */
+export const Inspector = memo(function Inspector({ panels, tools, hasTallPanels }: InspectorProps) {
+  const t = useWords();
+  const trace = useCalmPlayer(currentTrace);
+  const world = useCalmPlayer(worldAtPlayhead);
+  const before = useCalmPlayer(worldBefore);
+  const scene = useCalmPlayer(currentScene);
+  const selection = usePlayer((state) => state.selection);
+  const entry = usePlayer((state) => state.entry);
+  const openDialog = useOpenDialog();
+  const { portrait, story } = entry;
+  const chosen = useStore(chosenTab, ({ id }) => id);
+  const process = inspectedProcess(world, selection, entry, scene?.claim);
+  const figure = useFigure(process?.id, world);
+  const figureBefore = useFigure(process?.id, before);
+  if (process === null || figure === null) return null;
+  const own = panels.filter(({ kinds }) => kinds?.includes(process.kind) !== false);
+  const tabs = [...own, ...ownTabs.filter(({ id }) => panels.every((panel) => panel.id !== id))];
+  // Some processes never have a log.
+  const usual = panels.length === 0 && figure.log.length + figure.earlier === 0 ? tabs.at(-1) : tabs[0];
+  const tab = (tabs.find(({ id }) => id === chosen) ?? usual)?.id ?? '';
+  const Panel = own.find(({ id }) => id === tab)?.component;
+  const phase = figure.phase === null ? [] : [ownName(t, portrait, `phase.${figure.phase}`)];
+  const life = lifeOf(process);
+  const state = life === 'up' ? figure.state : t(`story.stage.${life === 'down' ? 'dead' : life}`);
+  const era = eraClass(story.place(process, world).era);
+  const chart = <StateChart process={process.id} figure={figure} figureBefore={figureBefore} />;
+  return (
+    <section className={`inspector ${era}`} aria-label={t('inspector.title')} data-testid="inspector">
+      {tools === undefined ? null : (
+        <div className="inspector-tools to-overview">
+          {tools.map(({ id, labelId }) => (
+            <button
+              key={id}
+              type="button"
+              aria-haspopup="dialog"
+              data-testid={`open-${id}`}
+              onClick={() => openDialog(id)}
+            >
+              {t(labelId)}
+            </button>
+          ))}
+        </div>
+      )}
+      <h2>
+        {nameIn(world, process.id)} <small>{t('story.plain', { text: [state, ...phase] })}</small>
+      </h2>
+      {hasTallPanels ? null : chart}
+      <TabList tabs={tabs} chosen={tab} onChoose={(id) => chosenTab.setState({ id })}>
+        {Panel !== undefined ? (
+          <Panel key={tab} process={process} world={world} before={before} trace={trace} />
+        ) : tab === 'log' ? (
+          <LogTable source={logOf(process.id, figure)} />
+        ) : (
+          <>
+            {hasTallPanels ? chart : null}
+            <StateTable rows={fieldRows(figureBefore?.fields ?? null, figure.fields)} />
+          </>
+        )}
+      </TabList>
+    </section>
+  );
+});
+
+const ownTabs = ['log', 'state'].map((id) => ({ id, labelId: `inspector.tab.${id}` }));
+
+/** The end of the log, for protocols without a log panel of their own. */
+const logOf = (process: ProcessId, { log, earlier }: ProcessFigure): LogSource => ({
+  ...{ process, length: log.length, earlier, snapshotEnd: 0 },
+  at: (position) => log[position] ?? null,
+});

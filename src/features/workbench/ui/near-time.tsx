@@ -1,0 +1,116 @@
+import { type JSX, memo, useMemo, useRef, useState } from 'react';
+import { duration } from '../../../engine/kernel/ids';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { endOf } from '../../../engine/runs/timeline';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { compactMeasures, type Measures } from '../../../ui/story/measures';
+import { LaneWords } from '../../../ui/story/time/lane-words';
+import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../../../ui/story/time/past-time';
+import { PresentTime, Within } from '../../../ui/story/time/present-time';
+import type { TimeLayout } from '../../../ui/story/time/time-layout';
+import { useLanes, useTimeLayout } from '../../../ui/story/time/use-lanes';
+import { useToldRun } from '../../../ui/story/use-story';
+import { evenScale, type Span, spanAround, ticksIn } from './even-scale';
+import { Overview } from './overview';
+
+/** At first, a message crosses about a tenth of the picture. */
+const latenciesShown = 10;
+const zoomStep = 1.25;
+const shortest = 100;
+
+interface NearTimeProps {
+  /** The page, of which this takes the whole width. */
+  readonly page: Measures;
+  readonly height: number;
+  /** The height that a message takes above the lanes. */
+  readonly taken: number;
+}
+
+/** Some milliseconds around the playhead, at an even scale, and above them the whole run. */
+export function NearTime({ page: { width }, height, taken }: NearTimeProps): JSX.Element {
+  const trace = usePlayer(currentTrace);
+  const { chapters } = useToldRun();
+  const { timing } = trace.setup;
+  const [length, setLength] = useState(((timing.latency[0] + timing.latency[1]) / 2) * latenciesShown);
+  const end = endOf(trace);
+  const span = useSpan(length);
+  const layout = useTimeLayout(
+    useMemo(() => ({ ...compactMeasures(width, height), time: timeBelow(taken) }), [width, height, taken]),
+  );
+  const scale = useMemo(() => evenScale(span, end, layout), [span, end, layout]);
+  const lanes = useLanes(scale, layout);
+  const zoom = (factor: number): void =>
+    setLength(Math.min(Math.max(length * factor, shortest), Math.max(end, length)));
+  return (
+    <div
+      className="near"
+      data-testid="near-time"
+      onWheel={({ deltaY }) => (deltaY === 0 ? undefined : zoom(deltaY > 0 ? zoomStep : 1 / zoomStep))}
+    >
+      <NearPast {...lanes} span={span} />
+      <PresentTime {...lanes} chapters={chapters} hold={ignore} />
+      <Overview span={span} zoom={zoom} />
+    </div>
+  );
+}
+
+const ignore = (): void => undefined;
+/** Above its lanes is the axis, and above that the bar of the Workbench. */
+const timeBelow = (taken: number) => ({ top: 38 + taken, head: 34, pitch: 44 - taken / 4, bar: 25 });
+
+/** The span follows the playhead in whole pages, so that the lanes are drawn again only now and then. */
+function useSpan(length: number): Span {
+  const player = usePlayerStore();
+  const shown = useRef<Span>([0, 0]);
+  // The playhead can be after the last step. This changes only when it leaves the span.
+  usePlayer(({ playhead }) => {
+    const [from, to] = shown.current;
+    return playhead >= from && playhead <= to ? from : playhead;
+  });
+  shown.current = spanAround(player.getState().playhead, length, shown.current);
+  return shown.current;
+}
+
+/** Like the past of the story, but with an axis, and with words on the lanes. */
+const NearPast = memo(function NearPast({ span, ...lanes }: LanesProps & { readonly span: Span }): JSX.Element {
+  const { layout } = lanes;
+  const { width, bottom } = layout;
+  return (
+    <svg className="story-time" viewBox={`0 0 ${width} ${bottom}`} aria-hidden="true">
+      <HatchPatterns />
+      <rect className="time-ground" width={width} height={bottom} />
+      <Axis span={span} layout={layout} />
+      <LaneNames layout={layout} />
+      <Within layout={layout}>
+        <Lanes {...lanes} usualWrite={always} />
+        <LaneWords {...lanes} isDetailed />
+      </Within>
+    </svg>
+  );
+});
+
+/** The words on the lanes need the room of the texts about slow disks. */
+const always = duration(Number.POSITIVE_INFINITY);
+
+const mostTicks = 10;
+
+function Axis({ span, layout }: { readonly span: Span; readonly layout: TimeLayout }): JSX.Element {
+  const { every, ticks } = ticksIn(span, mostTicks);
+  const { left, right, firstLane, bottom, type } = layout;
+  const digits = Math.max(0, Math.ceil(-Math.log10(every / 1000)));
+  const xOf = (when: number): number => left + ((right - left) * (when - span[0])) / (span[1] - span[0]);
+  return (
+    <>
+      {ticks.map((when) => (
+        <g key={when} transform={`translate(${xOf(when).toFixed(1)} 0)`}>
+          <path className="near-tick" d={`M0 ${firstLane - 18}V${bottom}`} />
+          {xOf(when) + 4 * type.duration < right && (
+            <text className="near-instant" x="5" y={firstLane - 8} fontSize={type.duration}>
+              {(when / 1000).toFixed(digits)} ms
+            </text>
+          )}
+        </g>
+      ))}
+    </>
+  );
+}

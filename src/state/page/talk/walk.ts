@@ -1,0 +1,85 @@
+import type { Instant } from '../../../engine/kernel/ids';
+import type { PlayerState } from '../../player/contract';
+import { hasEnded } from '../../player/transport';
+import { deedIn } from '../compare/lock-step';
+import { pairOf } from '../compare/pair';
+import { startOfComparison, stopAfter, stopBefore } from '../compare/stops';
+import type { PageStore } from '../contract';
+import { currentState, followCurrentRun, runsOf } from '../current-run';
+import { isChecker, isFindingTold, openerOf, returnToOpener } from '../way-back';
+
+/** Moves a talk from stop to stop. After an act, the run plays to the next one too. */
+export interface Walk {
+  /** Plays to the next stop. If the run already plays, jumps there. */
+  on(): void;
+  back(): void;
+  end(): void;
+}
+
+/** The speaker has told the present sentence, so the next one must come soon. Otherwise it seems that the press was lost. */
+const haste = 4;
+
+/** If `isStill` returns true, the talk jumps to each stop, for users who prefer less motion. */
+export function walkOver(page: PageStore, isStill: () => boolean): Walk {
+  let goal: Instant | null = null;
+  // Two runs that differ only in a rule tell the same sentence at different instants. One clock cannot play to both.
+  const isAligned = (): boolean => pairOf(page)?.crux !== undefined;
+  const setHaste = (factor: number): void => {
+    for (const run of runsOf(page.getState())) run.setState({ haste: factor });
+  };
+  const arrive = (at: Instant | null): void => {
+    goal = null;
+    currentState(page).stopAt(at);
+  };
+  const runs = (): readonly PlayerState[] => runsOf(page.getState()).map((run) => run.getState());
+  let hasActed = false;
+  const stop = followCurrentRun(page, (state, before) => {
+    const { playhead, isPlaying, step } = state;
+    // It would cover the chapters, and it means nothing to an audience.
+    if (state.notice?.about === 'leftScenario') state.dismissNotice();
+    hasActed = deedIn(state, before) !== null || (hasActed && step === before.step);
+    if (hasActed && isPlaying) {
+      // After an act the run continues, but the speaker explains each sentence.
+      hasActed = false;
+      goal = stopAfter(runs());
+    }
+    if (!isPlaying && before.isPlaying && state.haste !== 1) setHaste(1);
+    if (goal === null) return;
+    if (!isPlaying) goal = null;
+    // One frame may skip several sentences. Go back to the one that the speaker asked for.
+    else if (playhead >= goal) arrive(goal);
+  });
+  return {
+    on: () => {
+      if (isFindingTold(page.getState())) return returnToOpener(page);
+      if (isAligned()) return currentState(page).nextScene();
+      const start = startOfComparison(pairOf(page));
+      if (start !== null) return arrive(start);
+      const next = goal ?? stopAfter(runs());
+      if (next === null) {
+        // A run that never comes to rest has more to say than the page knows.
+        if (!runs().every(hasEnded)) currentState(page).play();
+        return;
+      }
+      if (isStill() || runs().some(({ isPlaying }) => isPlaying)) arrive(next);
+      else {
+        currentState(page).play();
+        goal = next;
+        setHaste(haste);
+      }
+    },
+    back: () => {
+      const earlier = stopBefore(runs());
+      if (!isAligned())
+        return earlier === null && isChecker(openerOf(page.getState().where)) ? returnToOpener(page) : arrive(earlier);
+      const before = runs();
+      currentState(page).previousScene();
+      // The slide before a counterexample is the answer that has opened it.
+      if (runs().every((state, i) => state === before[i])) returnToOpener(page);
+    },
+    end: () => {
+      stop();
+      setHaste(1);
+    },
+  };
+}

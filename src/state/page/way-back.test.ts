@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { stepIndex } from '../../engine/kernel/ids';
+import { playerOf, stillClock } from '../player/player-fixture';
+import { sourceOf } from '../player/source-fixture';
+import { checkDialogs, checkRoute } from './checking';
+import { beginLockStep } from './compare/lock-step';
+import { createPage } from './create-page';
+import { currentState } from './current-run';
+import { walkOver } from './talk/walk';
+import { decisionAsOrigin, offerAndReturn, openerOf, restoreFinding } from './way-back';
+
+const text = '---\nservers: 3\n---\nrun settled\n';
+const viewOf = (page) => page.getState().where.route.id;
+
+/** A page whose run the checker has opened. */
+function fromChecker() {
+  const page = createPage(playerOf(text));
+  const { where, go } = page.getState();
+  go({ origin: { scenario: where.scenario, route: checkRoute(checkDialogs.cluster) } });
+  return page;
+}
+
+it('a talk goes from the point of the other run to the decision, and can come back', () => {
+  const player = playerOf(text);
+  const page = createPage(player);
+  const about = player.getState().scenario;
+  player.getState().open(sourceOf('other', text));
+  page.getState().go({ origin: { ...decisionAsOrigin(page.getState().where), about, point: 5 } });
+  page.getState().setWorkbench(false);
+  player.getState().seekStep(stepIndex(5));
+  walkOver(page, () => true).on();
+  expect([viewOf(page), player.getState().scenario]).toEqual([checkDialogs.decided, about]);
+  restoreFinding(page);
+  expect(player.getState()).toMatchObject({ scenario: { id: 'other' }, step: 5 });
+});
+
+it('a comparison from a link leads back to its rule', () => {
+  const page = createPage(playerOf(text));
+  beginLockStep(page, playerOf(text), stillClock(), { moments: [] });
+  expect(openerOf(page.getState().where)).toEqual(checkRoute(checkDialogs.rule));
+});
+
+it('a talk goes back from the beginning of a run to the answer that has opened it', () => {
+  const page = fromChecker();
+  currentState(page).toStart();
+  walkOver(page, () => true).back();
+  expect(viewOf(page)).toBe(checkDialogs.cluster);
+});
+
+it('the files that a link leads to still lead back to the checker', () => {
+  const page = fromChecker();
+  offerAndReturn(page, 'share');
+  for (const dialog of ['export', null] as const) page.getState().openDialog(dialog);
+  expect(viewOf(page)).toBe(checkDialogs.cluster);
+});

@@ -1,0 +1,48 @@
+import { foundId } from '../../engine/findings/found-id';
+import { runLimits } from '../../engine/kernel/limits';
+import { oncePer } from '../../engine/kernel/once-per';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import { type Claim, lifeOf, type Story, type WhatIf } from '../../engine/kernel/story';
+import { last } from '../../engine/kernel/vector';
+import { hasCutLink, nameIn } from '../../engine/kernel/world';
+import type { AnyWorld } from '../../engine/runs/any-trace';
+import { worldAtPlayhead } from '../../engine/runs/selectors';
+import type { PlayerState } from '../player/contract';
+import { currentScene, toldRun } from '../player/told-run';
+
+/** The question that follows from the current sentence. Null in a run with as many steps as possible, because it takes no act. */
+export function nextQuestion(state: PlayerState): Claim['next'] {
+  const scene = currentScene(state);
+  if (scene === null || state.step + 1 >= runLimits.steps) return null;
+  // A run of the checker has its own next act.
+  if (state.scenario.id.startsWith(foundId) && state.step < state.scriptEnd) return null;
+  return (
+    scene.claim.next ??
+    (scene === last(toldRun(state).telling.scenes) ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null)
+  );
+}
+
+/**
+ * At the end of a run that has no question of its own: what to repair, to break or to ask for next. The same object each time, because a
+ * component selects it.
+ */
+const whatNext = oncePer(({ place, write, offer }: Story<ProtocolTypes>) =>
+  oncePer((world: AnyWorld): WhatIf | null => {
+    if (hasCutLink(world)) return { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
+    const own = offer?.(world);
+    if (own) return own;
+    const leader = world.processes.find((process) => {
+      const { role, life } = place(process, world);
+      return role === 'leads' && life === 'up';
+    });
+    const dead = world.processes.find((process) => lifeOf(process) === 'down');
+    const chosen = leader ?? dead;
+    const request = world.requests.length === 0 ? write(world, null) : null;
+    if (chosen === undefined)
+      return request === null ? null : { asks: { id: 'story.ask.request', values: {} }, commands: [request] };
+    const name = nameIn(world, chosen.id);
+    return chosen === leader
+      ? { asks: { id: 'story.ask.dies', values: { name } }, commands: [`crash ${name}`] }
+      : { asks: { id: 'story.ask.starts', values: { name } }, commands: [`start ${name}`] };
+  }),
+);

@@ -1,0 +1,134 @@
+import type { Act } from '../../engine/kernel/act';
+import { type Instant, instant } from '../../engine/kernel/ids';
+import { runLimits } from '../../engine/kernel/limits';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import { intervene, rewind } from '../../engine/kernel/run';
+import { toArray } from '../../engine/kernel/vector';
+import type { AnyTrace } from '../../engine/runs/any-trace';
+import { runLine } from '../../engine/runs/command-line';
+import { commandText } from '../../engine/runs/command-text';
+import { finish } from '../../engine/runs/finish';
+import { maxBranches } from '../../engine/runs/limits';
+import type { Notice } from '../../engine/runs/notice';
+import { placeAt } from '../../engine/runs/place-at';
+import { currentTrace } from '../../engine/runs/selectors';
+import { endOf, lastStep } from '../../engine/runs/timeline';
+import { isForTime, limitOf } from '../../engine/scenario/execute';
+import { readCommand } from '../../engine/scenario/script';
+import { isChanged } from './branches';
+import type { PlayerActions, PlayerState } from './contract';
+import { fork } from './fork';
+import { remembering } from './history';
+import { keyActs } from './key-acts';
+import { runInKnownFuture } from './run-known';
+import { moved, type Store } from './transport';
+
+/** The command log keeps this many lines. */
+export const longestLog = 500;
+
+/** Acts of the mouse and typed commands. Both happen at the playhead. */
+export function createActing({ get, set }: Store): Pick<PlayerActions, 'act' | 'actByKey' | 'command'> {
+  const carryOut = ({ isDone, changes }: Deed, waits = false): boolean => {
+    const hasActed = changes.branches !== undefined;
+    set(changes);
+    // The story continues on its own. If it is over, do not play: that would restart it. In the Workbench you decide when
+    // time passes.
+    const continues = get().step < lastStep(currentTrace(get()));
+    if (isDone && hasActed && continues && !waits && !get().isWorkbench) get().play();
+    return isDone;
+  };
+  return {
+    act: (act) => carryOut(acted(get(), act)),
+    actByKey: (key) => keyActs[key](get()),
+    command: (text, options) => {
+      const line = text.trim();
+      const until = instantMeant(get(), line);
+      if (until === null) return carryOut(commanded(get(), line), options?.waits);
+      set(said(get(), line, null));
+      get().runTo(until, line);
+      return true;
+    },
+  };
+}
+
+/** The instant to which a `run` command goes. Null for every other command. */
+function instantMeant(state: PlayerState, line: string): Instant | null {
+  const read = readCommand(line, state.entry, currentTrace(state));
+  const goal = read.ok && read.command?.verb === 'run' ? read.command.until : null;
+  return goal !== null && isForTime(goal) ? limitOf(now(state), goal) : null;
+}
+
+interface Deed {
+  readonly isDone: boolean;
+  readonly changes: Partial<PlayerState>;
+}
+
+function acted(state: PlayerState, act: Act<ProtocolTypes>): Deed {
+  const past = upToPlayhead(state);
+  const command = commandText(act, past, state.entry);
+  const result = intervene(past, act, now(state));
+  if (!result.ok) return refused({ kind: 'error', id: `refused.${result.refusal}`, values: { command } });
+  if (result.trace.steps.length > runLimits.steps)
+    return refused({ kind: 'error', id: 'refused.tooLong', values: { command } });
+  return changed(state, result.trace, command, {
+    kind: 'info',
+    about: 'command',
+    id: 'commands.done',
+    values: { command },
+  });
+}
+
+function commanded(state: PlayerState, line: string): Deed {
+  if (line === '') return { isDone: true, changes: {} };
+  const past = upToPlayhead(state);
+  const result = runInKnownFuture(line, state) ?? runLine(line, state.entry, past, now(state));
+  if (result.type === 'problem') return { isDone: false, changes: { problem: result.problem, notice: null } };
+  const { trace, clock, notice } = result;
+  if (trace.interventions.length > past.interventions.length) return changed(state, trace, line, notice);
+  // Only time passed, or the user asked something. The known future stays as it is.
+  return { isDone: true, changes: { ...elapsed(state, clock), ...said(state, line, notice) } };
+}
+
+/** While a run plays, the playhead can be between two microseconds. */
+const now = ({ playhead }: PlayerState): Instant => instant(Math.floor(playhead));
+
+/** The run up to the playhead. An act there starts a new future. */
+const upToPlayhead = (state: PlayerState): AnyTrace => rewind(currentTrace(state), state.step);
+
+const refused = (notice: Notice): Deed => ({ isDone: false, changes: { notice, problem: null } });
+
+function said(state: PlayerState, text: string, notice: Notice | null): Partial<PlayerState> {
+  return { commandLog: [...state.commandLog, { text, at: now(state) }].slice(-longestLog), notice, problem: null };
+}
+
+/** Goes to the goal of a `run` command and stays there, even if the run was playing. */
+function elapsed(state: PlayerState, clock: Instant): Partial<PlayerState> {
+  if (clock <= state.playhead) return {};
+  return { ...moved(state, placeAt(currentTrace(state), clock)), isPlaying: false, running: null };
+}
+
+/** Whether the new branch lacks faults, or requests of the user. Otherwise a comparison would show more than one difference. */
+const leavesOut = (state: PlayerState, branch: number): boolean =>
+  branch !== state.branch &&
+  toArray(currentTrace(state).interventions).some(
+    ({ step, act }) => step > state.step && !(act.type === 'request' && (act.isAdded === true || !isChanged(state))),
+  );
+const left: Notice = { kind: 'info', about: 'leftScenario', id: 'commands.left', values: {} };
+
+function changed(state: PlayerState, trace: AnyTrace, text: string, notice: Notice | null): Deed {
+  const told = state.isWorkbench ? trace : finish(trace, state.entry);
+  const forked = fork(state, told, text);
+  if (forked.branches.length > maxBranches)
+    return refused({ kind: 'error', id: 'refused.tooManyBranches', values: { most: maxBranches } });
+  return {
+    isDone: true,
+    changes: {
+      ...forked,
+      ...remembering(state, text),
+      ...said(state, text, notice?.about === 'command' && leavesOut(state, forked.branch) ? left : notice),
+      playhead: endOf(trace),
+      step: lastStep(trace),
+      seen: lastStep(trace),
+    },
+  };
+}

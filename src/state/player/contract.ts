@@ -1,0 +1,112 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Act } from '../../engine/kernel/act';
+import type { Sentence } from '../../engine/kernel/describe';
+import type { Instant, StepIndex } from '../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { AnyTrace } from '../../engine/runs/any-trace';
+import type { MadeRun } from '../../engine/runs/made-run';
+import type { CommandProblem, Notice } from '../../engine/runs/notice';
+import type { Registry, ScenarioSource } from '../../engine/runs/registry';
+import type { Selection, View } from '../../engine/runs/view';
+import type { Told } from './calm';
+import type { Done } from './history';
+
+export type Language = 'en' | 'zh-CN';
+
+/** How a run is told. The page owns these settings, and gives them to each run that it shows. */
+export interface Manner {
+  readonly language: Language;
+  /** In the Workbench, time passes only when you say so. */
+  readonly isWorkbench: boolean;
+}
+
+/** The state of one run. It stores nothing about servers: views read that from the world at the playhead. */
+export interface PlayerState extends MadeRun, View, Manner {
+  readonly title: string;
+  /** The last step of this branch that the user has seen. An act there replaces the future, which was only computed. */
+  readonly seen: StepIndex;
+  readonly isPlaying: boolean;
+  /** A command that runs to an instant as fast as possible. Null while the user watches. */
+  readonly running: { readonly command: string; readonly until: Instant } | null;
+  /** What lists and tables show while the run plays. Null means the playhead. */
+  readonly told: Told | null;
+  /** Another multiplier, which the user does not choose and the page does not save. */
+  readonly haste: number;
+  readonly notice: Notice | null;
+  /** A problem that lasts. Notices do not replace it. */
+  readonly warning: Sentence | null;
+  /** The step at the playhead when the notice was given. */
+  readonly noticeStep: StepIndex;
+  /** Typed commands, and the commands for clicks. The newest is last. */
+  readonly commandLog: readonly { readonly text: string; readonly at: Instant }[];
+  readonly summary: string;
+  readonly problem: CommandProblem | null;
+  /** What undo and redo restore. The newest is last. */
+  readonly undoable: readonly Done[];
+  readonly redoable: readonly Done[];
+}
+
+export type KeyAct = 'crash' | 'cutOff' | 'restart' | 'write';
+
+export interface PlayerActions {
+  /** Replaces the registry, when the page has loaded more protocols. */
+  know(registry: Registry): void;
+  open(scenario: ScenarioSource): void;
+  /** Shows another run. Undo restores the current one. */
+  show(run: MadeRun, view: Partial<View>): void;
+  /** Carries out an act at the playhead. In the past it starts a branch. Returns whether the act was possible. */
+  act(act: Act<ProtocolTypes>): boolean;
+  /** Does what a key means for the selected process, or else for the leader. */
+  actByKey(key: KeyAct): void;
+  /** Runs one command at the playhead. Returns whether it was possible. After an act the story plays on, unless it `waits`. */
+  command(line: string, options?: { readonly waits?: boolean }): boolean;
+  play(): void;
+  pause(): void;
+  togglePlay(): void;
+  /** Runs to an instant as fast as possible, with some steps in each frame. `pause` stops it. */
+  runTo(until: Instant, command: string): void;
+  /** Moves the playhead. If the run is shorter, it grows. */
+  seek(instant: Instant): void;
+  /** Pauses, then moves the playhead. Null is the position before the first step. */
+  stopAt(instant: Instant | null): void;
+  seekStep(step: StepIndex): void;
+  stepForward(): void;
+  stepBack(): void;
+  /** The next or previous sentence of the story, and the next or previous chapter. */
+  nextScene(): void;
+  previousScene(): void;
+  nextChapter(): void;
+  previousChapter(): void;
+  toStart(): void;
+  toEnd(): void;
+  setSpeed(speed: number): void;
+  select(selection: Selection | null): void;
+  chooseBranch(id: number): void;
+  /** The next or previous branch in the tree, at the same instant. */
+  nextBranch(): void;
+  previousBranch(): void;
+  /** An empty name restores the default name. */
+  renameBranch(id: number, name: string): void;
+  /** Also deletes all branches that start in it. The main branch stays. */
+  deleteBranch(id: number): void;
+  /** Undo and redo the last change to the run or its branches. Without `anywhere`, undo stays in the present run. */
+  undo(scope?: 'anywhere'): void;
+  redo(scope?: 'anywhere'): void;
+  /** The condition at which this step stops, as people read it, or null. */
+  breakpointAt(trace: AnyTrace, step: StepIndex): string | null;
+  /** Adds a breakpoint. Returns whether the condition is valid. */
+  addBreakpoint(condition: string): boolean;
+  toggleBreakpoint(id: number): void;
+  removeBreakpoint(id: number): void;
+  /** Adds a breakpoint at the playhead, or removes the one that is there. */
+  toggleBreakpointHere(): void;
+  setManner(manner: Partial<Manner>): void;
+  /** Shows a message in the command box. */
+  tell(notice: Notice): void;
+  dismissNotice(): void;
+  /** Shows a warning until the user closes it or the problem ends (null). */
+  warn(warning: Sentence | null): void;
+}
+
+export type Player = PlayerState & PlayerActions;
+export type PlayerStore = StoreApi<Player>;

@@ -1,0 +1,257 @@
+import { type Instant, instant, type StepIndex } from '../../engine/kernel/ids';
+import { runLimits } from '../../engine/kernel/limits';
+import { foresee } from '../../engine/runs/foresee';
+import type { Notice } from '../../engine/runs/notice';
+import { type Place, placeAt } from '../../engine/runs/place-at';
+import { currentTrace } from '../../engine/runs/selectors';
+import { beforeFirst, endOf, instantOf, lastStep, stepBefore } from '../../engine/runs/timeline';
+import type { Reading } from '../../engine/story/reading';
+import { advance, type Halt, manySteps, maxStepsPerFrame, nextOf, nextPlace, steppedTo } from './advance';
+import { startOfStories } from './beginning';
+import { withTrace } from './branches';
+import { toldNext } from './calm';
+import type { Player, PlayerActions, PlayerState } from './contract';
+import { paceOf } from './known-pace';
+import { type Clock, createPlayback } from './playback';
+import { toldRun } from './told-run';
+
+export interface Store {
+  get(): Player;
+  set(changes: Partial<PlayerState>): void;
+}
+
+/**
+ * Moves the playheads of runs that share a tape. They are always at the same instant, and each step is the next one of
+ * any run. Usually there is only one run. Returns the controls for each run. They differ only in which run a step
+ * number means. `readingOf` returns the clock of somebody who reads all of them.
+ */
+export function createTransports(
+  stores: readonly Store[],
+  clock: Clock,
+  readingOf = (shown: readonly Player[]): Reading => toldRun(stateOf(shown, 0)).reading,
+) {
+  const states = (): readonly Player[] => stores.map(({ get }) => get());
+  const setAll = (changes: Partial<PlayerState>): void => {
+    for (const { set } of stores) set(changes);
+  };
+  const moveTo = (places: readonly Place[]): void => {
+    for (const [run, { get, set }] of stores.entries()) {
+      const place = places[run];
+      if (place !== undefined) set(moved(get(), place));
+    }
+  };
+  const playback = createPlayback(clock, (elapsedMs) => {
+    if (!isPlaying()) return false;
+    pass(elapsedMs);
+    return isPlaying();
+  });
+  const isPlaying = (): boolean => states().every((state) => state.isPlaying);
+  const pass = (elapsedMs: number): void => {
+    const now = states();
+    const running = now[0]?.running ?? null;
+    const changes = running === null ? played(now, elapsedMs, readingOf(now)) : hurried(now, running, elapsedMs);
+    for (const [run, { set }] of stores.entries()) set(changes[run] ?? {});
+  };
+  const pause = (): void => {
+    playback.sleep();
+    const now = states();
+    if (!now.some((state) => state.isPlaying)) return;
+    const command = now[0]?.running?.command;
+    const notice = command === undefined ? {} : { notice: commandNotice('stopped', command) };
+    for (const { get, set } of stores)
+      set({ isPlaying: false, running: null, playhead: instant(Math.floor(get().playhead)), ...notice });
+  };
+  const runTo = (until: Instant, command: string): void => {
+    setAll({ isPlaying: true, running: { until, command } });
+    // Finish a short command before the call returns.
+    pass(0);
+    if (isPlaying()) playback.wake();
+  };
+  /** Computes all stories before they play, up to the end of the longest one. Otherwise the clock would change on the way. */
+  const foretell = (): void => {
+    const traces = states().map((state) => foresee(currentTrace(state), state.entry));
+    const end = greatest(traces.map(endOf)) ?? instant(0);
+    for (const [run, { get, set }] of stores.entries()) {
+      const trace = traces[run];
+      if (trace !== undefined) set(moved(get(), { ...placeOf(get()), trace: placeAt(trace, end).trace }));
+    }
+  };
+  const play = (): void => {
+    // At the end of the story, it starts again where it opened.
+    if (states().every(isOver)) {
+      moveTo(states().map(beginningOf));
+      seek(startOfStories(states()));
+    } else foretell();
+    setAll({ isPlaying: true });
+    playback.wake();
+  };
+  const seek = (when: Instant): void => moveTo(placesAt(states(), instant(Math.max(0, Math.round(when)))));
+  const toStart = (): void => {
+    pause();
+    moveTo(states().map(beginningOf));
+  };
+  /** Pauses and moves to an instant. Null is the beginning. */
+  const stopAt = (when: Instant | null): void => {
+    if (when === null) return toStart();
+    pause();
+    seek(when);
+  };
+  const stepForward = ({ set }: Store): void => {
+    pause();
+    const places = states().map(placeOf);
+    const ahead = nextOf(places);
+    if (typeof ahead === 'string') set({ notice: halted(ahead) });
+    else moveTo(steppedTo(places, ahead));
+  };
+  return stores.map(
+    (store) =>
+      ({
+        play,
+        pause,
+        runTo,
+        togglePlay: () => (states().some(({ isPlaying }) => isPlaying) ? pause() : play()),
+        seek,
+        seekStep: (step) => stopAt(instantOfKnown(store.get(), step)),
+        stopAt,
+        stepBack: () => stopAt(instantBefore(states())),
+        stepForward: () => stepForward(store),
+        toStart,
+        toEnd: () => stopAt(greatest(states().map((state) => instantOfKnown(state, lastStep(currentTrace(state)))))),
+      }) satisfies Partial<PlayerActions>,
+  );
+}
+
+const isOver = (state: PlayerState): boolean => isTold(state, placeOf(state));
+
+/** Whether nothing follows. In the Workbench, the heartbeats of a quiet run follow. */
+export const hasEnded = (state: PlayerState): boolean =>
+  isOver(state) || typeof nextPlace(currentTrace(state), state.step) === 'string';
+
+/** Moves the playhead in the current branch. */
+export function moved(state: PlayerState, { trace, playhead, step }: Place): Partial<PlayerState> {
+  const before = currentTrace(state);
+  if (trace === before) return { playhead, step };
+  const isLong = before.steps.length < manySteps && trace.steps.length >= manySteps;
+  const warning = isLong ? { warning: { id: 'playing.manySteps', values: {} } } : {};
+  return { branches: withTrace(state.branches, state.branch, trace), playhead, step, ...warning };
+}
+
+export const placeOf = (state: PlayerState): Place => ({
+  trace: currentTrace(state),
+  playhead: state.playhead,
+  step: state.step,
+});
+
+function beginningOf(state: PlayerState): Place {
+  const trace = currentTrace(state);
+  return { trace, step: beforeFirst, playhead: instantOf(trace, beforeFirst) };
+}
+
+/** The instant of a step, or of the last one if the run is shorter. Null before the first. */
+function instantOfKnown(state: PlayerState, wanted: StepIndex): Instant | null {
+  const trace = currentTrace(state);
+  const step = Math.min(wanted, lastStep(trace)) as StepIndex;
+  return step < 0 ? null : instantOf(trace, step);
+}
+
+/** The instant of the step before the current one. Null if there is none. */
+function instantBefore(states: readonly PlayerState[]): Instant | null {
+  const shown = greatest(states.map((state) => instantOfKnown(state, state.step)));
+  if (shown === null) return null;
+  return greatest(states.map((state) => instantOfKnown(state, stepBefore(currentTrace(state), shown))));
+}
+
+const greatest = (instants: readonly (Instant | null)[]): Instant | null =>
+  instants.reduce((most, each) => (most === null || (each !== null && each > most) ? each : most), null);
+const least = (instants: readonly (Instant | null)[]): Instant | null =>
+  instants.reduce((first, each) => (first === null || (each !== null && each < first) ? each : first), null);
+
+const commandNotice = (id: 'running' | 'stopped' | 'done', command: string): Notice => ({
+  kind: 'info',
+  id: `commands.${id}`,
+  values: { command },
+});
+
+/** Moves all runs to an instant, or to the latest one that each of them reaches with `most` new steps. */
+function placesAt(states: readonly PlayerState[], when: Instant, most: number = runLimits.steps): readonly Place[] {
+  const reached = states.map((state) => placeAt(currentTrace(state), when, most));
+  const at = least(reached.map(({ playhead }) => playhead)) ?? when;
+  return reached.map((place) => (place.playhead === at ? place : placeAt(place.trace, at)));
+}
+
+/** One frame of a command that runs to an instant. */
+function hurried(
+  states: readonly Player[],
+  { until, command }: NonNullable<PlayerState['running']>,
+  elapsedMs: number,
+): readonly Partial<PlayerState>[] {
+  const places = placesAt(states, until, maxStepsPerFrame);
+  const isFull = places.some(({ trace, step }) => trace.steps.length >= runLimits.steps && step === lastStep(trace));
+  return places.map((place, run) => {
+    const state = stateOf(states, run);
+    const change = moved(state, place);
+    if (place.playhead === until || isFull) {
+      const notice = place.playhead === until ? commandNotice('done', command) : halted('limit');
+      return { ...change, isPlaying: false, running: null, notice };
+    }
+    const told = toldNext(state.told, { ...state, ...change }, elapsedMs);
+    return { ...change, told, notice: commandNotice('running', command) };
+  });
+}
+
+function played(states: readonly Player[], elapsedMs: number, reading: Reading): readonly Partial<PlayerState>[] {
+  const speed = Math.max(...states.map((state) => state.speed * state.haste));
+  const {
+    places,
+    halt,
+    halted: run,
+  } = advance(states.map(placeOf), elapsedMs * speed, {
+    paceOf: (from, next) => paceOf(reading, from, next),
+    isStop: (i, { trace, step }) => stateOf(states, i).breakpointAt(trace, step) !== null,
+  });
+  const changes = places.map((place, i) => moved(stateOf(states, i), place));
+  if (states.every((state, i) => isTold(state, places[i]) || hasSettled(state, places[i])))
+    return changes.map((change) => ({ ...change, isPlaying: false }));
+  if (halt === null)
+    return changes.map((change, i) => {
+      const state = stateOf(states, i);
+      return { ...change, told: toldNext(state.told, { ...state, ...change }, elapsedMs) };
+    });
+  const place = run === null ? undefined : places[run];
+  const hit =
+    halt === 'breakpoint' && run !== null && place ? stateOf(states, run).breakpointAt(place.trace, place.step) : null;
+  return changes.map((change, i) => ({
+    ...change,
+    isPlaying: false,
+    // The story already says which property is broken.
+    ...((run === null || i === run) && (halt !== 'violation' || stateOf(states, i).isWorkbench)
+      ? { notice: halted(halt, hit ?? undefined) }
+      : {}),
+  }));
+}
+
+/** Whether the story is over. After that there are only heartbeats. */
+const isTold = ({ isWorkbench, entry }: PlayerState, place: Place | undefined): boolean =>
+  place !== undefined && !isWorkbench && place.step === lastStep(place.trace) && entry.dialect.isSettled(place.trace);
+
+/** Whether playing has reached the known end of a quiet run. In the Workbench you can play on, to watch the heartbeats. */
+function hasSettled(state: PlayerState, place: Place | undefined): boolean {
+  const known = currentTrace(state);
+  const end = lastStep(known);
+  return place !== undefined && state.step < end && place.step >= end && state.entry.dialect.isSettled(known);
+}
+
+function stateOf(states: readonly Player[], run: number): Player {
+  const state = states[run];
+  if (state === undefined) throw new Error(`there is no run ${run} on this tape`);
+  return state;
+}
+
+function halted(halt: Halt, condition = ''): Notice {
+  const isAsked = halt === 'end' || halt === 'breakpoint';
+  return {
+    kind: isAsked ? 'info' : 'error',
+    id: `playing.halted.${halt}`,
+    values: { condition },
+  };
+}

@@ -1,0 +1,47 @@
+import { Fragment, type JSX } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { Problem } from '../../engine/kernel/dialect';
+import { type Answers, type FieldGroup, type FormField, fieldKey } from '../../engine/kernel/setup-form';
+import { countOff } from '../../state/player/cluster-draft';
+import { Button } from '../controls';
+import { DraftField } from './draft-field';
+import { problemAt } from './problem-at';
+
+interface FormGroupProps {
+  readonly group: FieldGroup;
+  readonly draft: Answers;
+  readonly problems: readonly Problem[];
+  readonly onChange: (field: FormField, answer: string) => void;
+  /** Asks the checker about a rule that is off. Null while the form has a mistake. */
+  readonly onCheck: ((rule: string) => void) | null;
+}
+
+/** A group with more fields than this gets its own row. */
+const longestBeside = 4;
+
+export function FormGroup({ group, draft, problems, onChange, onCheck }: FormGroupProps): JSX.Element {
+  const t = useWords();
+  const { hint, fields, isFolded } = group;
+  const [Group, Title] = isFolded ? (['details', 'summary'] as const) : (['fieldset', 'legend'] as const);
+  return (
+    <Group className={!isFolded && fields.length > longestBeside ? 'draft-long' : undefined}>
+      <Title>{t(group.label, { off: countOff(fields, draft) })}</Title>
+      {hint === null ? null : <p className="hint">{t(hint)}</p>}
+      {fields.map((field) => (
+        <Fragment key={fieldKey(field)}>
+          <DraftField
+            field={field}
+            value={draft[fieldKey(field)] ?? field.initial}
+            problem={problemAt(problems, field.path)}
+            onChange={(answer) => onChange(field, answer)}
+          />
+          {onCheck !== null && field.path[0] === 'rules' && draft[fieldKey(field)] === 'off' && (
+            <Button className="draft-check" onClick={() => onCheck(field.path[1] ?? '')}>
+              {t('check.show.rule')}
+            </Button>
+          )}
+        </Fragment>
+      ))}
+    </Group>
+  );
+}

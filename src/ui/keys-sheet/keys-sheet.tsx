@@ -1,0 +1,51 @@
+import type { JSX } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import { usePresenting } from '../../state/page/talk/presenting';
+import { Modal } from '../modal/modal';
+import { capsOf } from './caps-of';
+import { keyBindings } from './keys';
+import { isForSpeaker, presenterCaps } from './presenter-keys';
+import './keys-sheet.css';
+
+export function KeysSheet(): JSX.Element {
+  const t = useWords();
+  return (
+    <Modal id="keys" title={t('keys.title')}>
+      <KeysLists isPresenting={usePresenting((now) => now.isOn)} />
+      <p className="hint">{t('keys.hint')}</p>
+    </Modal>
+  );
+}
+
+/** A speaker sees the keys for speakers first, and no other meaning of these keys. */
+export function KeysLists({ isPresenting }: { readonly isPresenting: boolean }): JSX.Element {
+  const t = useWords();
+  const row = (id: string, caps: readonly string[]): JSX.Element => (
+    <div key={id} className="keys-row">
+      <dt>
+        {caps.map((cap) => (
+          <kbd key={cap}>{cap === '␣' ? t('keys.cap.space') : cap}</kbd>
+        ))}
+      </dt>
+      <dd>{t(id)}</dd>
+    </div>
+  );
+  const keys = Object.entries(keyBindings).filter(([key]) => !(isPresenting && isForSpeaker(key)));
+  const page = (
+    <dl className="keys-sheet">
+      {keys.map(([key, action]) => row(`keys.${action}`, capsOf(key)))}
+      {row('keys.move', ['<', '>'])}
+    </dl>
+  );
+  return (
+    <>
+      {isPresenting ? null : page}
+      <h3>{t('presenter.keys')}</h3>
+      <dl className="keys-sheet">
+        {Object.entries(presenterCaps).map(([action, caps]) => row(`presenter.key.${action}`, caps))}
+      </dl>
+      {isPresenting ? <h3>{t('keys.others')}</h3> : null}
+      {isPresenting ? page : null}
+    </>
+  );
+}

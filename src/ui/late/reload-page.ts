@@ -1,0 +1,28 @@
+import { createTranslator } from '../../engine/i18n/translator';
+import type { PageStore } from '../../state/page/contract';
+import { isAnyUnsaved, unsaved } from '../../state/player/unsaved';
+
+/**
+ * Reloads the page, which then shows the same screen, run and dialog. If the browser has refused to save some work, the user must agree first.
+ */
+export function reloadPage(page: PageStore): void {
+  const { where, language } = page.getState();
+  if (isAnyUnsaved(unsaved.getState()) && !window.confirm(createTranslator(language)('app.late.unsaved'))) return;
+  history.replaceState({ ...history.state, reopen: where.dialog?.id }, '');
+  location.reload();
+}
+
+/** Opens the dialog that was open when the page reloaded itself. */
+export function reopenDialog(page: PageStore): void {
+  const { reopen, ...rest } = history.state ?? {};
+  if (!reopen) return;
+  history.replaceState(rest, '');
+  page.getState().openDialog(reopen);
+}
+
+/** Without a server or a cached copy, a reload would replace a page that works by an error of the browser. Then this returns false. */
+export async function reloadIfServed(page: PageStore): Promise<boolean> {
+  const answer = await fetch(location.pathname, { cache: 'no-cache' }).catch(() => null);
+  if (answer?.ok) reloadPage(page);
+  return answer?.ok === true;
+}

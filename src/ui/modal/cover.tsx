@@ -1,0 +1,118 @@
+import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { OverviewId, PageStore } from '../../state/page/contract';
+import { currentState } from '../../state/page/current-run';
+import { presenting, usePresenting } from '../../state/page/talk/presenting';
+import { useDialogId, usePageStore } from '../../state/page/use-page';
+import { isFindingTold, leaveCover, restoreFinding } from '../../state/page/way-back';
+import { useKeys } from '../keys/use-keys';
+import { inEnglish } from '../keys-sheet/key-press';
+import { useMeasures } from '../story/measures';
+import { showModal } from './show-modal';
+
+interface CoverProps {
+  readonly id: OverviewId;
+  readonly label: string;
+  readonly title: string;
+  /** It takes the place of the title, except in a talk. */
+  readonly head?: ReactNode;
+  /** The choices next to the title. */
+  readonly choices: ReactNode;
+  /** A selector for what gets the focus at first. */
+  readonly first: string;
+  /** A selector for the main button of a long page. A clicker scrolls through the page, and then presses it. */
+  readonly main?: string;
+  readonly children: ReactNode;
+}
+
+/** A screen that lies over the run. The run pauses behind it and continues if the user returns to it. */
+export function Cover({ id, label, title, head, choices, first, main, children }: CoverProps): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const { kind } = useMeasures(false);
+  const isPresenting = usePresenting(({ isOn }) => isOn);
+  const element = useRef<HTMLDialogElement>(null);
+  const [wasPlaying] = useState(() => currentState(page).isPlaying);
+  const isInFront = useDialogId() === null;
+  // Back can restore the screen together with a dialog. The one that opens last would lie on top.
+  const [isOpen, setOpen] = useState(isInFront);
+  if (isInFront && !isOpen) setOpen(true);
+  useEffect(() => {
+    currentState(page).pause();
+    if (!isOpen) return;
+    const leave = showModal(element.current);
+    element.current?.querySelector<HTMLElement>(first)?.focus();
+    return leave;
+  }, [page, first, isOpen]);
+  useKeys('dialog', (event) => {
+    if (page.getState().where.dialog !== null) return false;
+    // The key that has opened this dialog must not scroll it too.
+    if (element.current !== null && !event.defaultPrevented) takeKey(event, element.current, page, main);
+    if (event.key !== '/') return event.defaultPrevented;
+    // Otherwise a typed question would be taken for keys. The search must not get the slash itself.
+    page.getState().openDialog('picker');
+    return true;
+  });
+  const leave = (): void => {
+    leaveCover(page);
+    if (wasPlaying) currentState(page).play();
+  };
+  return (
+    <dialog
+      ref={element}
+      className="story cover"
+      // The page has little text, so it is as large as for a projector.
+      data-kind={kind === 'phone' ? kind : 'projector'}
+      data-presenting={isPresenting || undefined}
+      data-testid={`dialog-${id}`}
+      aria-label={label}
+      onClose={leave}
+    >
+      <header>
+        {head && !isPresenting ? head : <strong>{title}</strong>}
+        {choices}
+        <button type="button" aria-label={t('app.close')} onClick={() => element.current?.close()}>
+          <kbd>{kind === 'phone' ? '✕' : 'Esc'}</kbd>
+        </button>
+      </header>
+      {children}
+    </dialog>
+  );
+}
+
+/** A clicker chooses like the arrow keys. If there is nothing to choose, it returns to the story. */
+function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, page: PageStore, main?: string): void {
+  if (inEnglish(event).key === 's') presenting.begin(Date.now());
+  const way = { PageDown: 1, PageUp: -1 }[event.key];
+  if (way === undefined) return;
+  if (main !== undefined) {
+    // Otherwise a list with the focus would jump to another protocol.
+    event.preventDefault();
+    const { isOn } = presenting.get();
+    const { scrollTop } = cover;
+    // In a talk, such a button comes before the rest of its page.
+    if (way < 0 || !isOn || !cover.querySelector('[data-next]')) cover.scrollTop += pageOf(cover, way);
+    if (!isOn || cover.scrollTop !== scrollTop) return;
+    if (way > 0) return cover.querySelector<HTMLElement>(main)?.click();
+    // The speaker may have pressed once too often.
+    restoreFinding(page);
+    if (isFindingTold(page.getState())) cover.close();
+    return;
+  }
+  const chosen = cover.querySelector<HTMLInputElement>(':focus:checked') ?? cover.querySelector('input:checked');
+  const all = [...cover.querySelectorAll<HTMLInputElement>(`[name=${chosen?.name}]`)];
+  const next = chosen && all.at((all.indexOf(chosen) + way) % all.length);
+  if (next) event.preventDefault();
+  else if (presenting.get().isOn) cover.close();
+  next?.focus();
+  next?.click();
+}
+
+/** How far a clicker scrolls: less than the screen above a footer, and so that a whole row comes first. */
+function pageOf(cover: HTMLElement, way: number): number {
+  const most = 0.8 * cover.clientHeight;
+  const head = cover.querySelector('thead')?.clientHeight ?? 0;
+  const rows = [...cover.querySelectorAll('li, tbody tr')].map((row) => way * (row.getBoundingClientRect().top - head));
+  const near = rows.filter((distance) => distance > most / 2 && distance < most);
+  return way * (near.length > 0 ? Math.max(...near) : most);
+}

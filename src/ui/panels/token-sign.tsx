@@ -1,0 +1,16 @@
+import type { JSX } from 'react';
+import type { Token } from '../../engine/kernel/story';
+import { Mark, markWidth } from '../story/stage/mark';
+import { markOf } from '../story/stage/messages';
+
+const height = 20;
+
+/** The mark of a message in a line of text. */
+export function TokenSign({ token }: { readonly token: Token }): JSX.Element {
+  const width = markWidth(token, height) + 3;
+  return (
+    <svg className="token-box" viewBox={`${-width / 2} -12 ${width} 24`} aria-hidden="true">
+      <Mark {...markOf(token)} height={height} />
+    </svg>
+  );
+}

@@ -1,0 +1,15 @@
+import { type Era, eraColours } from '../../engine/kernel/story';
+
+/** Each epoch has the next colour, and after the last one the first. Epoch 0 has none, because nobody leads it. */
+export const eraName = (era: Era): string =>
+  typeof era === 'number' ? (era < 1 ? 'none' : String(((era - 1) % eraColours) + 1)) : era;
+
+/** Amber if nobody leads, ink if there are no epochs. */
+export function eraColour(era: Era, shade: '' | '-soft' | '-mid' = ''): string {
+  const name = eraName(era);
+  if (name === 'none') return shade === '' ? 'var(--ink)' : 'var(--hair)';
+  return name === 'vacant' ? `var(--vote${shade})` : `var(--e${name}${shade})`;
+}
+
+/** For lines and words. Amber would be too light. */
+export const eraInk = (era: Era): string => (era === 'vacant' ? 'var(--vote-ink)' : eraColour(era));

@@ -1,0 +1,37 @@
+import type { Act } from '../../../engine/kernel/act';
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { type Process, positionOf, sidesOf } from '../../../engine/kernel/world';
+import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { isCutOff } from '../../../state/player/targets';
+
+/** Something that the reader can do to a process. The menu behind "More" has the rarer ones. */
+export interface Verb {
+  /** Selects the texts `story.verb.ID` and `story.did.ID`, unless the protocol has its own. */
+  readonly id: string;
+  readonly says?: Sentence;
+  readonly did?: Sentence;
+  readonly deed: Act<ProtocolTypes> | string;
+}
+
+export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { story }: ProtocolEntry): readonly Verb[] {
+  const { id, status } = process;
+  const isUp = status === 'up' || status === 'paused';
+  const own = status === 'up' ? story.verb?.(process, world) : null;
+  const request = status === 'up' && !own ? story.write(world, id) : null;
+  // A process that is cut off with others returns with them. Otherwise the split would become a tangle of cuts.
+  const sides = sidesOf(world);
+  const isWithOthers =
+    new Set(sides).size === 2 && sides.filter((side) => side === sides[positionOf(world, id)]).length > 1;
+  return [
+    isUp
+      ? { id: 'crash', deed: { type: 'crash', process: id } }
+      : { id: 'start', deed: { type: 'start', process: id } },
+    isCutOff(world, id)
+      ? { id: 'heal', deed: { type: 'heal', who: isWithOthers ? [] : [id] } }
+      : { id: 'isolate', deed: { type: 'partition', groups: [[id]] } },
+    ...(own ? [{ id: 'own', says: own.says, did: own.did, deed: own.command }] : []),
+    ...(request === null ? [] : [{ id: 'write', deed: request }]),
+  ];
+}

@@ -1,0 +1,83 @@
+import { milliseconds } from '../../../engine/kernel/ids';
+import { runLimits } from '../../../engine/kernel/limits';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { isRunning, type Link, nameIn, type Process, positionOf } from '../../../engine/kernel/world';
+import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { type Amount, item, type MenuItem, plain, span } from './menu-items';
+
+type AnyProcess = Process<ProtocolTypes>;
+
+const slower: Amount = { value: 10, least: runLimits.factor.from, most: runLimits.factor.to, unit: '×' };
+const share: Amount = { value: 20, least: 0, most: 99.9, unit: '%' };
+
+export const lifeItems = ({ id: process, status }: AnyProcess): readonly MenuItem[] => [
+  status === 'up'
+    ? plain('pause', { type: 'pause', process })
+    : status === 'paused'
+      ? plain('resume', { type: 'resume', process })
+      : plain('start', { type: 'start', process }),
+  ...(status === 'dead' ? [] : [plain('die', { type: 'die', process })]),
+];
+
+export const diskItems = ({ id: process, disk }: AnyProcess): readonly MenuItem[] => [
+  disk.slowness === 1
+    ? item('slowerDisk', (factor) => ({ type: 'slowDisk', process, factor }), slower)
+    : plain('usualDisk', { type: 'slowDisk', process, factor: 1 }),
+  plain('wipe', { type: 'wipe', process }),
+];
+
+/** The same with the usual factor, so that nothing needs typing. */
+export const plainDiskItems = (process: AnyProcess): readonly MenuItem[] =>
+  diskItems(process).map(({ id, amount, actFor }) => item(id, actFor && (() => actFor(amount?.value ?? 0))));
+
+export const clockItems = ({ id: process, skew }: AnyProcess): readonly MenuItem[] => [
+  skew === 1
+    ? item('slowerClock', (factor) => ({ type: 'skew', process, factor }), { ...slower, value: 2 })
+    : plain('usualClock', { type: 'skew', process, factor: 1 }),
+];
+
+/** Zero milliseconds fires a timer now. */
+export const timerItems = (process: AnyProcess, textOf: (timer: string) => string): readonly MenuItem[] =>
+  Object.keys(isRunning(process) ? process.timers : {}).map((timer) =>
+    item('timer', (ms) => ({ type: 'timer', process: process.id, timer, after: milliseconds(ms) }), span, {
+      timer: textOf(timer),
+    }),
+  );
+
+/** What can happen between two processes. */
+export function linkItems(world: AnyWorld, { id: from }: AnyProcess, { id: to }: AnyProcess): readonly MenuItem[] {
+  const [i, j] = [positionOf(world, from), positionOf(world, to)];
+  const [there, back] = [world.links[i]?.[j], world.links[j]?.[i]];
+  if (there === undefined || back === undefined) return [];
+  const has = (isSo: (link: Link<ProtocolTypes>) => boolean): boolean => isSo(there) || isSo(back);
+  const oneWay = (a: typeof from, b: typeof to): MenuItem =>
+    plain(
+      'cutOneWay',
+      { type: 'cut', from: a, to: b, bothWays: false },
+      { from: nameIn(world, a), to: nameIn(world, b) },
+    );
+  return [
+    ...(there.cut && back.cut ? [] : [plain('cut', { type: 'cut', from, to, bothWays: true })]),
+    ...(there.cut ? [] : [oneWay(from, to)]),
+    ...(back.cut ? [] : [oneWay(to, from)]),
+    ...(has(({ cut }) => cut) ? [plain('healLink', { type: 'heal', who: [from, to] })] : []),
+    has(({ slowness }) => slowness !== 1)
+      ? plain('usualLink', { type: 'slowLink', from, to, factor: 1 })
+      : item('slowerLink', (factor) => ({ type: 'slowLink', from, to, factor }), slower),
+    has(({ loss }) => loss > 0)
+      ? plain('loseNothing', { type: 'loss', from, to, share: 0 })
+      : item('loseShare', (percent) => ({ type: 'loss', from, to, share: Number((percent / 100).toFixed(8)) }), share),
+  ];
+}
+
+/** For each other process: cut the link to it, or heal that link. */
+export function peerItems(world: AnyWorld, { id: from }: AnyProcess): readonly MenuItem[] {
+  const own = positionOf(world, from);
+  return world.processes.flatMap(({ id: to }, i) => {
+    if (i === own) return [];
+    const values = { to: nameIn(world, to) };
+    return world.links[own]?.[i]?.cut || world.links[i]?.[own]?.cut
+      ? plain('healTo', { type: 'heal', who: [from, to] }, values)
+      : plain('cutTo', { type: 'cut', from, to, bothWays: true }, values);
+  });
+}

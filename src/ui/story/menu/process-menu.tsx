@@ -1,0 +1,76 @@
+import { type JSX, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { nameIn, type Process } from '../../../engine/kernel/world';
+import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { useOpenDialog } from '../../../state/page/use-page';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { hasScissors } from '../hands/offer-scissors';
+import { BenchSections } from './bench-sections';
+import { Menu } from './menu';
+import type { AnyAct } from './menu-items';
+import { MenuRows } from './menu-rows';
+import { clockItems, lifeItems, peerItems, plainDiskItems } from './process-items';
+
+export interface ProcessMenuProps {
+  readonly process: Process<ProtocolTypes>;
+  readonly world: AnyWorld;
+  readonly anchor: Element;
+  perform(deed: AnyAct | string, name?: string): void;
+  close(): void;
+}
+
+/** The menu behind "More": five verbs, after those of the protocol. The Workbench adds everything that needs a number or a text. */
+export function ProcessMenu({ process, world, anchor, perform, close }: ProcessMenuProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const { story } = usePlayer(({ entry }) => entry);
+  const isWorkbench = usePlayer((state) => state.isWorkbench);
+  const openDialog = useOpenDialog();
+  const [areLinksShown, showLinks] = useState(false);
+  const name = nameIn(world, process.id);
+  const hasDisk = story.place(process, world).isDiskless !== true;
+  const openSplit = (): void => {
+    close();
+    openDialog('partition');
+  };
+  const split = (
+    <button type="button" onClick={openSplit} data-menu-item="split">
+      {t('hands.split')}
+    </button>
+  );
+  const menu = { name: t('menu.of', { what: name }), anchor, close };
+  if (areLinksShown)
+    return (
+      <Menu {...menu}>
+        <section key="links" ref={focusFirst}>
+          <h2>{t('hands.links', { name })}</h2>
+          <MenuRows items={peerItems(world, process)} perform={perform} />
+          {!hasScissors(player) && split}
+        </section>
+      </Menu>
+    );
+  const more = isWorkbench ? clockItems(process) : hasDisk ? plainDiskItems(process) : [];
+  return (
+    <Menu {...menu}>
+      <section>
+        <h2>{name}</h2>
+        {story.moreVerbs?.(process, world).map(({ says, did, command }) => (
+          <button key={command} type="button" onClick={() => perform(command, t(did))} data-menu-item={says.id}>
+            {t(says)}
+            <code aria-hidden="true">{command}</code>
+          </button>
+        ))}
+        <MenuRows items={[...lifeItems(process), ...more]} perform={perform} />
+        {!isWorkbench && world.processes.length > 1 && (
+          <button type="button" onClick={() => showLinks(true)} data-menu-item="links">
+            {t('hands.oneLink')}
+          </button>
+        )}
+      </section>
+      {isWorkbench && <BenchSections {...{ process, world, perform, hasDisk, split }} />}
+    </Menu>
+  );
+}
+
+const focusFirst = (section: HTMLElement | null): void => section?.querySelector('button')?.focus();

@@ -1,0 +1,27 @@
+import type { Translate } from '../../../engine/i18n/translator';
+import type { Place } from '../../../engine/kernel/story';
+import type { Columns } from './card-cells';
+import type { Box, Row } from './row';
+import type { Sizes } from './sizes';
+import type { Pointed } from './use-pointed';
+
+export interface CardProps {
+  readonly box: Box;
+  readonly row: Row;
+  readonly sizes: Sizes;
+  readonly name: string;
+  readonly place: Place;
+  /** For whom it voted before its present vote. */
+  readonly before: string | null;
+  readonly words: Translate;
+  readonly columns?: Columns | null;
+  readonly pointed?: Pointed | null;
+  readonly markedDisk?: number | undefined;
+}
+
+/** The leader stands higher than the others. */
+export const stepOf = ({ role, life }: Place, { step }: Sizes): number =>
+  role === 'leads' && life === 'up' ? step : 0;
+
+/** An entry that is being written fits between its name and its words. */
+export const isVeryWide = ({ width }: Box, { name }: Sizes): boolean => width > 8 * name;

@@ -1,0 +1,121 @@
+import { type JSX, type KeyboardEvent, useRef } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Place } from '../../../engine/kernel/story';
+import { nameIn } from '../../../engine/kernel/world';
+import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { currentTrace } from '../../../engine/runs/selectors';
+import type { ToldRun } from '../../../state/player/told-run';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import type { Measures } from '../measures';
+import { voteBefore } from './before';
+import { Card } from './card';
+import { columnsOf } from './card-cells';
+import { stepOf } from './card-props';
+import { describeCard } from './describe-card';
+import { hasInheritedFocus } from './return-focus';
+import type { Box, Row } from './row';
+import { sceneryOf } from './scenery';
+import type { Sizes } from './sizes';
+import { usePointed } from './use-pointed';
+import { useSlide } from './use-slide';
+
+export interface CardsProps {
+  readonly world: AnyWorld;
+  readonly run: ToldRun;
+  readonly row: Row;
+  readonly places: readonly Place[];
+  readonly sizes: Sizes;
+  readonly measures: Measures;
+  readonly chosen: Box | null;
+  readonly hasActed: boolean;
+}
+
+/** All processes. A click, Enter or the space bar chooses one. */
+export function Cards({ world, run, row, places, sizes, measures, chosen, hasActed }: CardsProps): JSX.Element {
+  const words = useWords();
+  const player = usePlayerStore();
+  const step = usePlayer((state) => state.step);
+  const scenery = usePlayer(sceneryOf);
+  const picture = useRef<SVGSVGElement>(null);
+  useSlide(picture, row);
+  const pointed = usePointed(world, places);
+  const room = (row.boxes[0]?.width ?? 0) - 4;
+  const shared = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
+  // Shared columns show only the end of the longest log. The sentence can be about the end of a shorter one.
+  const hidesEnd = places.some(({ cells }, i) => {
+    const end = cells.at(-1)?.slot;
+    return end !== undefined && end < (shared?.from ?? 0) && pointed?.[i]?.isOwn && pointed[i].slot === end;
+  });
+  const columns = hidesEnd ? null : shared;
+  const choose = (id: ProcessId): void =>
+    player.getState().select(chosen?.id === id && !hasActed ? null : { type: 'process', id });
+  const chooseByKey = (event: KeyboardEvent, id: ProcessId): void => {
+    if (event.key !== 'Enter' && (event.key !== ' ' || hasInheritedFocus(event.currentTarget))) return;
+    event.preventDefault();
+    choose(id);
+    // React draws the verbs at the end of this event.
+    queueMicrotask(() => picture.current?.parentElement?.querySelector<HTMLElement>('[data-verb]')?.focus());
+  };
+  const card = (position: number): object => {
+    const [{ id }, place] = [row.boxes[position] as Box, places[position] as Place];
+    const name = nameIn(world, id);
+    return {
+      ...{ className: 'card', role: 'button', tabIndex: 0 },
+      ...{ 'aria-pressed': id === chosen?.id, 'aria-label': describeCard(name, place, words) },
+      ...{ onClick: () => choose(id), onKeyDown: (event: KeyboardEvent) => chooseByKey(event, id) },
+      ...{ 'data-process': name, 'data-role': place.role, 'data-life': place.life, 'data-era': place.era },
+    };
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG cannot be a fieldset.
+    <svg
+      ref={picture}
+      className="story-stage"
+      viewBox={`0 0 ${measures.width} ${measures.height}`}
+      role="group"
+      aria-label={words('story.stage.name')}
+      data-testid="stage"
+      data-step={step}
+    >
+      {scenery ? (
+        <scenery.Picture {...{ world, row, places, sizes, measures, card }} trace={currentTrace(player.getState())} />
+      ) : (
+        row.boxes.map((box, i) => {
+          const place = places[i] as Place;
+          const before = voteBefore(run.telling.lanes[i], place, world.now);
+          return (
+            <g key={box.id} {...card(i)}>
+              <Card
+                {...{ box, row, sizes, place, before, words, columns }}
+                pointed={pointed?.[i] ?? null}
+                markedDisk={measures.markedDisk}
+                name={nameIn(world, box.id)}
+              />
+              {box.id === chosen?.id && <Outline box={box} {...edgesOf(place, row, sizes)} />}
+            </g>
+          );
+        })
+      )}
+      {row.lines.map(({ from, to }) => (
+        <path key={from} className="card-line" d={`M${from} ${row.line}H${to}`} />
+      ))}
+    </svg>
+  );
+}
+
+/** A leader stands higher than the others, and a process without a disk ends sooner. */
+const edgesOf = (place: Place, { top, foot, bottom }: Row, sizes: Sizes) => ({
+  top: top - stepOf(place, sizes),
+  bottom: place.kept === null ? foot : bottom,
+});
+
+interface OutlineProps {
+  readonly box: Box;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+const Outline = ({ box: { x, width }, top, bottom }: OutlineProps): JSX.Element => (
+  <rect className="card-outline" {...{ x: x - 4, y: top - 4, width: width + 8, height: bottom - top + 8, rx: 15 }} />
+);

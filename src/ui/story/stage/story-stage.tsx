@@ -1,0 +1,73 @@
+import { type JSX, useEffect, useState } from 'react';
+import { positionOf } from '../../../engine/kernel/world';
+import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import type { Selection } from '../../../engine/runs/view';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { late } from '../../late/late';
+import { VerbBar } from '../menu/verb-bar';
+import { useStoryMeasures, useToldRun } from '../use-story';
+import { stepOf } from './card-props';
+import { Cards } from './cards';
+import { placesIn } from './places-in';
+import { RulesOffLayer, useBannerInSky, usePlayedRules } from './rules-off';
+import { sceneryOf } from './scenery';
+import { sizes as allSizes } from './sizes';
+import { Sky } from './sky';
+import { useRow } from './use-row';
+import './stage.css';
+
+/** The verbs of a card can cut it off too, so a failed download shows no error. */
+const Hands = late(
+  async () => (await import('../hands/hands')).Hands,
+  () => null,
+);
+
+/** The processes as cards, and above them the messages that they send. */
+export function StoryStage(): JSX.Element {
+  const measures = useStoryMeasures();
+  const run = useToldRun();
+  const world = usePlayer(worldAtPlayhead);
+  const story = usePlayer(({ entry }) => entry.story);
+  const selection = usePlayer((state) => state.selection);
+  const chosen = selection?.type === 'process' ? selection.id : null;
+  /** The selection whose verbs have made room for an offer to undo. Another click brings them back. */
+  const [acted, setActed] = useState<Selection | null>(null);
+  const hasActed = selection !== null && selection === acted;
+  const player = usePlayerStore();
+  // The next stage of this run, such as that of a talk, does not know of the act. It would show the verbs, and stop the run.
+  useEffect(
+    () => () => {
+      const { selection: now, isWorkbench, select } = player.getState();
+      if (acted !== null && now === acted && !isWorkbench) select(null);
+    },
+    [player, acted],
+  );
+  const sizes = allSizes[measures.kind];
+  const places = placesIn(world, story, measures);
+  const scenery = usePlayer(sceneryOf);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
+  const rulesOff = useBannerInSky(usePlayedRules(), measures, row.top);
+  // A picture that is rendered to text needs no hands.
+  const [isLive, setLive] = useState(false);
+  useEffect(() => setLive(true), []);
+  const isObserved = usePlayer(({ entry }) => entry.continued !== undefined);
+  const hasGaps = !isObserved && scenery === undefined && row.form !== 'column' && row.boxes.length > 1;
+  const steps = places.map((place) => stepOf(place, sizes)).join(' ');
+  const position = chosen === null ? -1 : positionOf(world, chosen);
+  const [box, process] = [row.boxes[position], world.processes[position]];
+  return (
+    <>
+      <RulesOffLayer {...rulesOff} />
+      <Sky {...{ world, run, row, seats, steps, sizes }} measures={rulesOff.below} />
+      <Cards {...{ world, run, row, places, sizes, measures, hasActed }} chosen={box ?? null} />
+      {isLive && hasGaps && <Hands {...{ row, measures }} />}
+      {box !== undefined && process !== undefined && (
+        <VerbBar
+          key={process.id}
+          {...{ process, world, box, row, measures, hasActed }}
+          setActed={(isSo) => setActed(isSo ? selection : null)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { processId } from '../../../engine/kernel/ids';
+import { compactMeasures, type Kind, type Measures, measure } from '../measures';
+import { rowOf } from './row';
+import { waysOver } from './ways';
+
+const allMeasures: Readonly<Record<Kind, Measures>> = {
+  projector: measure({ width: 1280, height: 720 }, true),
+  laptop: measure({ width: 1440, height: 900 }, false),
+  phone: measure({ width: 390, height: 844 }, false),
+  compact: compactMeasures(720, 468),
+};
+
+describe('the way of a message', () => {
+  it.each(Object.entries(allMeasures))('stays in the sky of a %s, above the right cards', (_, measures) => {
+    const row = rowOf(
+      Array.from({ length: 5 }, (_, i) => ({ id: processId(i + 1), group: '', side: 0, hasDisk: true })),
+      measures,
+      false,
+    );
+    const wayOf = waysOver(row, measures);
+    for (const from of [0, 1, 2, 3, 4])
+      for (const to of [0, 1, 2, 3, 4].filter((other) => other !== from)) {
+        const way = wayOf(from, to);
+        for (const [share, position] of [[0, from] as const, [1, to] as const]) {
+          const box = row.boxes[position];
+          expect(way.at(share).x).toBeGreaterThan(box?.x ?? 0);
+          expect(way.at(share).x).toBeLessThan((box?.x ?? 0) + (box?.width ?? 0));
+          expect(way.at(share).y).toBeCloseTo(row.top - measures.sky.turn);
+        }
+        expect(way.at(0.5).y).toBeGreaterThan(measures.sky.top);
+      }
+  });
+
+  it('stays below the sign of a cut', () => {
+    const measures = allMeasures.projector;
+    const seats = [0, 0, 0, 1, 1].map((side, i) => ({ id: processId(i + 1), group: '', side, hasDisk: true }));
+    const way = waysOver(rowOf(seats, measures, false), measures)(4, 0);
+    const signHeight = 34;
+    expect(way.at(0.5).y - 14).toBeGreaterThan(measures.sky.top + signHeight);
+  });
+
+  it('takes a message the same distance in the same time', () => {
+    const measures = measure({ width: 1440, height: 900 }, false);
+    const row = rowOf(
+      [1, 2, 3].map((id) => ({ id: processId(id), group: '', side: 0, hasDisk: true })),
+      measures,
+      false,
+    );
+    const way = waysOver(row, measures)(0, 2);
+    const steps = Array.from({ length: 20 }, (_, i) => {
+      const [a, b] = [way.at(i / 20), way.at((i + 1) / 20)];
+      return Math.hypot(a.x - b.x, a.y - b.y);
+    });
+    expect(Math.max(...steps) / Math.min(...steps)).toBeLessThan(1.15);
+  });
+});

@@ -1,0 +1,40 @@
+import type { JSX, MouseEvent } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { addressOf, type Section, sections } from '../../../state/page/routes';
+import { usePageStore } from '../../../state/page/use-page';
+
+const testIds: Readonly<Record<Section, string>> = {
+  play: 'open-play',
+  course: 'open-course',
+  practise: 'open-study',
+  check: 'open-check',
+  teach: 'open-teach',
+};
+
+/** The five parts of the page. On a phone they are a bar at the bottom. */
+export function Sections({ present }: { readonly present: Section }): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const open = (event: MouseEvent, section: Section): void => {
+    // The browser opens another tab.
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    const isToList = section === 'practise' && present === 'practise';
+    page.getState().navigate(isToList ? { screen: 'resume', last: 'list' } : sections[section]);
+  };
+  return (
+    <nav className="story-sections" aria-label="Ensemble">
+      {(Object.keys(sections) as Section[]).map((section) => (
+        <a
+          key={section}
+          href={addressOf(sections[section]) || './'}
+          aria-current={section === present ? 'page' : undefined}
+          data-testid={testIds[section]}
+          onClick={(event) => open(event, section)}
+        >
+          {t(`story.section.${section}`)}
+        </a>
+      ))}
+    </nav>
+  );
+}

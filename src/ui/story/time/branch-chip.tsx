@@ -1,0 +1,26 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { useOpenDialog } from '../../../state/page/use-page';
+import { usePlayer } from '../../../state/player/use-player';
+
+/** After an act in the past, the old future stays in another branch. This opens the list of all branches. */
+export function BranchChip(): JSX.Element | null {
+  const t = useWords();
+  const count = usePlayer((state) => state.branches.length);
+  const open = useOpenDialog();
+  if (count === 1) return null;
+  return (
+    <button
+      type="button"
+      className="time-branches"
+      aria-keyshortcuts="b"
+      data-testid="story-branches"
+      onClick={() => open('branches')}
+    >
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M1 8h5M6 8c4 0 2-5 8-5M6 8c4 0 2 5 8 5" />
+      </svg>
+      {t('story.time.branches', { count })}
+    </button>
+  );
+}

@@ -1,0 +1,41 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { endOf, instantOf } from '../../../engine/runs/timeline';
+import { durationText } from '../../../state/player/duration-text';
+import { useCalmPlayer, usePlayerStore } from '../../../state/player/use-player';
+import type { TimeLayout } from './time-layout';
+import { instantUnder, type TimeScale } from './time-scale';
+import { useScrub } from './use-scrub';
+
+interface TimeSliderProps {
+  readonly scale: TimeScale;
+  readonly layout: TimeLayout;
+  /** Called when the user starts and stops dragging. */
+  readonly hold: (isHeld: boolean) => void;
+}
+
+/** Takes the pointer on the whole time line. The page handles the arrow keys. */
+export function TimeSlider({ scale, layout: { top, bottom, width }, hold }: TimeSliderProps): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const now = useCalmPlayer((state) => instantOf(currentTrace(state), state.step));
+  const end = useCalmPlayer((state) => endOf(currentTrace(state)));
+  const scrub = useScrub((share) => player.getState().stopAt(instantUnder(scale, share * width)));
+  return (
+    <rect
+      className="time-slider"
+      {...{ y: top, width, height: bottom - top }}
+      role="slider"
+      tabIndex={0}
+      aria-label={t('story.time.label')}
+      aria-valuemin={0}
+      aria-valuemax={end}
+      aria-valuenow={now}
+      aria-valuetext={durationText(now)}
+      {...scrub}
+      onPointerDownCapture={() => hold(true)}
+      onLostPointerCapture={() => hold(false)}
+    />
+  );
+}

@@ -1,6 +1,0 @@
-import type { Translate } from '../../i18n/translator';
-
-export function faultText(command: string, t: Translate): string {
-  const [verb = '', name = ''] = command.split(' ');
-  return t(`class.fault.${verb}`, { name });
-}

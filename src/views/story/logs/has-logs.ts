@@ -1,4 +1,0 @@
-import type { ProtocolEntry } from '../../../kernel/entry';
-
-/** Whether the runs of a protocol can show their logs, slot under slot. */
-export const hasLogs = ({ story }: Pick<ProtocolEntry, 'story'>): boolean => story.logs !== undefined;
