@@ -22,9 +22,9 @@ describe('the length of files', () => {
 
   it('is counted in code and style sheets', () => {
     const planted = [
-      { path: 'src/kernel/long.ts', text: lines(longestFile + 1) },
+      { path: 'src/engine/kernel/long.ts', text: lines(longestFile + 1) },
       { path: 'src/app/long.css', text: lines(longestFile + 1) },
-      { path: 'src/kernel/just.ts', text: lines(longestFile) },
+      { path: 'src/engine/kernel/just.ts', text: lines(longestFile) },
       { path: 'src/scenarios/long.txt', text: lines(longestFile + 1) },
     ];
     expect(lengthViolations(planted)).toHaveLength(2);
@@ -37,7 +37,7 @@ describe('the code of the page', () => {
   });
 
   it.each(['/(?<=a)b/', 'URL.canParse(text)', "new DecompressionStream('deflate-raw')"])('may not use %s', (text) => {
-    expect(browserViolations([{ path: 'src/views/planted.ts', text }])).toHaveLength(1);
+    expect(browserViolations([{ path: 'src/ui/planted.ts', text }])).toHaveLength(1);
   });
 });
 
@@ -86,7 +86,7 @@ describe('event handlers of the document', () => {
   it('do not replace each other', () => {
     expect(handlerViolations(files)).toEqual([]);
     const text = 'document.onclick = close;\n';
-    expect(handlerViolations([{ path: 'src/views/planted.ts', text }])).toHaveLength(1);
+    expect(handlerViolations([{ path: 'src/ui/planted.ts', text }])).toHaveLength(1);
   });
 });
 
@@ -116,7 +116,7 @@ describe('tests', () => {
 });
 
 describe('decisions', () => {
-  const judge = (text: string): readonly string[] => wordingViolations([{ path: 'src/views/planted.ts', text }]);
+  const judge = (text: string): readonly string[] => wordingViolations([{ path: 'src/ui/planted.ts', text }]);
 
   it('never depend on the id or the text of a sentence', () => {
     expect(wordingViolations(files)).toEqual([]);

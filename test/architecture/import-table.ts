@@ -2,93 +2,128 @@ import { dirname, join } from 'node:path/posix';
 import { importsOf } from './imports';
 import { isCode, isTest, type ProjectFile } from './project-files';
 
+const within = (parent, names) => names.split(' ').map((name) => `${parent}/${name}`);
+const engine = (names) => within('engine', names);
+const models = (names) => within('features', names).map((feature) => `${feature}/model`);
+
+/** A folder imports only from those before it. That includes types and `import()`, but not tests and fixtures. */
+export const order = [
+  ...engine('kernel text i18n scenario story runs trace-formats checker findings sharing questions lessons'),
+  ...within('state', 'player page'),
+  'ui',
+  'protocols',
+  ...within('features', 'workbench search compare present check share practice course lecture class real-logs'),
+  'cli',
+  'app',
+];
+
 /** What the stores are built on. Whoever may import a store may import these too. */
-const belowPlayer = ['kernel', 'scenario', 'story', 'runs', 'i18n'];
-const belowPage = [...belowPlayer, 'checker', 'findings', 'player', 'course'];
-const belowViews = [...belowPage, 'page'];
+const belowPlayer = engine('kernel scenario story runs i18n');
+const belowPage = [...belowPlayer, ...engine('checker findings questions lessons'), 'state/player'];
+const viewLibraries = ['react', 'react-dom', 'zustand', 'd3-*'];
+const belowFeatureUi = ['engine', 'state', 'ui', 'features', ...viewLibraries];
+const belowModel = ['engine/kernel', 'protocols/shared'];
 
 /**
- * Who may import whom. Every folder may import itself. The longest row that matches a file applies. `<p>` is one
+ * Stricter rules within that order. Every folder may import itself. The longest row that matches a file applies. `<p>` is one
  * protocol, `d3-*` is every package with that prefix, `src/*` is all our folders, `outside` is everything else, and `*` is
  * everything. A folder without a row contains data and no code.
  */
 const table: Readonly<Record<string, readonly string[]>> = {
-  kernel: [],
+  'engine/kernel': [],
   // Every folder but the kernel may import it.
-  text: [],
-  'protocols/shared': ['kernel'],
-  'protocols/shared/machine': ['kernel', 'xstate'],
-  'protocols/package': ['kernel', 'i18n', 'scenario', 'views'],
+  'engine/text': [],
+  'engine/i18n': ['@lingui/message-utils'],
+  'engine/i18n/languages': [],
+  'engine/i18n/use-spoken-languages': ['react'],
+  'engine/i18n/use-words': ['react'],
+  'engine/scenario': ['engine/kernel', 'valibot'],
+  // The page loads it only for a file or an assignment. `scripts/check-dist.mjs` checks that.
+  'engine/scenario/read-fields': ['engine/kernel', 'yaml'],
+  'engine/story': ['engine/kernel'],
+  'engine/story/describe-disk': engine('kernel i18n'),
+  'engine/runs': engine('kernel scenario'),
+  'engine/runs/counted-write': engine('kernel scenario story'),
+  'engine/trace-formats': [...engine('kernel story'), 'yaml', 'valibot'],
+  'engine/checker': ['engine/kernel'],
+  'engine/findings': [...belowPlayer, 'engine/checker'],
+  'engine/sharing': [...engine('kernel scenario runs trace-formats i18n/languages'), 'fflate', 'valibot'],
+  'engine/questions': [...engine('kernel scenario story runs sharing trace-formats'), 'valibot'],
+  'engine/lessons': [...belowPlayer, 'engine/questions'],
+  // The build reads the shipped lessons, so the page needs no parser for them.
+  'engine/lessons/read-lesson': [...engine('kernel scenario questions'), 'mdast'],
+  'engine/lessons/parse-markdown': [...engine('scenario questions'), 'mdast', 'mdast-util-from-markdown'],
+  'engine/lessons/markdown-limits': ['mdast-util-from-markdown'],
+  'engine/lessons/read-blocks': [...engine('scenario questions'), 'mdast'],
+
+  'state/player': [...belowPlayer, 'zustand'],
+  'state/player/use-player': ['engine/kernel', 'zustand', 'react'],
+  'state/page': [...belowPage, 'zustand'],
+  'state/page/use-page': ['engine/kernel', 'state/player', 'zustand', 'react'],
+
+  ui: [...belowPage.filter((row) => row !== 'engine/scenario'), 'state', ...viewLibraries],
+  'ui/files': [...engine('i18n trace-formats'), 'react'],
+
   // The list of protocols.
   protocols: ['protocols/package'],
-  'protocols/<p>': ['kernel', 'scenario', 'protocols/package', 'protocols/<p>'],
-  'protocols/<p>/model': ['kernel', 'protocols/shared', 'xstate', '@noble/hashes'],
-  'protocols/<p>/check': ['kernel', 'protocols/shared', 'protocols/<p>/model'],
-  'protocols/<p>/explain': [
-    'kernel',
-    'protocols/package',
-    'protocols/shared',
-    'protocols/<p>/model',
-    'protocols/<p>/check',
-  ],
+  'protocols/package': [...engine('kernel i18n scenario'), 'ui'],
+  'protocols/shared': ['engine/kernel'],
+  'protocols/shared/machine': ['engine/kernel', 'xstate'],
+  'protocols/<p>': [...engine('kernel scenario'), 'protocols/package', 'protocols/<p>'],
+  'protocols/<p>/model': [...belowModel, 'xstate', '@noble/hashes'],
+  'protocols/<p>/check': [...belowModel, 'protocols/<p>/model'],
+  'protocols/<p>/explain': [...belowModel, ...within('protocols', 'package <p>/model <p>/check')],
   'protocols/<p>/panels': [
-    ...['kernel', 'protocols/shared', 'protocols/<p>/model', 'protocols/<p>/explain'],
-    ...['runs', 'player', 'page', 'views', 'i18n', 'react', 'd3-*'],
+    ...belowModel,
+    ...within('protocols/<p>', 'model explain'),
+    ...engine('runs i18n'),
+    'state',
+    'ui',
+    'react',
+    'd3-*',
   ],
-  // It reads real logs, and knows no product.
-  logs: ['kernel', 'protocols/shared'],
-  'logs/read/gzip': ['trace-formats', 'fflate'],
-  scenario: ['kernel', 'valibot'],
-  // The page loads it only for a file or an assignment. `scripts/check-dist.mjs` checks that.
-  'scenario/read-fields': ['kernel', 'yaml'],
-  runs: ['kernel', 'scenario'],
-  'runs/counted-write': ['kernel', 'scenario', 'story'],
-  story: ['kernel'],
-  'story/describe-disk': ['kernel', 'i18n'],
-  search: ['kernel', 'scenario', 'runs', 'study', 'course', 'findings', 'i18n'],
-  'trace-formats': ['kernel', 'story', 'yaml', 'valibot'],
-  checker: ['kernel'],
-  findings: [...belowPlayer, 'checker'],
-  study: ['kernel', 'scenario', 'story', 'runs', 'sharing', 'trace-formats', 'valibot', 'ts-fsrs'],
-  'study/read-workbook': ['kernel', 'fflate', 'read-excel-file'],
-  course: ['kernel', 'scenario', 'story', 'runs', 'study', 'i18n'],
-  // The build reads the shipped lessons, so the page needs no parser for them.
-  'course/read-lesson': ['kernel', 'scenario', 'study', 'mdast'],
-  'course/parse-markdown': ['scenario', 'study', 'mdast', 'mdast-util-from-markdown'],
-  'course/markdown-limits': ['mdast-util-from-markdown'],
-  'course/read-blocks': ['scenario', 'study', 'mdast'],
-  class: ['sharing', 'valibot', 'zustand'],
-  // It knows no protocol.
-  relay: ['class', 'ws', 'node:*'],
-  lecture: ['kernel', 'scenario', 'runs', 'story', 'study', 'course', 'sharing', 'valibot'],
-  i18n: ['@lingui/message-utils'],
-  'i18n/values-named-in': ['@lingui/message-utils'],
-  'i18n/use-spoken-languages': ['react'],
-  'i18n/use-words': ['react'],
-  player: [...belowPlayer, 'zustand'],
-  'player/use-player': ['kernel', 'zustand', 'react'],
-  page: [...belowPage, 'zustand'],
-  'page/use-page': ['kernel', 'player', 'zustand', 'react'],
-  sharing: ['kernel', 'scenario', 'runs', 'trace-formats', 'i18n/languages', 'fflate', 'valibot'],
-  'i18n/languages': [],
-  views: [...belowViews.filter((row) => row !== 'scenario'), 'search', 'react', 'react-dom', 'zustand', 'd3-*'],
+
+  ...Object.fromEntries(
+    order.filter((folder) => folder.startsWith('features/')).map((feature) => [`${feature}/ui`, belowFeatureUi]),
+  ),
+  'features/search/model': engine('kernel scenario runs questions lessons findings i18n'),
+  'features/check': ['engine', 'protocols', 'features/check'],
+  // The worker finds the models of all protocols by their folders.
+  'features/check/worker': ['engine', 'protocols/*/check', 'features/check'],
   // Pictures are drawn by the views and saved as files.
-  pictures: [...belowViews, 'trace-formats', 'views', 'react', 'react-dom', 'gifenc'],
-  'views/study': [...belowViews, 'study', 'trace-formats', 'react', 'react-dom', 'zustand', 'valibot'],
-  'views/course': [...belowViews, 'study', 'react', 'react-dom', 'zustand'],
-  'views/lecture': [...belowViews, 'course', 'lecture', 'study', 'sharing', 'react', 'zustand'],
-  'views/class': [...belowViews, 'class', 'lecture', 'study', 'sharing', 'trace-formats', 'react', 'zustand', 'uqr'],
-  'views/checker': [...belowViews, 'react', 'zustand'],
-  'views/export': [...belowViews, 'trace-formats', 'pictures', 'react'],
-  app: ['*'],
-  'add-ons': ['kernel', 'logs', 'protocols'],
-  'add-ons/logs/page': ['*'],
+  'features/share/pictures': [...belowFeatureUi, 'gifenc'],
+  'features/practice/model': [
+    ...engine('kernel scenario story runs sharing trace-formats questions'),
+    'valibot',
+    'ts-fsrs',
+  ],
+  'features/practice/model/read-workbook': [...engine('kernel questions'), 'fflate', 'read-excel-file'],
+  'features/practice/ui': [...belowFeatureUi, 'valibot'],
+  'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice')],
+  'features/lecture/model': [
+    ...engine('kernel scenario runs story questions lessons sharing'),
+    ...models('practice'),
+    'valibot',
+  ],
+  'features/class/model': ['engine/sharing', 'valibot', 'zustand'],
+  'features/class/relay': [...models('class'), 'ws', 'node:*'],
+  'features/class/ui': [...belowFeatureUi, 'uqr'],
+  // The list of products. The model knows none of them.
+  'features/real-logs': [...engine('kernel i18n'), ...within('features/real-logs', 'model zookeeper etcd')],
+  'features/real-logs/model': belowModel,
+  'features/real-logs/model/read/gzip': ['engine/trace-formats', 'fflate'],
+  'features/real-logs/zookeeper': [...belowModel, ...models('real-logs')],
+  'features/real-logs/etcd': [...belowModel, ...models('real-logs')],
+
   // Only the folders without a store.
   cli: [
-    ...['kernel', 'protocols', 'scenario', 'runs', 'story', 'checker', 'findings'],
-    ...['class', 'relay', 'logs', 'add-ons'],
-    ...['study', 'course', 'search', 'trace-formats', 'sharing', 'i18n', 'outside'],
+    'engine',
+    'protocols',
+    ...models('search practice class real-logs'),
+    ...within('features', 'class/relay real-logs/systems real-logs/tool'),
+    'outside',
   ],
+  app: ['*'],
 };
 
 const testTools = ['vitest', 'fast-check', 'node:*'];
@@ -96,13 +131,13 @@ const testToolsAbove = [...testTools, 'ajv', 'react', 'react-dom', 'xstate', 'ya
 
 /** Tests of the lowest folders must not know more than their code. Other tests may import what a realistic run needs. */
 const additionsForTests: Readonly<Record<string, readonly string[]>> = {
-  kernel: testTools,
+  'engine/kernel': testTools,
   'protocols/shared': testTools,
   'protocols/shared/machine': testTools,
 };
 
-/** The row for a file, and the protocol that its `<p>` matches. */
-type Folder = { readonly row: string; readonly protocol: string | null };
+/** The path of a file in src, its row, and the protocol that its `<p>` matches. */
+type Folder = { readonly path: string; readonly row: string; readonly protocol: string | null };
 
 /** The forbidden imports in these files. */
 export function importViolations(files: readonly ProjectFile[]): readonly string[] {
@@ -121,9 +156,7 @@ function violationsIn(file: ProjectFile): readonly string[] {
   const allowed = table[from.row];
   if (/^src\/protocols\/[^/]+\/test\//.test(file.path)) return [];
   if (allowed === undefined) return [`${file.path}: ${from.row} is not in the table, so it may hold data and no code`];
-  // Only a package for real logs builds on their reader.
-  const reader = from.protocol?.endsWith('-logs') ? ['logs'] : [];
-  const additions = isTest(file.path) ? (additionsForTests[from.row] ?? testToolsAbove) : reader;
+  const additions = isTest(file.path) ? (additionsForTests[from.row] ?? testToolsAbove) : [];
   return importsOf(file).flatMap(({ specifier, line }) => {
     const reason =
       specifier === null ? 'imports a computed name' : refusal(file, from, specifier, [...allowed, ...additions]);
@@ -135,11 +168,15 @@ function refusal(file: ProjectFile, from: Folder, specifier: string, allowed: re
   if (isTest(`${specifier}.ts`) && !isTest(file.path)) return `'${specifier}' is for tests alone`;
   if (isTest(file.path) && join(dirname(file.path), specifier) === 'test/share') return null;
   const target = targetOf(file.path, specifier);
+  if (!isTest(file.path) && rankOf(target.folder) > rankOf(from))
+    return `'${specifier}' comes after ${from.row} in the order of folders`;
   const isOwn = target.folder !== null && sameFolder(from, target.folder);
-  const isText = target.folder?.row === 'text' && from.row !== 'kernel';
+  const isText = target.folder?.row === 'engine/text' && from.row !== 'engine/kernel';
   if (isOwn || isText || allowed.some((entry) => permits(entry, target, from))) return null;
   return `${from.row} may not import '${specifier}'`;
 }
+
+const rankOf = (folder: Folder | null): number => order.findIndex((each) => `${folder?.path}/`.startsWith(`${each}/`));
 
 type Target = { readonly folder: Folder | null; readonly packageName: string | null };
 
@@ -158,7 +195,8 @@ function permits(entry: string, target: Target, from: Folder): boolean {
   if (target.packageName !== null) return matches(entry, target.packageName);
   if (target.folder === null) return false;
   if (entry === 'src/*') return true;
-  const { row, protocol } = target.folder;
+  const { path, row, protocol } = target.folder;
+  if (entry !== 'protocols' && `${path}/`.startsWith(`${entry}/`)) return true;
   return `${row}/`.startsWith(`${entry}/`) && (protocol === null || buildsOn(from.protocol, protocol));
 }
 
@@ -178,13 +216,13 @@ function sameFolder(a: Folder, b: Folder): boolean {
 }
 
 const wholeFolder = (row: string): string =>
-  row.startsWith('protocols/')
+  /^(protocols|features)\//.test(row)
     ? row
         .split('/')
         .slice(0, 3)
         .join('/')
         .replace(/^(protocols\/shared).*/, '$1')
-    : row.replace(/\/.*/, '');
+    : row.replace(/^((?:engine\/|state\/)?[^/]+).*/, '$1');
 
 /** The longest row that matches a path. Null outside src. */
 function folderOf(path: string): Folder | null {
@@ -193,5 +231,5 @@ function folderOf(path: string): Folder | null {
   const protocol = parts[0] === 'protocols' && parts.length > 2 && parts[1] !== 'shared' ? (parts[1] ?? null) : null;
   const named = protocol === null ? parts : ['protocols', '<p>', ...parts.slice(2)];
   const row = named.map((_, i) => named.slice(0, named.length - i).join('/')).find((prefix) => prefix in table);
-  return { row: row ?? parts[0] ?? '', protocol };
+  return { path: parts.join('/'), row: row ?? parts[0] ?? '', protocol };
 }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { scenes } from '../../scripts/screenshots/scenes';
-import { keyBindings } from '../../src/views/keys-sheet/keys';
+import { keyBindings } from '../../src/ui/keys-sheet/keys';
 
 const pages = readdirSync('docs', { recursive: true })
   .filter((name) => name.endsWith('.md'))

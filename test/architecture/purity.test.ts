@@ -17,7 +17,7 @@ describe('the pure folders', () => {
 });
 
 describe('purity', () => {
-  const judge = (text: string): readonly string[] => purityViolations([{ path: 'src/kernel/planted.ts', text }]);
+  const judge = (text: string): readonly string[] => purityViolations([{ path: 'src/engine/kernel/planted.ts', text }]);
 
   it.each([
     'const now = Date.now();',
@@ -68,9 +68,13 @@ describe('purity', () => {
 
   it('applies only to the pure folders, and not to their tests', () => {
     const text = 'console.log(Date.now());';
-    const paths = ['src/views/planted.ts', 'src/kernel/planted.test.ts', 'bench/planted.ts'];
+    const paths = ['src/ui/planted.ts', 'src/engine/kernel/planted.test.ts', 'bench/planted.ts'];
     expect(purityViolations(paths.map((path) => ({ path, text })))).toEqual([]);
-    const pure = ['kernel/a.ts', 'protocols/gossip/a.ts', 'scenario/a.ts', 'trace-formats/a.ts', 'checker/a.ts'];
+    const pure = [
+      ...['kernel', 'scenario', 'trace-formats', 'checker'].map((folder) => `engine/${folder}/a.ts`),
+      'protocols/gossip/a.ts',
+      'features/practice/model/a.ts',
+    ];
     expect(purityViolations(pure.map((path) => ({ path: `src/${path}`, text })))).toHaveLength(2 * pure.length);
   });
 });

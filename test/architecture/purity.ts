@@ -1,19 +1,10 @@
 import { isCode, isTest, type ProjectFile } from './project-files';
 import { everyNode, type Found, lineAt, literalText, type Syntax } from './syntax';
 
-export const pureFolders = [
-  'kernel',
-  'protocols',
-  'scenario',
-  'trace-formats',
-  'study',
-  'checker',
-  'runs',
-  'findings',
-  'course',
-  'lecture',
-  'text',
-  'logs',
+const pureFolders = [
+  /^src\/engine\/(?:kernel|text|scenario|runs|trace-formats|checker|findings|questions|lessons)\//,
+  /^src\/protocols\/(?![^/]+\/panels\/)/,
+  /^src\/features\/(?:practice|course|lecture|real-logs)\/(?!ui\/)/,
 ];
 
 /** Global names of the browser. Their values differ between days and browsers. */
@@ -44,9 +35,7 @@ export function purityViolations(files: readonly ProjectFile[]): readonly string
 }
 
 export function isPureCode(file: ProjectFile): boolean {
-  const [src, folder = ''] = file.path.split('/');
-  const isPanel = /^src\/protocols\/[^/]+\/panels\//.test(file.path);
-  return src === 'src' && pureFolders.includes(folder) && !isPanel && isCode(file.path) && !isTest(file.path);
+  return pureFolders.some((folder) => folder.test(file.path)) && isCode(file.path) && !isTest(file.path);
 }
 
 function forbiddenName(found: Found): string | null {

@@ -28,7 +28,6 @@ export type Asked = Readonly<v.InferOutput<typeof askedSchema>>;
 
 /** The right option of a vote, once the run has shown it. `practice` names what a student who missed it should practise. */
 export const solutionSchema = v.object({ poll: count, answer: choice, practice: list(text(60), 2) });
-export type Solution = Readonly<v.InferOutput<typeof solutionSchema>>;
 
 /** What the class does between two stops: it sees the run of a wrong answer, chooses a fault, or sees that fault. */
 const asideSchema = v.variant('type', [
