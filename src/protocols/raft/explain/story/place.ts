@@ -76,13 +76,16 @@ function placeNow(server: Server, world: World<Raft>, overview: Overview, commit
   };
 }
 
-/** Whether a follower has voted since its start, and has not heard yet who has won. */
-function awaitsWinner(server: Server, { setup }: World<Raft>): boolean {
+/** Whether a follower has voted since its start for a server that still wants to lead, and has not heard yet who has won. */
+function awaitsWinner(server: Server, { setup, processes }: World<Raft>): boolean {
   const { term, votedFor, log } = stableOf(server);
   const atStart = (server.earlier?.disk ?? setup.processes.find(({ id }) => id === server.id))?.stable;
   const isOld = atStart?.term === term && atStart.votedFor === votedFor;
   const isOpen = contextOf(server)?.leader === null && lastPosition(log).term < term;
-  return stateOf(server) === 'follower' && votedFor !== server.id && isOpen && !isOld;
+  const isStanding = processes.some(
+    (each) => each.id === votedFor && each.status === 'up' && stateOf(each) !== 'follower',
+  );
+  return stateOf(server) === 'follower' && isStanding && isOpen && !isOld;
 }
 
 /** If a log ends with an increment, the value of its key so far. Otherwise `none`. The entries do not show how often a server has executed it. */
