@@ -13,7 +13,7 @@ const long = [
   'src/protocols/*/test/{properties,story,conformance,vectors}/*.test.ts',
   'src/protocols/*/test/{story,reasons,decided,slow-writes}.test.ts',
   'test/properties/*.test.ts',
-  'test/*/{mutations,properties,round-trip,broken-links,inherited-words}.test.ts',
+  'test/*/{mutations,properties,round-trip,broken-links,inherited-words,homework-code}.test.ts',
   // What earlier releases have made.
   'test/{released,revisions,stored-formats}/*.test.ts',
   'test/*/archive.test.ts',

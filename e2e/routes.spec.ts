@@ -13,7 +13,7 @@ async function expectScreen(page: Page, hash: string, title: string, section: st
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-test('a link to a run shows that run from each kind of screen, and Back returns', async ({ page }) => {
+test('a link to a run shows that run from each kind of screen, and Back returns @quick', async ({ page }) => {
   for (const [hash, id] of [
     ['#study', 'study'],
     ['#class', 'class-desk'],
