@@ -12,19 +12,20 @@ const long = [
   // Random runs, mutants, and recordings of real servers.
   'src/protocols/*/test/{properties,story,conformance,vectors}/*.test.ts',
   'src/protocols/*/test/{story,reasons,decided,slow-writes}.test.ts',
-  'test/properties/*.test.ts',
+  'test/{properties/*,kernel/trace}.test.ts',
   'test/*/{mutations,properties,round-trip,broken-links,inherited-words,homework-code}.test.ts',
   // What earlier releases have made.
   'test/{released,revisions,stored-formats}/*.test.ts',
   'test/*/archive.test.ts',
   // Searches of the checker, and a view of each finding.
-  'test/checker/{trials,counts,models,slow-writes}.test.ts',
+  'test/checker/{checker,trials,counts,models,slow-writes}.test.ts',
   'src/features/check/ui/{written-run,comparison,causes}.test.tsx',
   // Every shipped question, lecture and panel.
   'test/{study/questions,course/lectures,search/shipped}.test.ts',
   'src/protocols/*/panels/**/{views,comparison}.test.tsx',
-  // They start many processes, or build the project.
-  'test/{study,checker}/cli.test.ts',
+  // They read large inputs, start many processes, or build the project.
+  'test/input/limits.test.ts',
+  'test/{study,checker,scenarios}/cli.test.ts',
   'test/protocols/one-folder.test.ts',
 ];
 

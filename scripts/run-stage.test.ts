@@ -18,8 +18,11 @@ const nextOutput = (): Promise<void> =>
     heard = resolve;
   });
 
+const isWindows = process.platform === 'win32';
+if (isWindows) console.log('These tests need a POSIX shell and signals, so they are skipped on Windows.');
+
 beforeEach(({ skip }) => {
-  skip(process.platform === 'win32', 'skipped on Windows, which has no POSIX shell, signals or process groups');
+  skip(isWindows);
   printed = '';
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
 });

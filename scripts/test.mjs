@@ -33,7 +33,10 @@ process.exitCode = total.failed === 0 ? 0 : 1;
 async function runAll(browser) {
   mkdirSync(results, { recursive: true });
   say(`the ${set} tests, with ${browser}`);
-  setInterval(() => say(`... ${soFar.unit} unit tests, ${soFar.browser} browser tests`), progressEveryMs).unref();
+  setInterval(
+    () => say(`... ${soFar.unit} files of unit tests, ${soFar.browser} browser tests`),
+    progressEveryMs,
+  ).unref();
   const built = reported('build', runBuild());
   const inBrowser = built.then(() => reported('browser tests', runPlaywright(browser)));
   return Promise.all([...(set === 'quick' ? checkCode() : []), built, inBrowser, reported('unit tests', runVitest())]);
@@ -71,7 +74,13 @@ async function runVitest() {
   rmSync(report, { force: true });
   // A missing golden fails and is not written.
   const options = [`--project=${set}*`, '--update=none', '--allowOnly=false'];
-  const reporters = ['--reporter=verbose', '--reporter=json', `--outputFile.json=${report}`];
+  // One line for each file, and none for a slow test.
+  const reporters = [
+    '--reporter=default',
+    '--slowTestThreshold=1000000',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+  ];
   const print = withoutPassedTests(console.log, () => soFar.unit++);
   const ok = await runStage([tool('vitest/vitest.mjs'), 'run', ...options, ...reporters], { print, isPatient: true });
   return countVitest(readJson(report), ok);
