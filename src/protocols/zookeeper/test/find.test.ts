@@ -26,6 +26,7 @@ const exceptions = {
   '两台服务器能组成 ZooKeeper 集群吗？': 'lesson:split-brain',
   '旧 Leader 怎么知道自己被替换了？': 'run:rec-2-snap',
   '谁发 COMMIT': 'question:commit-never-arrives',
+  'ZooKeeper 写一次数据经过哪些步骤？': 'run:rec-3-lost',
   为什么不用paxos: 'run:paxos-commit-all-prepared',
 };
 
