@@ -4,6 +4,7 @@ import { languages } from '../../engine/i18n/languages';
 import { hasText } from '../../engine/i18n/translator';
 import { ask, library } from '../../features/search/model/shipped-fixture';
 import { checkDialogs } from '../../state/page/checking';
+import { routeAt } from '../../state/page/routes';
 import { loadOverviews } from '../protocol-parts';
 
 const overviews = await loadOverviews({ entries, scenarios: [] });
@@ -20,12 +21,22 @@ describe('the search for the checker', () => {
   });
 
   it('has the same tools and rules on the page as on the command line', () => {
-    const idsOf = (tools: typeof library.tools) => tools.map(({ id }) => id).toSorted();
-    expect(idsOf(overviews)).toEqual(idsOf(library.tools));
+    const openedBy = ({ id, address = '' }) => {
+      const route = routeAt(address);
+      return route?.screen === 'check'
+        ? route.id
+        : route?.screen === 'logs'
+          ? id
+          : overviews.find((each) => each.id === id)?.id;
+    };
+    const ids = library.tools.map(({ id }) => id);
+    expect(library.tools.map(openedBy)).toEqual(ids);
+    expect(ids).toEqual(expect.arrayContaining(overviews.map(({ id }) => id)));
   });
 
   it.each(languages)('has texts in %s for each rule', (language) => {
-    const ids = overviews.flatMap(({ labelId, aboutId, rule }) => (rule ? [labelId, aboutId] : []));
+    const ids = library.tools.flatMap(({ labelId, aboutId, rule }) => (rule ? [labelId, aboutId] : []));
+    expect(ids).not.toEqual([]);
     expect(ids.filter((id) => !hasText(language, id))).toEqual([]);
   });
 });

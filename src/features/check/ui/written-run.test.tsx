@@ -127,7 +127,7 @@ describe('the counterexample of a rule names the step at which the rule is missi
     ['paxos', 'promise-on-disk', 'just after it sends Promise. “promised 2” was not on its disk yet'],
     ['raft', 'entries-on-disk', '“x = 1” was not on its disk yet'],
     ['zookeeper', 'current-epoch-last', '“1.2” was not on its disk yet'],
-    ['zookeeper', 'current-epoch-last', 'S2 has a newer zxid, but an older epoch'],
+    ['zookeeper', 'current-epoch-last', 'S2 has a newer zxid, but an older currentEpoch'],
     ['three-phase-commit', 'precommit-before-commit', /skips PreCommit. Here the rule.*so it assumes that nobody/],
     ['three-phase-commit', 'commit-needs-all-yes', /P3 says No.*C goes on before/],
     ['three-phase-commit', 'backup-precommits-first', /P1 decides at once.*P1 decides for all/],

@@ -184,6 +184,8 @@ it('shows the vote of a follower until it hears who has won', () => {
   expect(cardsAt(text, 'votes')[3]).toContain('>votes S5<');
   expect(cardsOf(text, { width: 1440, height: 900 })).not.toContain('>votes S5<');
   expect(cardsOf(`${text}\nisolate S4\nrestart S4`, { width: 1440, height: 900 })).not.toContain('>votes S5<');
+  const died = text.replace('run settled', 'run until S4 sends Vote\ncrash S5\nrun 20ms');
+  expect(cardsOf(died, { width: 1440, height: 900 })).not.toContain('>votes S5<');
 });
 
 it('says that a cut loses messages, because Raft sends datagrams', () => {
