@@ -3,23 +3,13 @@ import { chmodSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 import { licenceFile } from './scripts/vite-licences.mjs';
+import { sourceAddresses } from './scripts/vite-source-addresses.mjs';
 import { withoutPageParts } from './scripts/vite-without-page-parts.mjs';
 import { wsWithoutAddons } from './scripts/ws-without-addons.mjs';
 
-/** The command reads its data from the folders of the sources. So `import.meta.url` must remain that of the source. */
-function sourceAddresses(): Plugin {
-  return {
-    name: 'source-addresses',
-    transform: {
-      filter: { id: { exclude: /[/\\]node_modules[/\\]|^\0/ }, code: 'import.meta.url' },
-      handler(code, id) {
-        const { root, build } = this.environment.config;
-        const source = relative(resolve(root, build.outDir), id).split(sep).map(encodeURIComponent).join('/');
-        return code.replaceAll('import.meta.url', `new URL(${JSON.stringify(source)}, import.meta.url).href`);
-      },
-    },
-  };
-}
+/** The package can be installed anywhere. */
+const relativeAddress = (file: string, outDir: string): string =>
+  relative(outDir, file).split(sep).map(encodeURIComponent).join('/');
 
 /** npx sets the mode only when it first links a checkout, and each build writes a new file. */
 function executable(): Plugin {
@@ -27,7 +17,7 @@ function executable(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [sourceAddresses(), withoutPageParts(), executable()],
+  plugins: [sourceAddresses(relativeAddress), withoutPageParts(), executable()],
   logLevel: 'warn',
   publicDir: false,
   define: wsWithoutAddons,

@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { build } from 'vite';
 import { lessonFolder } from './offline.mjs';
+import { sourceAddresses } from './vite-source-addresses.mjs';
 import { withoutPageParts } from './vite-without-page-parts.mjs';
 
 const list = 'virtual:built';
@@ -67,7 +68,7 @@ async function makeFiles() {
       configFile: false,
       logLevel: 'error',
       publicDir: false,
-      plugins: [sourceAddresses, withoutPageParts()],
+      plugins: [sourceAddresses((file) => pathToFileURL(file).href), withoutPageParts()],
       ssr: { noExternal: true },
       build: {
         ssr: maker,
@@ -81,15 +82,3 @@ async function makeFiles() {
     rmSync(outDir, { recursive: true, force: true });
   }
 }
-
-/**
- * The bundle reads its data from the folders of the sources.
- * @type {import('vite').Plugin}
- */
-const sourceAddresses = {
-  name: 'source-addresses',
-  transform: {
-    filter: { id: /\.ts$/, code: 'import.meta.url' },
-    handler: (code, id) => code.replaceAll('import.meta.url', () => JSON.stringify(pathToFileURL(id).href)),
-  },
-};
