@@ -6,7 +6,7 @@ import { currentState } from '../state/page/current-run';
 import { usePair } from '../state/page/use-page';
 import { browserClock } from '../ui/browser-clock';
 import { framed, type Load } from '../ui/late/framed';
-import { late } from '../ui/late/late';
+import { forgettingFailure, late } from '../ui/late/late';
 import { MissingDialog, MissingPresenter, MissingWorkbench } from '../ui/late/missing-dialog';
 import { StoryPage } from '../ui/story/story-page';
 import { AfterRunContext } from '../ui/story/talk/onward';
@@ -88,8 +88,8 @@ async function searching(page: PageStore) {
     import('./search'),
     loadVisit(),
     // The search itself waits for these two, and reports their failure.
-    lateListing(page.getState().language).catch(() => null),
-    lateExplainer(currentState(page).entry.protocol.id).catch(() => null),
+    forgettingFailure(lateListing(page.getState().language)).catch(() => null),
+    forgettingFailure(lateExplainer(currentState(page).entry.protocol.id)).catch(() => null),
   ]);
   return searchOver(page, earlierRuns(page));
 }

@@ -69,6 +69,16 @@ export function lateData<Data>(load: (key: string) => Promise<Data>): (key: stri
   };
 }
 
+const forgetters = new WeakMap<Promise<unknown>, () => void>();
+
+/** For `lateData` that a prefetch awaits. No button offers to try again there, so the next call must. */
+export const forgettingFailure = <Data,>(coming: Promise<Data>): Promise<Data> =>
+  coming.catch((error: unknown) => {
+    const forget = forgetters.get(coming);
+    if (forget && failures.delete(forget)) forget();
+    throw error;
+  });
+
 /** Loads the parts that are still missing, except most dialogs. Each list first waits for its `turn`. */
 export async function fetchLateParts(page: PageStore, turn: () => Promise<void>): Promise<void> {
   for (const each of fetchers) {
@@ -100,5 +110,6 @@ function attempt<Part>(download: Promise<Part>, forget: () => void): Promise<Par
       throw notFetched(error);
     },
   );
+  forgetters.set(marked, forget);
   return marked;
 }
