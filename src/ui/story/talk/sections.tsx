@@ -11,6 +11,23 @@ const testIds: Readonly<Record<Section, string>> = {
   teach: 'open-teach',
 };
 
+/** The position of the link that had the keyboard focus in the head that React is replacing. */
+let focused = -1;
+
+/** Each screen has a head of its own, which takes over the focus from the one before. */
+function passFocus(nav: HTMLElement): () => void {
+  const links = [...nav.querySelectorAll('a')];
+  if (document.activeElement === document.body) links[focused]?.focus({ preventScroll: true });
+  return () => {
+    const position = links.findIndex((link) => link.matches(':focus-visible'));
+    if (position < 0) return;
+    focused = position;
+    queueMicrotask(() => {
+      focused = -1;
+    });
+  };
+}
+
 /** The five parts of the page. On a phone they are a bar at the bottom. */
 export function Sections({ present }: { readonly present: Section }): JSX.Element {
   const t = useWords();
@@ -23,7 +40,7 @@ export function Sections({ present }: { readonly present: Section }): JSX.Elemen
     page.getState().navigate(isToList ? { screen: 'resume', last: 'list' } : sections[section]);
   };
   return (
-    <nav className="story-sections" aria-label="Ensemble">
+    <nav className="story-sections" aria-label="Ensemble" ref={passFocus}>
       {(Object.keys(sections) as Section[]).map((section) => (
         <a
           key={section}
