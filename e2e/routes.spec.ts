@@ -79,3 +79,31 @@ test('Back from a result of the search returns to the results, also after a relo
   await page.goBack();
   await slowly(page.getByTestId('find')).toHaveValue('Kafka');
 });
+
+test('a link of the head keeps the keyboard focus on the next screen', async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press('Tab');
+  for (const link of ['open-course', 'open-teach', 'open-play'].map((id) => page.getByTestId(id))) {
+    await link.press('Enter');
+    await slowly(link).toHaveAttribute('aria-current', 'page');
+    await slowly(page.getByTestId('waiting')).toHaveCount(0);
+    await expect(link).toBeFocused();
+  }
+});
+
+test('the checker says that an address names nothing, and answers no other question', async ({ page }) => {
+  const missing = page.getByRole('heading', { name: 'There is no such check' });
+  for (const name of ['goal-none', 'rule&protocol=zookeeper&rule=none', 'rule&rule=none', 'rule&protocol=none']) {
+    await page.goto(`/#check=${name}`);
+    await slowly(missing).toBeVisible();
+    await expect(page.getByTestId('check-answer')).toHaveCount(0);
+    await page.getByRole('button', { name: 'Properties' }).click();
+    await slowly(page.getByTestId('goals')).toBeVisible();
+  }
+  for (const name of ['goal-stale-read', 'rule&protocol=raft&rule=vote-on-disk']) {
+    await page.goto(`/#check=${name}`);
+    await slowly(
+      page.getByTestId(`dialog-overview-check-${name.split('&')[0]}`).getByTestId('check-answer'),
+    ).toBeVisible();
+  }
+});

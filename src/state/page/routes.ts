@@ -162,14 +162,14 @@ const routes: { readonly [Name in ScreenName]: ScreenFacts & Addressing<RouteTo<
     ...ofCover('check', 'check', 'check.back'),
     // The bounds and the user's own cluster are only in the history of the tab.
     print: ({ id, inquiry }) =>
-      id === checkDialogs.rule && inquiry?.rule
+      id === checkDialogs.rule && typeof inquiry?.rule === 'string'
         ? `${checkAddress(id)}&${word('protocol', inquiry.protocol)}&${word('rule', inquiry.rule)}`
         : checkAddress(id),
     parse: ({ key, value, words }) => {
-      const [protocol, rule] = [words.get('protocol'), words.get('rule')];
-      const inquiry = protocol && rule ? { protocol, own: null, goal: null, rule } : null;
+      const [id, protocol, rule] = [checkIdOf(value), words.get('protocol') ?? '', words.get('rule') ?? ''];
+      const inquiry = id === checkDialogs.rule && (protocol || rule) ? { protocol, own: null, goal: null, rule } : null;
       // In the link to a scenario, `check` is its checksum.
-      return key === 'check' && !words.has('scenario') ? { id: checkIdOf(value), inquiry } : null;
+      return key === 'check' && !words.has('scenario') ? { id, inquiry } : null;
     },
     place: ({ id }) => id,
   },

@@ -8,7 +8,7 @@ import { checkDialogs, checkRoute } from '../../../state/page/checking';
 import { isAsScripted } from '../../../state/page/compare/lock-step';
 import type { OverviewId } from '../../../state/page/contract';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
-import { useNavigate } from '../../../state/page/use-page';
+import { useNavigate, usePage } from '../../../state/page/use-page';
 import { usePlayerStore } from '../../../state/player/use-player';
 import { Cover } from '../../../ui/modal/cover';
 import { HeadStart } from '../../../ui/story/talk/story-head';
@@ -16,6 +16,7 @@ import type { Checker } from './checker-ports';
 import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import { DecidedView, obstacleIn, useExample } from './decided-view';
 import { InquiryView } from './inquiry-view';
+import { isKnown } from './is-known';
 import { RulesTable } from './rules-table';
 import './checker.css';
 
@@ -31,6 +32,8 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
   const player = usePlayerStore();
   const navigate = useNavigate();
   const isPresenting = usePresenting(({ isOn }) => isOn);
+  const route = usePage(({ where }) => where.route);
+  const isMissing = route.screen === 'check' && !isKnown(route, checker);
   useKeptProtocol();
   const openExample = useExample(checker);
   const show = (next: OverviewId): void => {
@@ -80,7 +83,23 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
         </nav>
       }
     >
-      <div className="checker">{views[view] ?? <InquiryView key={id} dialog={id} checker={checker} />}</div>
+      <div className="checker">
+        {isMissing ? <Missing /> : (views[view] ?? <InquiryView key={id} dialog={id} checker={checker} />)}
+      </div>
     </Cover>
+  );
+}
+
+function Missing(): JSX.Element {
+  const t = useWords();
+  return (
+    <>
+      <div className="checker-head">
+        <h1 tabIndex={-1}>{t('check.unknownAddress')}</h1>
+      </div>
+      <p className="checker-reason" role="alert">
+        {t('check.unknownAddress.why')}
+      </p>
+    </>
   );
 }

@@ -39,7 +39,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
   const t = useWords();
   const player = usePlayerStore();
   const page = usePageStore();
-  const [inquiry, setInquiry] = useInquiry(dialog, checker, () => firstInquiry(dialog, checker, player.getState()));
+  const [inquiry, setInquiry] = useInquiry(dialog, () => firstInquiry(dialog, checker, player.getState()));
   const { protocol, goal, rule, own } = inquiry;
   useKeptProtocol(protocol, inquiry.variant);
   useKeptScroll(inquiry);
@@ -156,14 +156,9 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
 }
 
 /** The question belongs to the route, so that Back and the way back from a run return to it. */
-function useInquiry(
-  id: OverviewId,
-  checker: Checker,
-  usual: () => Inquiry,
-): readonly [Inquiry, (inquiry: Inquiry) => void] {
+function useInquiry(id: OverviewId, usual: () => Inquiry): readonly [Inquiry, (inquiry: Inquiry) => void] {
   const page = usePageStore();
-  const named = usePage(({ where: { route } }) => (route.screen === 'check' && route.id === id ? route.inquiry : null));
-  const asked = named !== null && isKnown(named, checker.registry) ? named : null;
+  const asked = usePage(({ where: { route } }) => (route.screen === 'check' && route.id === id ? route.inquiry : null));
   const [first] = useState(() => asked ?? usual());
   useEffect(() => {
     const { where, navigate } = page.getState();
@@ -172,12 +167,6 @@ function useInquiry(
       navigate({ ...route, inquiry: first }, { dialog });
   }, [page, id, asked, first]);
   return [asked ?? first, (inquiry) => page.getState().navigate({ screen: 'check', id, inquiry })];
-}
-
-/** An address can name any protocol and any rule. */
-function isKnown({ protocol, rule }: Inquiry, { entries }: Checker['registry']): boolean {
-  const rules = entries.find((each) => each.protocol.id === protocol)?.protocol.rules ?? [];
-  return rule === null || rules.some(({ id, isSwitch }) => id === rule && isSwitch);
 }
 
 const scrolled = new WeakMap<Inquiry, number>();
