@@ -88,7 +88,7 @@ test('the checker says what it has not checked, and a long search can be cancell
   await expect(answer).toHaveAttribute('data-state', 'cancelled');
   await expect.poll(() => page.workers().length).toBe(0);
   await page.getByRole('button', { name: 'ZooKeeper', exact: true }).click();
-  await expect(page.getByTestId('rules-off')).toContainText('(ZOOKEEPER-4643)');
+  await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('(ZOOKEEPER-4643)');
   await page.getByRole('button', { name: 'Three-phase commit' }).click();
   await page.getByRole('combobox', { name: 'Another variant' }).selectOption({ index: 2 });
   await page.getByTestId('goals').getByRole('button', { name: 'two outcomes?' }).press('Enter');
@@ -142,7 +142,9 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('story')).toContainText('Three-phase commit');
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Check every run' }).click();
-  await expect(page.getByTestId('rules-off')).toContainText('before it votes Yes. (Skeen’s variant)');
+  await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText(
+    'before it votes Yes. (Skeen’s variant)',
+  );
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('no answer, because it breaks a property');
   await expect(page.getByRole('dialog')).toContainText('timeout-only 3PC');
@@ -168,7 +170,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('open-check')).toHaveCount(1);
   await openChecker(page);
   await page.getByTestId('goals').getByRole('button', { name: 'Can all participants be blocked?' }).click();
-  await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
+  await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('All rules are on.');
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Handout and files' }).click();
@@ -238,7 +240,7 @@ test('the way back keeps the rule off, also the second time', async ({ page }) =
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   for (let time = 0; time < 2; time++) {
     await page.getByRole('button', { name: 'Back to the checker' }).click();
-    await expect(page.getByTestId('rules-off')).toContainText('This rule is off');
+    await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('This rule is off');
     await page.keyboard.press('Escape');
   }
 });
@@ -273,7 +275,7 @@ test('a question about a protocol is asked afresh', async ({ page }) => {
     .selectOption('A participant in doubt never decides alone. It waits, and keeps its locks.');
   for (const name of ['Show what it breaks', 'with and without']) await press(name);
   for (const name of ['Back to the checker', 'Decision', 'Properties', 'be blocked?']) await press(name);
-  await expect(page.getByTestId('rules-off')).toContainText('All rules are on.');
+  await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('All rules are on.');
 });
 
 test('a phone folds the numbers, and Back returns to the row of a rule', async ({ page }) => {
