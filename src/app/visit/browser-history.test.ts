@@ -75,6 +75,16 @@ describe('the Back button', () => {
     expect(dialog()?.id).toBe('picker');
   });
 
+  it('reports no undo when it leaves a run that was opened again', () => {
+    const { scenario } = state();
+    state().open({ ...scenario });
+    tab.go(-1);
+    expect(state().scenario).toBe(scenario);
+    expect(state().notice).toBeNull();
+    tab.go(1);
+    expect(state().notice).toBeNull();
+  });
+
   it('leaves an answer of the checker for its list, and Forward asks the same again', () => {
     const inquiry = { protocol: 'raft', own: null, goal: null, rule: 'vote-on-disk' };
     navigate(checkRoute(checkDialogs.rules));

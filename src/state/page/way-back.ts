@@ -60,7 +60,10 @@ export function turnTo(player: PlayerStore, scenario: ScenarioSource): void {
   const { undoable, redoable } = player.getState();
   const isWanted = ({ run }: Done): boolean => run.scenario === scenario;
   const turn = undoable.some(isWanted) ? 'undo' : redoable.some(isWanted) ? 'redo' : null;
-  while (turn !== null && player.getState().scenario !== scenario) player.getState()[turn]('anywhere');
+  if (turn === null || player.getState().scenario === scenario) return;
+  while (player.getState().scenario !== scenario) player.getState()[turn]('anywhere');
+  // The user has gone to another place, and has undone nothing.
+  player.getState().dismissNotice();
 }
 
 /** Brings back the run that `returnToOpener` has put aside. */
