@@ -78,6 +78,10 @@ describe('a line that no diagnosis explains', () => {
     [etcd(5, 'E', 'odd'), 'alarmed'],
     [etcd(5, 'W', 'alarm NOSPACE raised by peer a1'), 'alarmed'],
     ['fatal error: out of memory', 'alarmed'],
+    ['SIGBUS: bus error', 'alarmed'],
+    [record.replace('error', 'dpanic'), 'alarmed'],
+    [etcd(5, 'C', 'open /etc/ssl/etcd-client.crt: no such file'), 'alarmed'],
+    [record.replace('"caller"', '"logger":"etcd-client","caller"'), 'healthy'],
   ])('after an election, %j gives the verdict %s', async (text, kind) => {
     expect((await reportOn({ a: leads + text })).verdict.kind).toBe(kind);
   });
@@ -90,6 +94,21 @@ describe('a line that no diagnosis explains', () => {
     ]);
     const { entry, trace } = observedRun(report, systems[1]);
     expect(JSON.stringify(trace.setup) + entry.continued(trace)).not.toContain('secret');
+  });
+
+  it.each([
+    ['C', 'failed to read the cluster'],
+    ['E', 'failed to write to the WAL'],
+  ])('does not pass with the next election: %s %s', async (level, message) => {
+    const text = etcd(0, level, message) + etcd(9, 'I', 'raft.node: a1 elected leader a1 at term 3');
+    expect(await groupsIn(text)).toMatchObject([{ message }]);
+  });
+
+  it.each([
+    'etcd: member a1 has already been bootstrapped',
+    'May 01 10:00:00 host systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE',
+  ])('counts as the only line: %s', async (line) => {
+    expect(await groupsIn(line)).toMatchObject([{ level: 'fatal' }]);
   });
 
   it('counts if it is a panic before any known line', async () => {

@@ -47,6 +47,18 @@ describe('a gap in the logs', () => {
     expect(findingsIn(await jsonOn({ a: text }))).toEqual([]);
   });
 
+  it('does not let an earlier election begin an outage', async () => {
+    const withHole = (text) =>
+      text
+        .split('\n')
+        .filter((_, i, { length }) => i < 0.5 * length || i > 0.8 * length)
+        .join('\n');
+    const { outages } = await reportOn(eachLog(textsOf('zk35-five-faults'), withHole));
+    const served = Date.parse('2026-12-30T23:32:17Z');
+    expect(outages).not.toEqual([]);
+    expect(outages.filter(({ from, to }) => from < served && served < to)).toEqual([]);
+  });
+
   it('is no outage, and gets no all-clear', async () => {
     const texts = eachLog(textsOf('zk-leader-killed'), (text) =>
       text.replace(/(?<=Exception when following the leader).*/s, (rest) =>
@@ -123,6 +135,11 @@ describe('a mismatch of cluster ids between two members', () => {
 });
 
 describe('incomplete time stamps', () => {
+  it('give way to the stamp of a JSON record', async () => {
+    const a = '18:00:00 etcd1 | {"level":"info","ts":"2026-05-01T10:00:00.250Z","msg":"a1 became leader at term 2"}';
+    expect((await jsonOn({ a })).leaders[0].from).toBe('2026-05-01T10:00:00.250Z');
+  });
+
   it('are read without a date, and a note says so', async () => {
     expect(await storyOf(single['time-only.log'])).toMatch(/S3 leads epoch 1.*have no date/s);
   });

@@ -13,10 +13,10 @@ const layouts = [
 ];
 /** Go's runtime and systemd write these without a level. */
 const crash =
-  /(?:^\s{0,8}|[|\]:ZF] )((?:panic: |fatal error: |unexpected fault address).*)|etcd[\w@-]{0,40}\.service: [Mm]ain process exited.*/;
+  /(?:^\s{0,8}|[|\]:ZF] )((?:panic: |fatal error: |unexpected fault address|SIG(?:SEGV|BUS|ILL|ABRT|FPE|QUIT): ).*)|etcd[\w@-]{0,40}\.service: [Mm]ain process exited.*/;
 
 // Syslog drops the level, so only the words are left.
-const inSyslog = / etcd(?:\[\d+\])?: (.*)/;
+const inSyslog = /(?:^| )etcd(?:\[\d+\])?: (.*)/;
 const fatalWords =
   /already been bootstrapped|permanently removed|is out of range|error (?:verifying|validating|setting up)|crc mismatch|address already in use|^listen tcp|cannot (?:access|fetch cluster|open database)/;
 const warningWords =
@@ -25,7 +25,7 @@ const warningWords =
 const errorWords = /database space (?:quota )?exceeded|alarm (?:\w+ )?raised|no space left|permanently removed/;
 
 function read(record: string): Alarm | null {
-  if (/etcd-client|retry_interceptor/.test(record)) return null;
+  if (/(?:"logger": ?"|\t)etcd-client|retry_interceptor/.test(record)) return null;
   const { level: logged, message = '' } = partsOf(record) ?? {};
   const cause = field(record, 'error') ?? field(record, 'alarm');
   const lifted = errorWords.test(`${message} ${cause}`)
@@ -44,7 +44,8 @@ function read(record: string): Alarm | null {
 
 function partsOf(record: string): { readonly level: Level | undefined; readonly message: string } | null {
   const named = field(record, 'level');
-  if (named !== null) return { level: levels[named.charAt(0)], message: field(record, 'msg') ?? '' };
+  if (named !== null)
+    return { level: named === 'dpanic' ? 'error' : levels[named.charAt(0)], message: field(record, 'msg') ?? '' };
   const [, letter, text = ''] = layouts.map((layout) => layout.exec(record)).find((found) => found !== null) ?? [];
   if (letter !== undefined) return { level: levels[letter.toLowerCase()], message: text };
   const [whole, last = whole] = crash.exec(record) ?? [];
@@ -75,7 +76,7 @@ const harmless = anyOf(
 );
 
 const transient = anyOf(
-  /(?:health check for peer|prober detected unhealthy|became inactive|failed to (?:dial|read|write|reach)|get (?:the )?(?:version|downgrade))(?!.*(?:x509|tls:))/,
+  /(?:health check for peer|prober detected unhealthy|became inactive|failed to (?:dial|reach|(?:read|write)(?!.*\b(?:WAL|wal|files?|directory|input\/output)\b))|get (?:the )?(?:version|downgrade))(?!.*(?:x509|tls:))/,
   /failed to find (?:member|remote peer)|sending buffer is full|leader changed|previous leader failure|from removed member/,
   /publish error|failed to publish local member|ReadIndex response|read index response|health.*no leader/,
 );
@@ -84,8 +85,8 @@ const transient = anyOf(
 const probeLagMs = 35_000;
 
 /** It has passed if the peer that it is about is back or removed. Without a peer, its writer must have a leader afterwards. */
-function hasPassed({ by, peer, until, isPersistent }: Series, log: Lines): boolean {
-  if (until === null) return false;
+function hasPassed({ level, by, peer, until, isPersistent }: Series, log: Lines): boolean {
+  if (until === null || level === 'fatal') return false;
   if (peer === null)
     return !isPersistent && log.all('knowsLeader', until - 2000).some((event) => (by ?? event.by) === event.by);
   const about = (['reaches', 'counts', 'answers', 'knowsLeader', 'member', 'loses'] as const).flatMap((kind) =>
@@ -98,10 +99,10 @@ function hasPassed({ by, peer, until, isPersistent }: Series, log: Lines): boole
 }
 
 export const alarms: AlarmRules<Line> = {
-  hint: /[WEC] \| |warn|error|fatal|panic|WARN:|ERROR:|FATAL:|PANIC:| etcd[[:]|fault address|process exited|rejected conn/,
+  hint: /[WEC] \| |warn|error|fatal|panic|WARN:|ERROR:|FATAL:|PANIC:|etcd[[:]|fault address|SIG[A-Z]|process exited|rejected conn/,
   read,
   signature:
-    /(?:\| |"caller": ?"|\t)(?:etcd(?:main|server|http)|raft(?:http)?|embed|mvcc|wal|snap|backend|membership|v3rpc|txn)[:/]| etcd[[:]|local-member-id|go\.etcd\.io\/etcd\/server|raft log/,
+    /(?:\| |"caller": ?"|\t)(?:etcd(?:main|server|http)|raft(?:http)?|embed|mvcc|wal|snap|backend|membership|v3rpc|txn)[:/]|(?:^| )etcd(?:[[:]|\.service: )|local-member-id|go\.etcd\.io\/etcd\/server|raft log/,
   harmless,
   transient,
   hasPassed,

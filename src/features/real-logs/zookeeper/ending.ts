@@ -116,8 +116,9 @@ function lossOfMajority({ by, at }: Seen, log: Lines, { tickMs, silenceMs }: Lim
 
 /** It ended no later than the next election began. */
 function withoutEvidence(left: Seen | undefined, next: Leadership | undefined, reign: Leadership): Ending {
+  // A search that began before this leadership did not end it. The lines in between can be missing.
   const lookings = (next?.sessions ?? []).flatMap(({ events: { looking } }) =>
-    looking && looking.at <= (next?.from ?? 0) ? looking : [],
+    looking && looking.at > reign.from && looking.at <= (next?.from ?? 0) ? looking : [],
   );
   const [first] = [...lookings, ...(left ? [left] : [])].sort((a, b) => a.at - b.at);
   return {

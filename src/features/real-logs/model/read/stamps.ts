@@ -34,7 +34,8 @@ export function stampsIn(line: string): readonly Stamp[] {
     });
   }
   const lead = line.slice(0, Math.min(stamps[0]?.start ?? Infinity, 300));
-  const bare = isRecord(lead) ? timeOnly.exec(lead) : null;
+  // A tool such as goreman puts a time in front of a JSON record, whose stamp follows its level.
+  const bare = isRecord(lead) && !(stamps.length > 0 && lead.includes('"level')) ? timeOnly.exec(lead) : null;
   return bare === null ? stamps : [withoutDate(bare)];
 }
 
