@@ -13,16 +13,21 @@ const titles = [
     'number',
     /\b(?:student ?(?:id|number|no|code)|id ?number|sis (?:user )?id|sisid|roll (?:no|number)|matri[ck]\w*)\b/,
   ],
-  ['number', /学号|學號|工号|学籍|考号|학번|^(?:sid|org ?defined ?id|id nummer)$/],
+  [
+    'number',
+    /学号|學號|学[生员]编号|工号|学籍|考号|학번|^(?:[su]id|(?:campus|university) id|org ?defined ?id|id nummer)$/,
+  ],
   ['email', /\be ?mail|邮箱|电子邮件|電子郵件|^(?:correo|adresse de courriel|メールアドレス|이메일)/],
-  ['login', /^(?:user ?(?:name|id)|(?:sis )?login(?: id)?|net ?id|anmeldename|identifier|用户名|用户 ?id|[账帐]号)$/],
+  [
+    'login',
+    /^(?:user ?(?:name|id)|(?:sis )?login(?: id)?|net ?id|anmeldename|benutzername|identifier|用户名|用户 ?id|[账帐]号)$/,
+  ],
   ['id', /^id$/],
   ['part', /^(?:your )?(?:(?:first|last|given|family) ?names?|surname|vorname|nachname|prénom|nom(?: de famille)?)$/],
   ['part', /^(?:nombre|apellidos?|姓|名|姓氏|名字|фамилия|имя|jméno|příjmení|imię|nazwisko)$/],
-  [
-    'name',
-    /^name$|\b(?:your|full|student) ?name\b|^student$|姓名|的名字|^(?:学生|提交者|提交人|氏名|名前|이름|성명|фио)$/,
-  ],
+  ['name', /^name$|\b(?:your|full|student) ?name\b|^student$|姓名|的名字|^(?:学生|氏名|名前|이름|성명|фио)$/],
+  ['sender', /^(?:提交者|提交人)$/],
+  ['other', /^(?:entry|respondent|record|row) ?(?:id|no|number)$/],
   ['other', /\b(?:codes?|responses?|answers?|antwort|submissions?|time|timestamp|date|grade|score|attempt|class|ip)\b/],
   [
     'other',

@@ -72,7 +72,10 @@ function withoutInstructions(rows: readonly TableRow[], titles: readonly string[
   const marked = columnsWithCodes(rows);
   const instructions = marked.filter((i) => {
     const [first = '', ...others] = rows.map(({ cells }) => cells[i] ?? '').filter((cell) => marker.test(cell));
-    const isAsked = kindOfTitle(titles[i] ?? '') === 'question' || 2 * others.length >= rows.length;
+    const isAnswered = ({ cells }: TableRow): boolean =>
+      cells[i] === first && marked.some((other) => other !== i && hasCodes(cells[other] ?? ''));
+    const isAsked =
+      kindOfTitle(titles[i] ?? '') === 'question' || (2 * others.length >= rows.length && rows.some(isAnswered));
     return isAsked && others.every((cell) => cell === first);
   });
   if (instructions.length === 0 || instructions.length === marked.length) return rows;

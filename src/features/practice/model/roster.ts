@@ -46,12 +46,17 @@ export const hasSameTypedName = (a: Entry, b: Entry): boolean =>
 /** How well the name in a code fits its own row. */
 export const ownFit = ({ student, submission }: Entry): number => fitOf(student, submission.who);
 
+/** One file has one way to write a name, so there Li Yang is not Yang Li, and Hùng is not Hưng. */
+const isSpeltApart = (a: Submission, b: Submission): boolean =>
+  a.file === b.file && studentKey(a.who?.name ?? '') !== studentKey(b.who?.name ?? '');
+
 /** The columns decide. The names in the codes matter only if the columns leave it open. */
 export function isSameStudent(a: Entry, b: Entry): boolean {
   const columns = compareIdentities(a.submission.who, b.submission.who);
   if (columns === 'same' || columns === 'different') return columns === 'same';
   if (hasSameTypedName(a, b)) return true;
   // Namesakes who have typed their IDs are two students.
-  if (columns === 'namesakes') return [a, b].some(({ student }) => !/\d/.test(student));
+  if (columns === 'namesakes')
+    return !isSpeltApart(a.submission, b.submission) && [a, b].some(({ student }) => !/\d/.test(student));
   return Math.max(fitOf(a.student, b.submission.who), fitOf(b.student, a.submission.who)) >= fits.byName;
 }

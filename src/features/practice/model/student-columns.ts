@@ -47,18 +47,21 @@ export function identifierFor(titles: Cells, samples: readonly Sample[]): (cells
     isCommon(i, samples) ? 'other' : kindOfTitle(titles[i] ?? ''),
   );
   const titled = (kind: ColumnKind | null): number[] => kinds.flatMap((each, i) => (each === kind ? i : []));
-  const [names, parts, untitled] = [titled('name'), titled('part'), titled(null)];
-  const guessed = names.length + parts.length > 0 ? [] : nameColumns(untitled, samples);
+  // The sender can be a nickname.
+  const [names, parts, untitled] = [[...titled('name'), ...titled('sender')], titled('part'), titled(null)];
+  // An anonymous form has columns for the name and the email address, but leaves them empty.
+  const isFilled = (i: number): boolean => samples.some(({ cells }) => valueIn(cells[i]) !== '');
+  const guessed = [...names, ...parts].some(isFilled) ? [] : nameColumns(untitled, samples);
   const ids = { number: titled('number'), email: titled('email'), login: titled('login'), id: titled('id') };
   // Small numbers without names only count the rows, and begin again in the next file.
   if (titles.map(kindOfTitle).includes('started')) ids.id = [];
   else if (names.length + parts.length + guessed.length === 0) ids.id = idColumns(ids.id, samples, /\D|\d{4}/);
-  if (Object.values(ids).flat().length === 0) {
-    ids.email = idColumns(untitled, samples, email);
+  if (ids.number.length === 0 && !Object.values(ids).flat().some(isFilled)) {
+    ids.email.push(...idColumns(untitled, samples, email));
     ids.number = idColumns(untitled, samples, studentNumber).slice(0, 1);
   }
   // "Name" next to "Surname" is the first name.
-  const joined = parts.length === 1 ? [...parts, ...names.slice(0, 1)] : [...parts.slice(0, 2), ...guessed];
+  const joined = [...parts.slice(0, 2), ...(parts.length === 1 ? names.slice(0, 1) : []), ...guessed];
   return (cells) => {
     const valuesIn = (columns: readonly number[]): Cells => columns.flatMap((i) => valueIn(cells[i]) || []);
     const name = [valuesIn(joined).join(' '), ...valuesIn(names)].find((each) => /\p{L}/u.test(each)) ?? '';
