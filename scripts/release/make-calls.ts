@@ -56,6 +56,20 @@ const failover = [
   ],
 ].map((lines) => lines.map((line) => `raft2026/01/01 ${line}\n`).join(''));
 
+/** A log with a warning that no diagnosis explains. It gives every field of `unexplained` a value. */
+const unreachable = ['10:00:00', '10:00:05']
+  .map((time) =>
+    JSON.stringify({
+      level: 'warn',
+      ts: `2026-01-01T${time}.000Z`,
+      msg: 'prober detected unhealthy status',
+      'local-member-id': '8e9e05c52164694d',
+      'remote-peer-id': '91bc3c398fb3c146',
+      error: 'x509: certificate has expired',
+    }),
+  )
+  .join('\n');
+
 /** Calls each command, and records what a program can rely on. */
 export async function makeCalls(files: readonly Samples['opened-files'][], folder: string): Promise<readonly Call[]> {
   const { calls, call, save } = recorderIn(folder);
@@ -75,6 +89,8 @@ export async function makeCalls(files: readonly Samples['opened-files'][], folde
   await call('logs files/etcd.log --format json', shape);
   for (const [i, text] of failover.entries()) save(`etcd-${i + 1}.log`, text);
   await call('logs files/etcd-1.log files/etcd-2.log --format json', wholeShape);
+  save('unreachable.log', unreachable);
+  await call('logs files/unreachable.log --format json', wholeShape);
   await call('logs - --format json', shape, ownFiles['etcd.log']);
   await call('lesson', (output) => ({ words: output.match(/`[\w-]+`/g) ?? [] }));
   await call(`lesson ${savedLecture}`, () => ({ words: [lectureNote] }));
