@@ -22,6 +22,8 @@ export interface Measures {
   readonly markedDisk?: number | undefined;
   /** Messages that are still in flight where the run ends. A telling has only those that have arrived. */
   readonly inFlight?: readonly Flight[];
+  /** The names of settings that this run lacks. The banner shows them, unless a rule is off. */
+  readonly settingsOff?: string;
   readonly kind: Kind;
   readonly width: number;
   readonly height: number;

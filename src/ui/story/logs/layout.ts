@@ -45,11 +45,25 @@ const wordsFrom = 40;
 /** The height that the table takes if nothing limits it. */
 export const fullHeight = ({ lines }: Sheet): number => head + lines.length * pitches.most;
 
-export function layoutOf(sheet: Sheet, room: Room, { marked, opened }: Wishes, t: Translate): Layout {
+export function layoutOf(sheet: Sheet, room: Room, wishes: Wishes, t: Translate): Layout {
+  const plain = layoutWith(pitches.least, sheet, room, wishes, t);
+  if (plain.hasWords || plain.isStacked || slotsIn(plain) === plain.columns.length) return plain;
+  // Slightly smaller text can make room for two lines in a row, and so for more slots.
+  const smaller = layoutWith(pitches.stacked, sheet, room, wishes, t);
+  return smaller.isStacked && slotsIn(smaller) > slotsIn(plain) ? smaller : plain;
+}
+
+const slotsIn = ({ columns }: Layout): number => columns.filter(({ isFold }) => !isFold).length;
+
+/** Shrinks the text until the rows have the `wanted` pitch, as far as it stays readable. */
+function layoutWith(wanted: number, sheet: Sheet, room: Room, { marked, opened }: Wishes, t: Translate): Layout {
   const rows = sheet.lines.map(({ row }) => row);
-  const fitting = room.height / (head + rows.length * pitches.least);
+  const fitting = room.height / (head + rows.length * wanted);
   const scale = Math.min(1, Math.max(smallestText / room.textSize, fitting));
-  const pitch = Math.max(pitches.least, Math.min(pitches.most, (room.height / scale - head) / rows.length));
+  const pitch = Math.max(
+    scale > fitting ? pitches.least : wanted,
+    Math.min(pitches.most, (room.height / scale - head) / rows.length),
+  );
   const hasWords = room.width / scale >= wordsFrom;
   // The widest word always has its room, so that the slots stay in place when a server dies.
   const beside = hasWords ? textWidth(t('logs.stale'), small) + 0.9 : 1.1;

@@ -16,12 +16,13 @@ export interface Banner {
   readonly height: number;
 }
 
-const sizes: Readonly<Record<Kind, number>> = { projector: 22, laptop: 19, compact: 16, phone: 12 };
+const sizes: Readonly<Record<Kind, number>> = { projector: 24, laptop: 19, compact: 16, phone: 12 };
 /** In units of the font size. */
 const [pitch, padding] = [1.1, 0.4];
 
-export function useBanner(run: RulesOfRun, { kind, width, margin }: Measures): Banner {
-  const text = rulesOffText(run, useWords());
+export function useBanner(run: RulesOfRun, { kind, width, margin, settingsOff }: Measures): Banner {
+  const t = useWords();
+  const text = rulesOffText(run, t) || (settingsOff ? t('story.settingsOff', { settings: settingsOff }) : '');
   return useMemo(() => {
     const size = sizes[kind];
     const lines = linesOf(text, (width - 2 * margin) / size - 2 * padding);
@@ -46,12 +47,12 @@ function linesOf(text: string, room: number): readonly string[] {
   return lines;
 }
 
-/** Draws the banner inside an SVG. */
+/** Draws the banner inside an SVG. Letters that snap to pixels would be wider than computed. */
 export function RulesOffBanner({ banner, top }: { readonly banner: Banner; readonly top: number }): JSX.Element | null {
   const { lines, size, left, width, height } = banner;
   if (lines.length === 0) return null;
   return (
-    <g fontSize={size} fontWeight="600" data-testid="rules-off">
+    <g fontSize={size} fontWeight="600" textRendering="geometricPrecision" data-testid="rules-off">
       <rect x={left} y={top} width={width} height={height} rx="4" fill="var(--bad-soft)" />
       {lines.map((line, i) => (
         <text key={line} x={left + padding * size} y={Math.round(top + (0.97 + i * pitch) * size)} fill="var(--ink)">
@@ -69,7 +70,7 @@ interface BannerInSky {
   readonly below: Measures;
 }
 
-/** In a lower sky, the ways of messages would bend into the cards. They fly over the banner instead. */
+/** In a lower sky, the ways of messages would be too flat to tell apart. They fly over the banner instead. */
 const leastSky = 56;
 
 /** Puts the banner at the top of the sky. `ground` is the upper edge of the cards. */

@@ -32,6 +32,13 @@ describe('the way of a message', () => {
       }
   });
 
+  it('keeps a whole message above the cards in a low sky', () => {
+    const seats = [1, 2, 3].map((id) => ({ id: processId(id), group: '', side: 0, hasDisk: true }));
+    const row = rowOf(seats, allMeasures.phone, false);
+    const way = waysOver(row, { ...allMeasures.phone, sky: { top: row.top - 40, turn: 14 } })(1, 0);
+    expect(row.top - way.at(0.5).y).toBeGreaterThan(10);
+  });
+
   it('stays below the sign of a cut', () => {
     const measures = allMeasures.projector;
     const seats = [0, 0, 0, 1, 1].map((side, i) => ({ id: processId(i + 1), group: '', side, hasDisk: true }));

@@ -2,6 +2,7 @@ import { piecewise } from 'd3-interpolate';
 import { line } from 'd3-shape';
 import type { Measures } from '../measures';
 import type { Box, Row } from './row';
+import { sizes } from './sizes';
 
 export interface Point {
   readonly x: number;
@@ -40,7 +41,7 @@ function wayBetween(
   from: number,
   to: number,
   { boxes, top, cuts }: Row,
-  { sky }: Measures,
+  { sky, kind }: Measures,
   steps: readonly number[],
 ): Way {
   const [a, b] = [boxes[from], boxes[to]] as [Box, Box];
@@ -51,7 +52,9 @@ function wayBetween(
   const lowest = reach * 0.3;
   const share = (Math.abs(b.place - a.place) - 1) / Math.max(boxes.length - 2, 1);
   // Each direction has its own height, so that two messages that pass each other do not touch.
-  const height = lowest + share * (reach - lowest) + direction * 7;
+  const wanted = lowest + share * (reach - lowest) + direction * 7;
+  // Even in a low sky, a message passes above the cards.
+  const height = Math.max(wanted, sizes[kind].message / 2);
   const [middle, radius] = [(start + end) / 2, Math.abs(end - start) / 2];
   const feet = [from, to].map((position) => top - sky.turn - (steps[position] ?? 0)) as [number, number];
   return wayAlong(

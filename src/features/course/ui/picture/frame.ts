@@ -24,6 +24,8 @@ const lanes: Readonly<Record<Kind, Omit<Measures['time'], 'top'>>> = {
   phone: { head: 36, pitch: 17, bar: 12 },
 };
 
+const spareHeights: Readonly<Record<Kind, number>> = { laptop: 60, compact: 60, projector: 0, phone: 52 };
+
 /** The stage of a stop, on a page of this kind. `sealed` is its stretch, if the run ends there. */
 export function frameOf(
   kind: Kind,
@@ -31,8 +33,8 @@ export function frameOf(
   scenery: Scenery | undefined,
   sealed: Stretch | null = null,
 ): Frame {
-  const isRoomy = designs[kind] === besideText && (picture === 'cards' || picture === 'disks');
-  const design = { ...designs[kind], spareHeight: isRoomy ? 60 : 0 };
+  const isRoomy = picture === 'cards' || picture === 'disks';
+  const design = { ...designs[kind], spareHeight: isRoomy ? spareHeights[kind] : 0 };
   const { card, fullCard, sky, gap } = design;
   const hidesDisks = picture === 'cards' || picture === 'logs';
   const cards = hidesDisks ? card.memory : Math.max(card.memory + card.disk, fullCard.memory + fullCard.disk);

@@ -46,6 +46,33 @@ it('a question draws the messages in flight at full size, although its run ends 
   expect(markup).toMatch(/data-type="PROPOSAL"><g/);
 });
 
+const slideOf = (stop, isTurned) =>
+  renderToStaticMarkup(
+    <PageProvider page={createPage(stretchPlayer(isTurned ? stop.second : stop.stretch, false, manner))}>
+      <WordsContext value={createTranslator('en')}>
+        <StopPicture stop={stop} isTurned={isTurned} kind="projector" reset={() => undefined} />
+      </WordsContext>
+    </PageProvider>,
+  );
+
+it('only a picture with cards asks for a click on one', () => {
+  const stop = stopOf(entry);
+  expect(slideOf({ ...stop, picture: 'cards' }, true)).toContain('Click a card');
+  expect(slideOf({ ...stop, picture: 'logs' }, true)).not.toContain('Click a card');
+});
+
+it('the first run of a comparison names the setting that it lacks', () => {
+  const asked = stopOf(entry);
+  const { trace } = asked.stretch;
+  const [stretch, second] = [false, true].map((preVote) => ({
+    ...asked.stretch,
+    trace: { ...trace, setup: { ...trace.setup, config: { ...trace.setup.config, preVote } } },
+  }));
+  const stop = { ...asked, kind: 'break', stretch, second };
+  expect(slideOf(stop, false)).toContain('Off in this run: preVote<');
+  expect(slideOf(stop, true)).not.toContain('Off in this run');
+});
+
 it('the pictures of a prepared stop have nothing left to tell, however often they appear', () => {
   const claims = vi.fn(entry.story.claims);
   const stop = stopOf({ ...entry, story: { ...entry.story, claims } });

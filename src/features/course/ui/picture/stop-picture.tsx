@@ -40,9 +40,14 @@ export function StopPicture({ stop, isTurned, kind, pointed = null, reset }: Sto
   const picture = pictureOf(stop, isTurned, kind);
   const isSealed = isAsking(stop, isTurned);
   const sealed = isSealed ? stretch : null;
-  const { measures, top } = useMemo(() => frameOf(kind, picture, scenery, sealed), [kind, picture, scenery, sealed]);
+  const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
+  const { measures, top } = useMemo(() => {
+    const frame = frameOf(kind, picture, scenery, sealed);
+    return { ...frame, measures: { ...frame.measures, settingsOff } };
+  }, [kind, picture, scenery, sealed, settingsOff]);
   // The options of a question, or the logs, can need the room of the stage.
   const isCrowded = kind === 'phone' ? scenery !== undefined : kind === 'projector' && stop.kind === 'predict';
+  const hidesStage = picture === 'logs' && isCrowded;
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     for (const card of element.current?.querySelectorAll<SVGElement>('[data-process]') ?? [])
@@ -62,7 +67,7 @@ export function StopPicture({ stop, isTurned, kind, pointed = null, reset }: Sto
         data-testid="stop-picture"
       >
         <StopHeadline stop={stop} isTurned={isTurned} />
-        {picture === 'logs' && isCrowded ? (
+        {hidesStage ? (
           <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />
         ) : (
           <div className="stop-stage">
@@ -78,7 +83,7 @@ export function StopPicture({ stop, isTurned, kind, pointed = null, reset }: Sto
           </div>
         )}
         {(picture === 'cards' || picture === 'disks') && kind !== 'phone' && <Count />}
-        <StretchControls {...{ stretch, isSealed, reset }} isOpen={stop.kind === 'try'} />
+        <StretchControls {...{ stretch, reset }} takesActs={!isSealed && !hidesStage} isOpen={stop.kind === 'try'} />
         {useDialogId() === 'partition' && <PartitionDialog />}
       </div>
     </MeasuresContext>
@@ -89,6 +94,15 @@ function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture 
   if (stop.picture === 'logs' && !hasLogs(stretchOf(stop, isTurned).entry)) return 'disks';
   // On a projector, the options stand in the place of the time line.
   return stop.picture === 'time' && kind === 'projector' && stop.kind === 'predict' ? 'disks' : stop.picture;
+}
+
+/** The settings that only the second run of a comparison has on. Its headline may describe that run. */
+function lackedSettings(stop: PerformedStop): readonly string[] {
+  if (stop.kind !== 'break') return [];
+  const [first, second] = [stop.stretch, stop.second].map(
+    ({ trace }): Record<string, unknown> => Object(trace.setup.config),
+  );
+  return Object.keys(first ?? {}).filter((name) => first?.[name] === false && second?.[name] === true);
 }
 
 /** Who has agreed so far. */

@@ -15,15 +15,15 @@ interface StretchControlsProps {
   readonly stretch: Stretch;
   /** Whether playing at the end of the stretch goes on, instead of repeating it. */
   readonly isOpen: boolean;
-  /** Whether the picture takes no acts. */
-  readonly isSealed: boolean;
+  /** Whether the picture has cards that take acts. */
+  readonly takesActs: boolean;
   reset(): void;
 }
 
 const notches = 100;
 
 /** Plays the stretch again, moves through it, and returns to it after an act. */
-export function StretchControls({ stretch, isOpen, isSealed, reset }: StretchControlsProps): JSX.Element {
+export function StretchControls({ stretch, isOpen, takesActs, reset }: StretchControlsProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const { reading } = useToldRun();
@@ -68,7 +68,7 @@ export function StretchControls({ stretch, isOpen, isSealed, reset }: StretchCon
           {t(isOpen ? 'study.again' : 'course.lesson.back')}
         </button>
       ) : (
-        <small>{isSealed ? '' : t('course.lesson.live')}</small>
+        <small>{takesActs ? t('course.lesson.live') : ''}</small>
       )}
     </div>
   );

@@ -33,9 +33,12 @@ const edges: Readonly<Record<Kind, readonly [number, number, number, number]>> =
 const [oneShare, allShare] = [0.205, 0.56];
 
 export function rowOf(seats: readonly Seat[], { kind, width, margin, spareHeight = 0 }: Measures): ServiceRow {
-  const [top, foot, lowest, largest] = edges[kind];
+  const [highest, clientsEnd, lowest, largest] = edges[kind];
   const bottom = lowest + spareHeight;
   const isPhone = kind === 'phone';
+  // A phone lacks room for messages. Other screens give the spare height to the tree.
+  const forSky = isPhone ? spareHeight : 0;
+  const [top, foot] = [highest + forSky, clientsEnd + forSky];
   const clients = seats.filter(({ group }) => group === 'clients');
   const servers = seats.filter(({ group }) => group !== 'clients').toSorted((a, b) => a.side - b.side);
   const whole = width - 2 * margin;
@@ -75,7 +78,7 @@ export function rowOf(seats: readonly Seat[], { kind, width, margin, spareHeight
   return {
     ...{ form: isPhone ? 'stacked' : 'wide', top, line: foot, foot, bottom: isPhone ? foot : bottom, lines: [], cuts },
     end: bottom,
-    treeEnd: foot + spareHeight,
+    treeEnd: clientsEnd + spareHeight,
     boxes: seats.map(({ id }) => standing.find((box) => box.id === id) as Box),
     tree: isPhone
       ? { x: margin, y: foot + 6, width: whole, height: bottom - foot - 6 }
