@@ -33,4 +33,4 @@ try {
 } finally {
   rmSync(draft, { recursive: true });
 }
-console.log(`Wrote ${target}. Run npm test, then commit it.`);
+console.log(`Wrote ${target}. Run npm run test:long, then commit it.`);
