@@ -20,11 +20,13 @@ const long = [
   // Searches of the checker, and a view of each finding.
   'test/checker/{checker,trials,counts,models,slow-writes}.test.ts',
   'src/features/check/ui/{written-run,comparison,causes}.test.tsx',
-  // Every shipped question, lecture and panel.
-  'test/{study/questions,course/lectures,search/shipped}.test.ts',
+  'src/state/page/open-finding.test.ts',
+  // Every shipped question, lecture and panel, and all queries of the search.
+  'src/protocols/*/test/{find.test.ts,stage.test.tsx}',
+  'test/{study/questions,study/live,course/lectures,search/shipped}.test.ts',
   'src/protocols/*/panels/**/{views,comparison}.test.tsx',
   // They read large inputs, start many processes, or build the project.
-  'test/input/limits.test.ts',
+  'test/{input/limits,real-logs/command,real-logs/one-log,trace-formats/replay,scenarios/formats}.test.ts',
   'test/{study,checker,scenarios}/cli.test.ts',
   'test/protocols/one-folder.test.ts',
 ];

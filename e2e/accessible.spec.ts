@@ -59,7 +59,7 @@ test('the tools have no accessibility problem', async ({ page }) => {
   }
 });
 
-test('a screen reader reaches processes, events and logs @quick', async ({ page }) => {
+test('a screen reader reaches processes, events and logs', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await command(page, 'S1 create /walked "x"');

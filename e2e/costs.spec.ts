@@ -12,7 +12,7 @@ async function openCosts(page: Page): Promise<void> {
   await expect(page.locator('.costs')).not.toContainText('…');
 }
 
-test('the search leads to the costs of a write, and a figure opens its run @quick', async ({ page }) => {
+test('the search leads to the costs of a write, and a figure opens its run', async ({ page }) => {
   await openCosts(page);
   expect(await violationsIn(page, { part: '[data-testid=dialog-overview-costs]' })).toEqual([]);
   await expect(page.locator('.costs th button').first()).toBeFocused();

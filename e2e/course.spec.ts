@@ -9,7 +9,9 @@ const hashOf = (page) => new URL(page.url()).hash;
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-test('on a phone, two taps lead to the lesson on each protocol, and every part has the bar', async ({ page }) => {
+test('on a phone, two taps lead to the lesson on each protocol, and every part has the bar @quick', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page);
   await expect(page.getByTestId('open-protocols')).toHaveText(/ZooKeeper, Raft, Paxos, 2PC, 3PC/);
@@ -36,9 +38,7 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
   }
 });
 
-test('a run leads to its lesson, a lesson to the next one and to its runs, and Back returns @quick', async ({
-  page,
-}) => {
+test('a run leads to its lesson, a lesson to the next one and to its runs, and Back returns', async ({ page }) => {
   await page.goto('/#scenario=raft-figure-8');
   await claim(page).waitFor();
   await toEnd(page);
@@ -135,7 +135,7 @@ test('the contents lead to every run and to the systems, and a wrong link says w
   await expect(heading(page)).toHaveText('Every run');
 });
 
-test('a teacher presents a lesson, and finds the homework', async ({ page }) => {
+test('a teacher presents a lesson, and finds the homework @quick', async ({ page }) => {
   await page.goto('/#teach');
   await page.getByTestId('teach').waitFor();
   expect(await violationsIn(page)).toEqual([]);

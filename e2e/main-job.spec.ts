@@ -42,7 +42,7 @@ test('after the user crashes the leader, another one leads in a larger epoch', a
   expect(await epoch(page)).toBeGreaterThan(firstEpoch);
 });
 
-test('N steps back and N forward give the same picture @quick', async ({ page }) => {
+test('N steps back and N forward give the same picture', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await page.keyboard.press('k');
