@@ -123,6 +123,8 @@ describe('a line that no diagnosis explains', () => {
     ['Connection broken for id 2, my id = 1\njava.io.IOException: Received packet with invalid packet: 9', 1],
   ])('depends on its exception: %j', async (text, groups) => {
     expect(await groupsIn(zk(0, 'WARN', text) + zk(5, 'WARN', text))).toHaveLength(groups);
+    const synced = zk(9, 'INFO', 'Getting a diff from the leader 0x0');
+    expect(await groupsIn(zk(0, 'WARN', text) + zk(5, 'WARN', text) + synced)).toHaveLength(groups);
   });
 
   it('is not displaced by a flood of different warnings, which takes bounded memory', async () => {

@@ -150,8 +150,8 @@ it.each([
   expect((await readExport(bytes, '')).value.map(senderOf)).toEqual([name]);
 });
 
-it('an unknown encoding costs no grade', async () => {
-  const bytes = Buffer.from(withCodes('Name,Code|\x81\xff,[Ann]|\x8d\xff,[Bob]'), 'latin1');
+it.each(['', 'J'])('an unknown encoding costs no grade, if both names begin with %j', async (start) => {
+  const bytes = Buffer.from(withCodes(`Name,Code|${start}\x81\xff,[Ann]|${start}\x8d\xff,[Bob]`), 'latin1');
   expect(outcomeOf((await readExport(bytes, '')).value)).toBe('2 3');
 });
 
