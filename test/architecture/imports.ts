@@ -12,18 +12,11 @@ export function importsOf(file: ProjectFile): readonly ImportedModule[] {
   }));
   const inCode = everyNode(file).flatMap(({ node }) =>
     moduleNames(file, node).map((name) => ({
-      specifier: literalText(name) ?? patternOf(node, name),
+      specifier: literalText(name),
       line: lineAt(file, node.start),
     })),
   );
   return [...references, ...inCode];
-}
-
-/** The bundler reads `import()` of a relative template as a glob, with a star for each expression. */
-function patternOf(node: Syntax, name: Syntax): string | null {
-  if (node.type !== 'ImportExpression' || name.type !== 'TemplateLiteral') return null;
-  const pattern = name.quasis.map(({ value }) => value.cooked).join('*');
-  return /^\.\.?\//.test(pattern) ? pattern : null;
 }
 
 function moduleNames(file: ProjectFile, node: Syntax): readonly Syntax[] {

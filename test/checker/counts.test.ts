@@ -4,11 +4,10 @@ import { counts, noLimits, twoPhase } from './labs/counts';
 import { paxosLab } from './labs/paxos-lab';
 
 describe('the counts of TLC', () => {
-  const small = counts.filter(({ states }) => states < 100_000);
   // The benchmark has the larger ones.
-  const large = counts.filter(({ states }) => states >= 100_000 && states < 300_000);
+  const small = counts.filter(({ states }) => states < 300_000);
 
-  it.each([...small, ...large])('$name', ({ run, states, depth }) => {
+  it.each(small)('$name', ({ run, states, depth }) => {
     expect(run()).toMatchObject({ states, ...(depth !== null && { depth: depth - 1 }), stoppedBy: null });
   });
 

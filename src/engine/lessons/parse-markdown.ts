@@ -1,16 +1,12 @@
 import type { RootContent } from 'mdast';
-import { fromMarkdown, type Options } from 'mdast-util-from-markdown';
+import { fromMarkdown } from 'mdast-util-from-markdown';
 import { fail, succeed, type Tried } from '../questions/mistake';
 import type { Place } from '../scenario/problem';
 import { type Excess, excessIn, inlineLimits, markdownLimits, markersOf } from './markdown-limits';
 
 /** Parses Markdown in linear time, or names the line that exceeds a limit. `start` is the place of the first line. */
-export function parseMarkdown(
-  lines: readonly string[],
-  start: Place,
-  options: Options = {},
-): Tried<readonly RootContent[]> {
-  const parsed = excessIn(lines) ?? parseInPieces(lines, options);
+export function parseMarkdown(lines: readonly string[], start: Place): Tried<readonly RootContent[]> {
+  const parsed = excessIn(lines) ?? parseInPieces(lines);
   if (!('limit' in parsed)) return succeed(parsed);
   const { limit, line } = parsed;
   const found = lines[line]?.trim().slice(0, 40) ?? '';
@@ -21,12 +17,12 @@ export function parseMarkdown(
  * After each item and each quote, the parser copies all that it has read. So it gets only a few hundred of them at a time.
  * The last block of a piece might go on, and therefore begins the next piece.
  */
-function parseInPieces(lines: readonly string[], options: Options): readonly RootContent[] | Excess {
+function parseInPieces(lines: readonly string[]): readonly RootContent[] | Excess {
   const blocks: RootContent[] = [];
   let [line, offset] = [0, 0];
   while (true) {
     const end = endOfPiece(lines, line);
-    const piece = parsePiece(lines.slice(line, end ?? lines.length).join('\n'), options);
+    const piece = parsePiece(lines.slice(line, end ?? lines.length).join('\n'));
     if ('limit' in piece) return { ...piece, line: line + piece.line };
     for (const block of end === null ? piece : piece.slice(0, -1)) blocks.push(moved(block, { line, offset }));
     if (end === null) return blocks;
@@ -54,7 +50,7 @@ const isEmpty = (line: string): boolean => /^[ \t]*$/.test(line);
 const endsLists = (line: string, before: string): boolean =>
   /^(?:~~~|```[^`]*$)/.test(line) || (isEmpty(before) && /^[^ \t]/.test(line));
 
-function parsePiece(text: string, options: Options): readonly RootContent[] | Excess {
+function parsePiece(text: string): readonly RootContent[] | Excess {
   let found: Excess | null = null;
   const limits = inlineLimits((excess) => {
     found = excess;
@@ -62,7 +58,7 @@ function parsePiece(text: string, options: Options): readonly RootContent[] | Ex
     throw new RangeError(excess.limit);
   });
   try {
-    return fromMarkdown(text, { ...options, extensions: [...(options.extensions ?? []), limits] }).children;
+    return fromMarkdown(text, { extensions: [limits] }).children;
   } catch (error) {
     if (found === null) throw error;
     return found;

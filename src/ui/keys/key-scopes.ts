@@ -5,9 +5,6 @@ export type Scope = (typeof scopes)[number];
 /** Actions by the name of their key, or a function that returns whether it has used the key. */
 export type Bindings = Readonly<Record<string, () => void>> | ((event: KeyboardEvent) => boolean);
 
-/** These never get a key that the focused field or list has used. A clicker, for example, must work wherever the focus is. */
-const afterFocus: readonly Scope[] = ['screen', 'page'];
-
 const bound = new Set<{ readonly scope: Scope; readonly bindings: Bindings }>();
 const barriers = new Set<{ readonly scope: Scope; isOpen(): boolean }>();
 
@@ -42,7 +39,8 @@ function press(bindings: Bindings, event: KeyboardEvent): boolean {
 
 function offer(event: KeyboardEvent): boolean {
   for (const scope of scopes) {
-    if (event.defaultPrevented && afterFocus.includes(scope)) return false;
+    // A key that the focused field or list has used ends here. A clicker, in an inner scope, must work wherever the focus is.
+    if (event.defaultPrevented && scope === 'screen') return false;
     if ([...bound].some((each) => each.scope === scope && press(each.bindings, event))) return true;
     if ([...barriers].some((each) => each.scope === scope && each.isOpen())) return false;
   }

@@ -25,19 +25,19 @@ export function usePhoneStop(text: string | null, at: number, loadedCourse: Load
     () => course && pictures && lesson && (() => course.loadOpenings(pictures.openingsOf(lesson.stops))),
     [course, pictures, lesson],
   );
-  const registry = useLoaded(loadProtocols, at);
+  const loadedProtocols = useLoaded(loadProtocols, at);
   const hasKeyPoints = lesson !== null && pictures?.questionsOf(lesson.stops.slice(at, at + 1)).length !== 0;
   const files = useLoaded(hasKeyPoints && course !== null ? course.loadStudyFiles : null, at);
   const questions = hasKeyPoints ? (files.data?.questions ?? null) : noQuestions;
   const library = useMemo(
-    () => registry.data && questions && { ...registry.data, questions },
-    [registry.data, questions],
+    () => loadedProtocols.data && questions && { ...loadedProtocols.data, questions },
+    [loadedProtocols.data, questions],
   );
   const stop = useMemo(
     () => pictures && lesson && library && pictures.stopOfParcel(lesson, at, library),
     [pictures, lesson, at, library],
   );
   const isUnreadable = text !== null && pictures !== null && lesson === null;
-  const hasFailed = [loadedCourse, loadedPictures, registry, files].some((each) => each.hasFailed);
+  const hasFailed = [loadedCourse, loadedPictures, loadedProtocols, files].some((each) => each.hasFailed);
   return { pictures, stop, isLoading: library === null && !isUnreadable && !hasFailed };
 }

@@ -42,9 +42,12 @@ export function decodeExport(bytes: Uint8Array): string | null {
       .filter((cell) => !/^[ -~]{4}/.test(cell));
     return names.filter((name) => start.includes(name)).length + titles.filter(kindOfTitle).length;
   };
+  let bestScore = scoreOf(best);
   for (const encoding of encodings) {
     const text = strictly(encoding, bytes);
-    if (text !== null && scoreOf(text) > scoreOf(best)) best = text;
+    if (text === null) continue;
+    const score = scoreOf(text);
+    if (score > bestScore) [best, bestScore] = [text, score];
   }
   return best;
 }
