@@ -8,7 +8,7 @@ export const licenceFile = 'licenses.txt';
 /** The parts of the page that no bundle of Vite contains. Workbox builds the service worker by itself. */
 const unbundled = {
   Ensemble: 'LICENSE',
-  'Source Sans 3, the font (OFL-1.1)': 'src/ui/story/fonts/source-sans-3-license.txt',
+  'Source Sans 3, the font (OFL-1.1)': 'src/ui/fonts/source-sans-3-license.txt',
   'Workbox, in sw.js (MIT)': 'node_modules/workbox-core/LICENSE',
 };
 

@@ -6,7 +6,7 @@ import type { PageStore } from '../state/page/contract';
 import { createPage } from '../state/page/create-page';
 import { presenting } from '../state/page/talk/presenting';
 import { playerOf, stillClock } from '../state/player/player-fixture';
-import { ask, askedNow } from '../ui/story/talk/asking';
+import { ask, askedNow } from '../ui/caption/asking';
 import { closeInnermost } from './escape';
 
 let page: PageStore;

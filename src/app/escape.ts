@@ -5,8 +5,8 @@ import { playRoute } from '../state/page/route';
 import { factsOf } from '../state/page/routes';
 import { presenting } from '../state/page/talk/presenting';
 import { leaveCover } from '../state/page/way-back';
-import { askedNow, stopAsking } from '../ui/story/talk/asking';
-import { closeNotice, isNoticed } from '../ui/story/talk/notice-line';
+import { askedNow, stopAsking } from '../ui/caption/asking';
+import { closeNotice, isNoticed } from '../ui/caption/notice-line';
 
 /** Closes only the innermost thing. The browser itself closes dialogs and menus. */
 export function closeInnermost(page: PageStore): void {

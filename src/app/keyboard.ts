@@ -7,13 +7,13 @@ import { factsOf } from '../state/page/routes';
 import { wasOnAir } from '../state/page/talk/on-air';
 import { presenting } from '../state/page/talk/presenting';
 import type { Player } from '../state/player/contract';
+import { offeredViews } from '../ui/band/views';
+import { ask, askedNow, openQuestion, stopAsking } from '../ui/caption/asking';
 import { bindKeys } from '../ui/keys/key-scopes';
 import { textFields } from '../ui/keys/text-fields';
 import { actionOf } from '../ui/keys-sheet/action-of';
 import { type KeyAction, speedStep } from '../ui/keys-sheet/keys';
 import { presenterActionOf } from '../ui/keys-sheet/presenter-keys';
-import { offeredViews } from '../ui/story/band/views';
-import { ask, askedNow, openQuestion, stopAsking } from '../ui/story/talk/asking';
 import { closeInnermost } from './escape';
 
 /**

@@ -5,11 +5,11 @@ import type { OverviewId, PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
 import { usePair } from '../state/page/use-page';
 import { browserClock } from '../ui/browser-clock';
+import { AfterRunContext } from '../ui/caption/onward';
 import { framed, type Load } from '../ui/late/framed';
 import { forgettingFailure, late } from '../ui/late/late';
 import { MissingDialog, MissingPresenter, MissingWorkbench } from '../ui/late/missing-dialog';
-import { StoryPage } from '../ui/story/story-page';
-import { AfterRunContext } from '../ui/story/talk/onward';
+import { StoryPage } from '../ui/story-page';
 import { lateExplainer } from './late-explainer';
 import { lateListing } from './late-listing';
 import { loadVisit } from './load-visit';
@@ -46,7 +46,7 @@ export const Builder = late(builderOfAll, MissingDialog);
 export const ExportDialog = late(exporting, MissingDialog);
 export const KeysSheet = late(async () => (await import('../ui/keys-sheet/keys-sheet')).KeysSheet, MissingDialog);
 export const PartitionDialog = late(
-  async () => (await import('../ui/story/menu/partition-dialog')).PartitionDialog,
+  async () => (await import('../ui/actions/menu/partition-dialog')).PartitionDialog,
   MissingDialog,
 );
 export const ShareDialog = late(sharing, MissingDialog);

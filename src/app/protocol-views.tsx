@@ -6,8 +6,8 @@ import { Inspector } from '../features/workbench/ui/inspector/inspector';
 import { WhyPanel } from '../features/workbench/ui/why/why-panel';
 import { usePair } from '../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../state/player/use-player';
+import { ExplainerContext } from '../ui/caption/explainer-context';
 import { lateData } from '../ui/late/late';
-import { ExplainerContext } from '../ui/story/talk/explainer-context';
 import { type ProtocolParts, partsOf } from './protocol-parts';
 
 const lateParts = lateData(partsOf);

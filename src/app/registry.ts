@@ -8,8 +8,8 @@ import { packages } from '../protocols/packages';
 import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
 import { inCourse } from '../state/player/in-course';
-import { algorithmLoaders } from '../ui/story/algorithm/algorithms';
-import { sceneries } from '../ui/story/stage/scenery';
+import { sceneries } from '../ui/stage/scenery';
+import { algorithmLoaders } from '../ui/views/algorithm/algorithms';
 
 /** The parts of each package that have loaded. */
 const loaded = new Map<ProtocolPackage, Registry>();

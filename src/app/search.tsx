@@ -3,7 +3,7 @@ import { FindPage, type FindPageProps } from '../features/search/ui/find-page';
 import type { PageStore } from '../state/page/contract';
 import { usePage } from '../state/page/use-page';
 import { usePlayer } from '../state/player/use-player';
-import { ExplainerContext } from '../ui/story/talk/explainer-context';
+import { ExplainerContext } from '../ui/caption/explainer-context';
 import { loadIndexFiles } from './index-files';
 import { lateExplainer } from './late-explainer';
 import { lateListing } from './late-listing';

@@ -4,16 +4,16 @@ import { CommandLine } from '../features/workbench/ui/command-box/command-line';
 import { InvariantsLine } from '../features/workbench/ui/invariants/invariants-line';
 import { NearTime } from '../features/workbench/ui/near-time';
 import { Tools } from '../features/workbench/ui/tools';
-import { Band } from '../ui/story/band/band';
-import { useShownView } from '../ui/story/band/shown-view';
-import { compactMeasures, useMeasures } from '../ui/story/measures';
-import { StoryPage } from '../ui/story/story-page';
-import { StoryPart } from '../ui/story/story-part';
-import { NoticeLine, useIsNoticed } from '../ui/story/talk/notice-line';
-import { ShowToOthers, StoryHead } from '../ui/story/talk/story-head';
+import { Band } from '../ui/band/band';
+import { useShownView } from '../ui/band/shown-view';
+import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
+import { ShowToOthers, StoryHead } from '../ui/caption/story-head';
+import { compactMeasures, useMeasures } from '../ui/layout/measures';
+import { StoryPage } from '../ui/story-page';
+import { StoryPart } from '../ui/story-part';
 import { Answer, EventList, Inspector, WhyPanel } from './late-parts';
 import './workbench.css';
-import '../ui/story/compact.css';
+import '../ui/compact.css';
 
 /** The widths of the inspector and of the events, and the height of the stage, in units of the page. Also in workbench.css. */
 const [columns, stageHeight] = [300 + 340, 558];

@@ -13,7 +13,7 @@ import type { Trace } from '../engine/kernel/trace';
 import type { WriteMeasure } from '../engine/kernel/write-measure';
 import type { Parts } from '../engine/scenario/parts';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
-import type { Scenery } from '../ui/story/stage/scenery';
+import type { Scenery } from '../ui/stage/scenery';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value

@@ -7,8 +7,8 @@ import type { ProtocolPackage } from '../../src/protocols/package';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
-import { type Sheet, sheetOf } from '../../src/ui/story/algorithm/sheet';
-import { stepRunning } from '../../src/ui/story/algorithm/steps';
+import { type Sheet, sheetOf } from '../../src/ui/views/algorithm/sheet';
+import { stepRunning } from '../../src/ui/views/algorithm/steps';
 
 /** A shipped scenario in a player, with its algorithm in English. */
 export async function openAlgorithm(owner: ProtocolPackage, id: string) {

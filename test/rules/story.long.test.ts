@@ -17,7 +17,7 @@ import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { currentScene } from '../../src/state/player/told-run';
 import { hasEnded } from '../../src/state/player/transport';
-import { sheetOf } from '../../src/ui/story/algorithm/sheet';
+import { sheetOf } from '../../src/ui/views/algorithm/sheet';
 import { candidateOf, entries, rules, sandbox, written } from './fixture';
 import data from './testdata/versions.json' with { type: 'json' };
 

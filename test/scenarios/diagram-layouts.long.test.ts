@@ -5,11 +5,11 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { readScript } from '../../src/engine/scenario/read-script';
-import { overlap, type Rect, stripsOf } from '../../src/ui/story/states/geometry';
-import { groupHead, padding } from '../../src/ui/story/states/measure-drawing';
-import { type Figure, sheetsOf } from '../../src/ui/story/states/sheets';
-import { labelSize, nameSize, type Wording, wordingOf } from '../../src/ui/story/states/wording';
-import { textWidth } from '../../src/ui/story/text-width';
+import { textWidth } from '../../src/ui/layout/text-width';
+import { overlap, type Rect, stripsOf } from '../../src/ui/views/states/geometry';
+import { groupHead, padding } from '../../src/ui/views/states/measure-drawing';
+import { type Figure, sheetsOf } from '../../src/ui/views/states/sheets';
+import { labelSize, nameSize, type Wording, wordingOf } from '../../src/ui/views/states/wording';
 
 /** One scenario for each set of diagrams. */
 const cases = new Map(

@@ -5,7 +5,7 @@ import { at } from '../../src/engine/kernel/vector';
 import { processOf } from '../../src/engine/kernel/world';
 import { worldOf } from '../../src/engine/runs/selectors';
 import { ringsIn, shareOf } from '../../src/engine/story/rings';
-import { facesIn } from '../../src/ui/story/stage/faces-in';
+import { facesIn } from '../../src/ui/stage/faces-in';
 
 const lookedAt = 150;
 const translators = languages.map((language) => createTranslator(language));

@@ -1,5 +1,5 @@
 import type { Registry, ScenarioSource } from '../../engine/runs/registry';
-import { drawStrip, type Strip } from '../../ui/story/time/strip';
+import { drawStrip, type Strip } from '../../ui/views/time/strip';
 
 const drawn = new WeakMap<ScenarioSource, Strip | null>();
 

@@ -11,7 +11,7 @@ import { type Question, textsOf } from '../../engine/questions/question';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import type { LinkGroup, LinkText } from '../../features/course/ui/use-course';
 import type { Library } from '../../features/search/model/library';
-import type { Strip } from '../../ui/story/time/strip';
+import type { Strip } from '../../ui/views/time/strip';
 import { protocolsOf } from '../protocols-of';
 import type { CourseFiles, LessonFile } from './built-files';
 import { builtStrip } from './built-strip';

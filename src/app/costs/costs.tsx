@@ -11,9 +11,9 @@ import { isStartByHand } from '../../state/page/open-and-play';
 import { showAlone } from '../../state/page/show-alone';
 import { usePageStore } from '../../state/page/use-page';
 import { titlesOf } from '../../ui/builder/titles-of';
+import { useMeasures } from '../../ui/layout/measures';
 import { Cover } from '../../ui/modal/cover';
 import { ownName } from '../../ui/own-name';
-import { useMeasures } from '../../ui/story/measures';
 import { countIn, type Size, sizes, useCounts } from './use-counts';
 import './costs.css';
 

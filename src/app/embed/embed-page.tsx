@@ -5,12 +5,12 @@ import { ShortStory } from '../../features/compare/ui/short-story';
 import { CommandLine } from '../../features/workbench/ui/command-box/command-line';
 import { usePair } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
-import { Band } from '../../ui/story/band/band';
-import { Speed } from '../../ui/story/band/speed';
-import { useBandMeasures } from '../../ui/story/band/use-band';
-import { useMeasures } from '../../ui/story/measures';
-import { StoryPart } from '../../ui/story/story-part';
-import { PlayButtons } from '../../ui/story/time/time-buttons';
+import { Band } from '../../ui/band/band';
+import { Speed } from '../../ui/band/speed';
+import { useBandMeasures } from '../../ui/band/use-band';
+import { useMeasures } from '../../ui/layout/measures';
+import { StoryPart } from '../../ui/story-part';
+import { PlayButtons } from '../../ui/views/time/time-buttons';
 import { Answer, EventList, Inspector, PairPage } from '../late-parts';
 import './embed.css';
 

@@ -5,7 +5,7 @@ import type { Registry } from '../../engine/runs/registry';
 import { createPage } from '../../state/page/create-page';
 import { beginStory } from '../../state/player/beginning';
 import { createPlayer } from '../../state/player/create-player';
-import { LikelyViewport, type Viewport } from '../../ui/story/measures';
+import { LikelyViewport, type Viewport } from '../../ui/layout/measures';
 import { App } from '../app';
 import { firstRegistry } from '../registry';
 

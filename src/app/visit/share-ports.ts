@@ -7,7 +7,7 @@ import type { SharePorts } from '../../features/share/ui/ports';
 import type { PageStore } from '../../state/page/contract';
 import type { Route } from '../../state/page/route';
 import { addressOf } from '../../state/page/routes';
-import { viewOn } from '../../ui/story/band/shown-view';
+import { viewOn } from '../../ui/band/shown-view';
 import { savedPresent } from './present-runs';
 
 /** This size fits on a slide or a course page. */

@@ -5,7 +5,7 @@ import { readRows } from '../../engine/text/typed-rows';
 import { paste, withText } from '../../state/player/start/edits';
 import type { ReadSeat } from '../../state/player/start/read-start';
 import { verbatim } from '../controls';
-import { eraColour } from '../story/era-colour';
+import { eraColour } from '../stage/era-colour';
 import { remarkId, remarksAt } from './remarks';
 import type { BoardProps } from './start-cards';
 

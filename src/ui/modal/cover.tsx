@@ -8,7 +8,7 @@ import { isFindingTold, leaveCover, restoreFinding } from '../../state/page/way-
 import { textFields } from '../keys/text-fields';
 import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
-import { useMeasures } from '../story/measures';
+import { useMeasures } from '../layout/measures';
 import { showModal } from './show-modal';
 
 interface CoverProps {

@@ -2,8 +2,8 @@ import { type JSX, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
-import { useMeasures } from '../story/measures';
-import { LanguageButton, Logo } from '../story/talk/story-head';
+import { LanguageButton, Logo } from '../caption/story-head';
+import { useMeasures } from '../layout/measures';
 import { showModal } from './show-modal';
 import './find-field.css';
 

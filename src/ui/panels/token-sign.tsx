@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { Token } from '../../engine/kernel/story';
-import { Mark, markWidth } from '../story/stage/mark';
-import { markOf } from '../story/stage/pill';
+import { Mark, markWidth } from '../stage/mark';
+import { markOf } from '../stage/pill';
 
 const height = 20;
 

@@ -2,9 +2,9 @@ import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { factsOf } from '../../state/page/routes';
 import { usePage } from '../../state/page/use-page';
-import { useMeasures } from '../story/measures';
-import { StoryHead } from '../story/talk/story-head';
-import { MeasuresContext } from '../story/use-story';
+import { StoryHead } from '../caption/story-head';
+import { useMeasures } from '../layout/measures';
+import { MeasuresContext } from '../use-story';
 import './waiting-screen.css';
 
 /** The head and the title of a screen that has not loaded. `children` say why, if it has failed. */

@@ -19,7 +19,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/describe';
 import type { Bounds } from '../../../engine/kernel/model';
 import { usePresenting } from '../../../state/page/talk/presenting';
-import { useMeasures } from '../../../ui/story/measures';
+import { useMeasures } from '../../../ui/layout/measures';
 import './bounds-text.css';
 
 interface BoundsProps {

@@ -31,7 +31,7 @@ import { amendOrigin, decisionAsOrigin, type Offer, offerAndReturn, offers } fro
 import { sharedSteps } from '../../../state/player/branches';
 import type { PlayerStore } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
-import { useProtocolName } from '../../../ui/story/talk/protocol-name';
+import { useProtocolName } from '../../../ui/caption/protocol-name';
 import { Link } from './bounds-text';
 import type { Checker } from './checker-ports';
 import { ProtocolChoice } from './protocol-choice';

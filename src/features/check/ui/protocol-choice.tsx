@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { protocolName } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import { useMeasures } from '../../../ui/story/measures';
+import { useMeasures } from '../../../ui/layout/measures';
 
 interface ProtocolChoiceProps {
   readonly entries: readonly ProtocolEntry[];

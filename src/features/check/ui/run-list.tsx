@@ -5,11 +5,11 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/describe';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import type { Cell, Place, StorySentence, Token } from '../../../engine/kernel/story';
-import { cardClass } from '../../../ui/story/stage/card';
-import { entryOf } from '../../../ui/story/stage/card-disk';
-import { describeCard } from '../../../ui/story/stage/describe-card';
-import { statusOf } from '../../../ui/story/stage/faces-in';
-import { eraClass, Mark, markWidth } from '../../../ui/story/stage/mark';
+import { cardClass } from '../../../ui/stage/card';
+import { entryOf } from '../../../ui/stage/card-disk';
+import { describeCard } from '../../../ui/stage/describe-card';
+import { statusOf } from '../../../ui/stage/faces-in';
+import { eraClass, Mark, markWidth } from '../../../ui/stage/mark';
 import './run-list.css';
 
 interface ListProps {

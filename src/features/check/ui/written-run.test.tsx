@@ -27,7 +27,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf } from '../../../state/player/player-fixture';
 import { markupIn } from '../../../ui/page-fixture';
-import { describeStatus } from '../../../ui/story/stage/describe-card';
+import { describeStatus } from '../../../ui/stage/describe-card';
 import { RunList } from './run-list';
 
 let page: PageStore;

@@ -8,7 +8,7 @@ import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../engine/lessons/position';
 import type { Picture, Stretch } from '../../../engine/lessons/staging';
 import { PageProvider, usePage } from '../../../state/page/use-page';
-import type { Kind } from '../../../ui/story/measures';
+import type { Kind } from '../../../ui/layout/measures';
 import { StopPicture } from '../../course/ui/picture/stop-picture';
 import { useStopPage } from '../../course/ui/picture/use-stop-page';
 import { TakeKeys } from '../../course/ui/present/shown-run';

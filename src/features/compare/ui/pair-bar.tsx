@@ -21,11 +21,11 @@ import type { PlayerState } from '../../../state/player/contract';
 import { currentScene } from '../../../state/player/told-run';
 import { hasEnded } from '../../../state/player/transport';
 import { usePlayer, usePlayerStore, useRun } from '../../../state/player/use-player';
-import { Speed } from '../../../ui/story/band/speed';
-import { describeStatus } from '../../../ui/story/stage/describe-card';
-import { outlines, PlayButtons, Sign } from '../../../ui/story/time/time-buttons';
-import { useStoryMeasures } from '../../../ui/story/use-story';
-import { WayBack } from '../../../ui/story/way-back';
+import { Speed } from '../../../ui/band/speed';
+import { describeStatus } from '../../../ui/stage/describe-card';
+import { useStoryMeasures } from '../../../ui/use-story';
+import { outlines, PlayButtons, Sign } from '../../../ui/views/time/time-buttons';
+import { WayBack } from '../../../ui/way-back';
 import { useDifferences, type Verdict } from './use-differences';
 
 type Acts = ReturnType<typeof useDifferences>['acts'][0];

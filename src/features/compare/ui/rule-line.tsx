@@ -5,9 +5,9 @@ import type { Cell } from '../../../engine/kernel/story';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Pair } from '../../../state/page/compare/pair';
 import { useRun } from '../../../state/player/use-player';
-import { type KeyMark, keyMarks } from '../../../ui/story/talk/key-marks';
-import { KeyList } from '../../../ui/story/talk/marks-key';
-import { protocolNameIn } from '../../../ui/story/talk/protocol-name';
+import { type KeyMark, keyMarks } from '../../../ui/caption/key-marks';
+import { KeyList } from '../../../ui/caption/marks-key';
+import { protocolNameIn } from '../../../ui/caption/protocol-name';
 
 /** Narrow cards have no room to name their lower half. */
 const diskMark: KeyMark = {

@@ -6,14 +6,14 @@ import { momentsIn } from '../../../state/page/compare/lock-step';
 import { usePair } from '../../../state/page/use-page';
 import { headingIn } from '../../../state/player/heading';
 import { usePlayer } from '../../../state/player/use-player';
-import { useShownView } from '../../../ui/story/band/shown-view';
-import { SmallBand } from '../../../ui/story/band/small-band';
-import type { Measures } from '../../../ui/story/measures';
-import { RulesOffLine, usePlayedRules } from '../../../ui/story/stage/rules-off';
-import { StoryStage } from '../../../ui/story/stage/story-stage';
-import { ProtocolName } from '../../../ui/story/talk/protocol-name';
-import type { SharedTime } from '../../../ui/story/time/story-time';
-import { MeasuresContext, useIsOver, useScene } from '../../../ui/story/use-story';
+import { useShownView } from '../../../ui/band/shown-view';
+import { SmallBand } from '../../../ui/band/small-band';
+import { ProtocolName } from '../../../ui/caption/protocol-name';
+import type { Measures } from '../../../ui/layout/measures';
+import { RulesOffLine, usePlayedRules } from '../../../ui/stage/rules-off';
+import { StoryStage } from '../../../ui/stage/story-stage';
+import { MeasuresContext, useIsOver, useScene } from '../../../ui/use-story';
+import type { SharedTime } from '../../../ui/views/time/story-time';
 import './short-story.css';
 
 interface ShortStoryProps {

@@ -7,8 +7,8 @@ import type { Pair } from '../../../state/page/compare/pair';
 import type { PlayerState } from '../../../state/player/contract';
 import { currentScene, toldRun } from '../../../state/player/told-run';
 import { useRun } from '../../../state/player/use-player';
-import { hasAlarm } from '../../../ui/story/time/new-bars';
-import type { SharedTime } from '../../../ui/story/time/story-time';
+import { hasAlarm } from '../../../ui/views/time/new-bars';
+import type { SharedTime } from '../../../ui/views/time/story-time';
 
 /** One scale for both time lines. The longer story decides which part is readable. */
 export function useSharedTime({ runs: [first, second], crux }: Pair): SharedTime {

@@ -3,13 +3,13 @@ import type { LessonHead } from '../../../engine/lessons/lesson';
 import { factsOf } from '../../../state/page/routes';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import { usePage, usePageStore } from '../../../state/page/use-page';
+import { StoryHead } from '../../../ui/caption/story-head';
 import { Awaited } from '../../../ui/late/awaited';
+import { useMeasures } from '../../../ui/layout/measures';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { WaitingTitle } from '../../../ui/screen/waiting-screen';
-import { useMeasures } from '../../../ui/story/measures';
-import { StoryHead } from '../../../ui/story/talk/story-head';
-import { MeasuresContext } from '../../../ui/story/use-story';
 import { useLessonName } from '../../../ui/use-lesson-name';
+import { MeasuresContext } from '../../../ui/use-story';
 import { CourseStyles } from './course-styles';
 import { type Course, CourseContext } from './use-course';
 

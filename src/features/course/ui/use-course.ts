@@ -13,7 +13,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { openLink, openPlace } from '../../../state/page/open-link';
 import type { Clock } from '../../../state/player/playback';
 import { useWhenLoaded } from '../../../ui/late/use-when-loaded';
-import type { Strip } from '../../../ui/story/time/strip';
+import type { Strip } from '../../../ui/views/time/strip';
 import type { Progress } from '../../practice/model/progress';
 import type { StudyStore } from '../../practice/ui/study-store';
 

@@ -4,7 +4,7 @@ import { linesOf, readHistory } from '../../../engine/histories/read-history';
 import { lineText, withChanged } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
 import { HistoryPicture } from '../../../ui/history/history-picture';
-import { useMeasures } from '../../../ui/story/measures';
+import { useMeasures } from '../../../ui/layout/measures';
 import { HistoryAnswer } from './history-answer';
 import { useVerdict } from './use-verdict';
 

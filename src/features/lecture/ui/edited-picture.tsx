@@ -8,7 +8,7 @@ import { pictures, type Stretch } from '../../../engine/lessons/staging';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Select } from '../../../ui/controls';
-import { useRoom } from '../../../ui/story/use-room';
+import { useRoom } from '../../../ui/layout/use-room';
 import { progressIn } from '../../course/ui/picture/stretch-player';
 import { useStopPage } from '../../course/ui/picture/use-stop-page';
 import { pictureFor } from '../../course/ui/picture/view-of';

@@ -1,7 +1,7 @@
 import { type JSX, useCallback, useEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Chevron } from '../../../ui/caption/chevron';
 import { Check } from '../../../ui/controls';
-import { Chevron } from '../../../ui/story/talk/chevron';
 import type { Exercise } from '../model/exercise';
 import { toggled } from './toggled';
 import { useSay } from './use-study';

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useRef } from 'react';
-import { sayingOf } from '../../../ui/story/talk/saying';
-import { useStoryMeasures } from '../../../ui/story/use-story';
+import { sayingOf } from '../../../ui/caption/saying';
+import { useStoryMeasures } from '../../../ui/use-story';
 
 interface HeadlineProps {
   readonly claim: string;

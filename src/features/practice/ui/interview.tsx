@@ -1,8 +1,8 @@
 import { type JSX, useEffect, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { usePage } from '../../../state/page/use-page';
+import { Chevron } from '../../../ui/caption/chevron';
 import { Check } from '../../../ui/controls';
-import { Chevron } from '../../../ui/story/talk/chevron';
 import { type Calendar, daysLeft, openToday, planOf } from '../model/plan';
 import { type Scope, scopeOf } from '../model/progress';
 import { subjectsOf } from '../model/subjects';

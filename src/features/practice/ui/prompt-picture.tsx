@@ -1,9 +1,9 @@
 import type { JSX } from 'react';
 import { JudgedHistory } from '../../../ui/history/judged-history';
-import { LogsPicture } from '../../../ui/story/logs/log-table';
-import { IsAsking } from '../../../ui/story/stage/ring';
-import { StoryStage } from '../../../ui/story/stage/story-stage';
-import { useStoryMeasures } from '../../../ui/story/use-story';
+import { IsAsking } from '../../../ui/stage/ring';
+import { StoryStage } from '../../../ui/stage/story-stage';
+import { useStoryMeasures } from '../../../ui/use-story';
+import { LogsPicture } from '../../../ui/views/logs/log-table';
 import type { Prompt } from '../model/exercise';
 
 interface PromptPictureProps {

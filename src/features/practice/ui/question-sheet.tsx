@@ -1,6 +1,6 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Chevron } from '../../../ui/story/talk/chevron';
+import { Chevron } from '../../../ui/caption/chevron';
 import { useLessonName } from '../../../ui/use-lesson-name';
 import { day, nextDue, type Standing, standingOf } from '../model/progress';
 import { questionOf } from '../model/round';

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { FlashCard } from '../../../engine/lessons/flash-cards';
 import { problemText } from '../../../engine/scenario/transcript';
 import { playRoute } from '../../../state/page/route';
-import { protocolNameIn } from '../../../ui/story/talk/protocol-name';
+import { protocolNameIn } from '../../../ui/caption/protocol-name';
 import { poseTask } from '../model/assignment';
 import { type Exercise, historyIn } from '../model/exercise';
 import { standingOf } from '../model/progress';

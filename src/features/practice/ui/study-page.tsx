@@ -2,12 +2,12 @@ import { type JSX, type ReactNode, Suspense, useLayoutEffect, useMemo } from 're
 import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { usePage } from '../../../state/page/use-page';
+import { Chevron } from '../../../ui/caption/chevron';
+import { StoryHead } from '../../../ui/caption/story-head';
 import { useKeys } from '../../../ui/keys/use-keys';
+import { useMeasures } from '../../../ui/layout/measures';
 import { WaitingTitle } from '../../../ui/screen/waiting-screen';
-import { useMeasures } from '../../../ui/story/measures';
-import { Chevron } from '../../../ui/story/talk/chevron';
-import { StoryHead } from '../../../ui/story/talk/story-head';
-import { MeasuresContext } from '../../../ui/story/use-story';
+import { MeasuresContext } from '../../../ui/use-story';
 import styles from './sheets.css?url';
 import { UnsavedBar } from './storage-notes';
 import { askAboutRun } from './study-actions';

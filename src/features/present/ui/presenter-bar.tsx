@@ -7,9 +7,9 @@ import { usePageStore } from '../../../state/page/use-page';
 import { isByHandNow } from '../../../state/player/by-hand';
 import { canUndo } from '../../../state/player/history';
 import { usePlayer } from '../../../state/player/use-player';
+import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../ui/controls';
-import { HandSwitch } from '../../../ui/story/by-hand/hand-switch';
-import { useIsOver } from '../../../ui/story/use-story';
+import { useIsOver } from '../../../ui/use-story';
 import { useWayBack } from '../../../ui/use-way-back';
 import { perform } from './use-presenter-keys';
 

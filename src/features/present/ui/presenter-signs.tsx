@@ -6,10 +6,10 @@ import { usePageStore } from '../../../state/page/use-page';
 import { isChanged } from '../../../state/player/branches';
 import { isByHandNow } from '../../../state/player/by-hand';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../ui/controls';
-import { HandSwitch } from '../../../ui/story/by-hand/hand-switch';
-import { outlines, Sign } from '../../../ui/story/time/time-buttons';
-import { useStoryMeasures } from '../../../ui/story/use-story';
+import { useStoryMeasures } from '../../../ui/use-story';
+import { outlines, Sign } from '../../../ui/views/time/time-buttons';
 
 /** Always visible: whether the run is paused, and in a run that the user has changed, a comparison with the one before. */
 export function PresenterSigns({ workshop }: { readonly workshop: Workshop }): JSX.Element {

@@ -9,11 +9,11 @@ import { usePageStore } from '../../../state/page/use-page';
 import { isFindingTold } from '../../../state/page/way-back';
 import { nextQuestion } from '../../../state/page/what-next';
 import type { PlayerStore } from '../../../state/player/contract';
+import { ask, askedNow } from '../../../ui/caption/asking';
+import { pursue } from '../../../ui/caption/next-question';
 import { useKeys } from '../../../ui/keys/use-keys';
 import { inEnglish } from '../../../ui/keys-sheet/key-press';
 import { type PresenterAction, presenterActionOf } from '../../../ui/keys-sheet/presenter-keys';
-import { ask, askedNow } from '../../../ui/story/talk/asking';
-import { pursue } from '../../../ui/story/talk/next-question';
 import type { NotesAsk } from './notes-channel';
 
 /** Handles the keys of a clicker before the page sees them. */

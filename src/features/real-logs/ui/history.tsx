@@ -13,11 +13,11 @@ import { PageProvider, usePage, usePageStore } from '../../../state/page/use-pag
 import { beginStory } from '../../../state/player/beginning';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { browserClock } from '../../../ui/browser-clock';
-import { useMeasures } from '../../../ui/story/measures';
-import { StoryStage } from '../../../ui/story/stage/story-stage';
-import { StoryTime } from '../../../ui/story/time/story-time';
-import { PlayButtons } from '../../../ui/story/time/time-buttons';
-import { MeasuresContext, useScene } from '../../../ui/story/use-story';
+import { useMeasures } from '../../../ui/layout/measures';
+import { StoryStage } from '../../../ui/stage/story-stage';
+import { MeasuresContext, useScene } from '../../../ui/use-story';
+import { StoryTime } from '../../../ui/views/time/story-time';
+import { PlayButtons } from '../../../ui/views/time/time-buttons';
 import { frameOf } from '../../course/ui/picture/frame';
 import { dateAndTime, timeOfDay } from '../model/calendar';
 import { type ObservedRun, observedRun } from '../model/play/observed-run';

@@ -2,7 +2,7 @@ import { type JSX, type ReactNode, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Proof } from '../../../engine/kernel/story';
 import { printableLine } from '../../../engine/text/printable';
-import { ContestTable } from '../../../ui/story/talk/contest-table';
+import { ContestTable } from '../../../ui/caption/contest-table';
 import type { Said } from '../model/account';
 import type { Report } from '../model/report';
 

@@ -1,9 +1,9 @@
 import { type JSX, type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Chevron } from '../../../ui/story/talk/chevron';
-import { questionKey } from '../../../ui/story/talk/question-key';
-import { StripPicture } from '../../../ui/story/time/strip-picture';
-import { useStrip } from '../../../ui/story/time/strips';
+import { Chevron } from '../../../ui/caption/chevron';
+import { questionKey } from '../../../ui/caption/question-key';
+import { StripPicture } from '../../../ui/views/time/strip-picture';
+import { useStrip } from '../../../ui/views/time/strips';
 import type { Result } from '../model/findable';
 import type { ListedRun } from './listing';
 import { type Choice, type Find, isInCourse, isRun } from './use-find';

@@ -4,11 +4,11 @@ import type { PageStore } from '../../../state/page/contract';
 import { currentState } from '../../../state/page/current-run';
 import { playRoute } from '../../../state/page/route';
 import { presenting } from '../../../state/page/talk/presenting';
+import { offeredViews } from '../../../ui/band/views';
 import { capsOf } from '../../../ui/keys-sheet/caps-of';
 import { keyBindings } from '../../../ui/keys-sheet/keys';
 import { turnLanguage, turnTheme } from '../../../ui/preferences';
-import { requestAnswers } from '../../../ui/story/answers/request';
-import { offeredViews } from '../../../ui/story/band/views';
+import { requestAnswers } from '../../../ui/views/answers/request';
 import { type ActionName, actionNames } from '../model/command-findables';
 
 /** Something that the page can do with any run. Its text is `find.action.<action>`. */

@@ -10,8 +10,8 @@ import { sharedSteps } from '../../../state/player/branches';
 import type { PlayerState } from '../../../state/player/contract';
 import { actsAfter } from '../../../state/player/own-acts';
 import { sceneAt, toldRun } from '../../../state/player/told-run';
+import { protocolNameIn } from '../../../ui/caption/protocol-name';
 import { isLocal } from '../../../ui/files/is-local';
-import { protocolNameIn } from '../../../ui/story/talk/protocol-name';
 
 /** Leaves out notes such as “Now it is your turn: kill the leader.” Nobody can do that on paper. */
 export const onPaper = <T extends Pick<PlayerState, 'notes'>>(state: T): T => ({

@@ -7,7 +7,7 @@ import { stepAt } from '../../../engine/runs/timeline';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { withFullStop } from '../../../state/player/own-acts';
 import { inParts } from '../../../ui/in-parts';
-import { PrintedStage } from '../../../ui/story/stage/printed-stage';
+import { PrintedStage } from '../../../ui/stage/printed-stage';
 import type { Easel } from './easel';
 import { type Sheet, sheetOf } from './handout-sheet';
 import type { OtherBranch, TypedLink } from './handout-texts';

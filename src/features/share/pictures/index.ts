@@ -1,6 +1,6 @@
 /** The page loads this module when the user exports the first picture. */
 export { headingOf } from '../../../state/player/own-acts';
-export { loadPrintedView } from '../../../ui/story/band/load-printed-view';
+export { loadPrintedView } from '../../../ui/band/load-printed-view';
 export { animate } from './animation';
 export { openEasel } from './easel';
 export { handout } from './handout';

@@ -7,7 +7,7 @@ import { toldRun } from '../../../state/player/told-run';
 import type { Easel } from './easel';
 import type { HandoutInput } from './handout';
 
-const storyFolder = new URL('../../../ui/story/', import.meta.url);
+const storyFolder = new URL('../../../ui/', import.meta.url);
 
 /** Tests have no browser. So React renders to text, and the style sheets are read as files. */
 export const easel: Easel = {
@@ -16,9 +16,9 @@ export const easel: Easel = {
     'story.css',
     'stage/stage.css',
     'stage/cards.css',
-    'time/time.css',
-    'states/states.css',
-    'algorithm/algorithm.css',
+    'views/time/time.css',
+    'views/states/states.css',
+    'views/algorithm/algorithm.css',
   ]
     .map((file) => readFileSync(new URL(file, storyFolder), 'utf8'))
     .join('\n'),

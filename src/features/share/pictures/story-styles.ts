@@ -1,13 +1,13 @@
-import { sceneries } from '../../../ui/story/stage/scenery';
+import { sceneries } from '../../../ui/stage/scenery';
 
 const storySheets = import.meta.glob<string>(
   [
-    '../../../ui/story/story.css',
-    '../../../ui/story/stage/stage.css',
-    '../../../ui/story/stage/cards.css',
-    '../../../ui/story/time/time.css',
-    '../../../ui/story/states/states.css',
-    '../../../ui/story/algorithm/algorithm.css',
+    '../../../ui/story.css',
+    '../../../ui/stage/stage.css',
+    '../../../ui/stage/cards.css',
+    '../../../ui/views/time/time.css',
+    '../../../ui/views/states/states.css',
+    '../../../ui/views/algorithm/algorithm.css',
   ],
   { query: '?raw', import: 'default', eager: true },
 );

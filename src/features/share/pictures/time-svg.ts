@@ -1,5 +1,5 @@
 import { createElement } from 'react';
-import { PrintedTime, type PrintedTimeProps } from '../../../ui/story/time/printed-time';
+import { PrintedTime, type PrintedTimeProps } from '../../../ui/views/time/printed-time';
 import type { Easel } from './easel';
 import { type PrintLook, printer } from './printed';
 

@@ -4,12 +4,12 @@ import { instant } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { useOpenDialog } from '../../../state/page/use-page';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
+import { Speed } from '../../../ui/band/speed';
 import { timeText } from '../../../ui/panels/time-text';
-import { Speed } from '../../../ui/story/band/speed';
-import { HandSwitch } from '../../../ui/story/by-hand/hand-switch';
-import { BranchChip } from '../../../ui/story/time/branch-chip';
-import { outlines, PlayButton, Sign } from '../../../ui/story/time/time-buttons';
-import { usePlayhead } from '../../../ui/story/time/use-playhead';
+import { BranchChip } from '../../../ui/views/time/branch-chip';
+import { outlines, PlayButton, Sign } from '../../../ui/views/time/time-buttons';
+import { usePlayhead } from '../../../ui/views/time/use-playhead';
 
 /** One event back or forward, play, and the exact time. */
 export function BenchBar(): JSX.Element {

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../engine/kernel/ids';
-import type { TimeLayout } from '../../../ui/story/time/time-layout';
-import type { TimeScale } from '../../../ui/story/time/time-scale';
+import type { TimeLayout } from '../../../ui/views/time/time-layout';
+import type { TimeScale } from '../../../ui/views/time/time-scale';
 
 /** A part of a run: from one instant to another. */
 export type Span = readonly [from: number, to: number];

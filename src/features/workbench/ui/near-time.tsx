@@ -4,14 +4,14 @@ import { duration } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
-import type { ViewProps } from '../../../ui/story/band/box';
-import { compactMeasures } from '../../../ui/story/measures';
-import { LaneWords } from '../../../ui/story/time/lane-words';
-import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../../../ui/story/time/past-time';
-import { PresentTime, Within } from '../../../ui/story/time/present-time';
-import { lanesIn, type TimeLayout } from '../../../ui/story/time/time-layout';
-import { useLanes, useTimeLayout } from '../../../ui/story/time/use-lanes';
-import { useToldRun } from '../../../ui/story/use-story';
+import type { ViewProps } from '../../../ui/band/box';
+import { compactMeasures } from '../../../ui/layout/measures';
+import { useToldRun } from '../../../ui/use-story';
+import { LaneWords } from '../../../ui/views/time/lane-words';
+import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../../../ui/views/time/past-time';
+import { PresentTime, Within } from '../../../ui/views/time/present-time';
+import { lanesIn, type TimeLayout } from '../../../ui/views/time/time-layout';
+import { useLanes, useTimeLayout } from '../../../ui/views/time/use-lanes';
 import { evenScale, type Span, spanAround, ticksIn } from './even-scale';
 
 /** At first, a message crosses about a tenth of the picture. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { eraName } from '../../../ui/story/era-colour';
+import { eraName } from '../../../ui/stage/era-colour';
 import { eraOf } from '../explain/story/ballot-colours';
 
 const ballots = Array.from({ length: 40 }, (_, i) => i + 1);

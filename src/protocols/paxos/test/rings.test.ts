@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cardsAfter, drawnShare } from '../../../ui/story/stage/cards-fixture';
+import { cardsAfter, drawnShare } from '../../../ui/stage/cards-fixture';
 import { entries } from '../entries';
 
 it.each([

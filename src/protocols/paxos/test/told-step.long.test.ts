@@ -4,7 +4,7 @@ import { entries } from '../../../cli/entries';
 import { arrivalIn } from '../../../engine/kernel/run';
 import { at, slice } from '../../../engine/kernel/vector';
 import { tell } from '../../../engine/story/telling';
-import { toldStep } from '../../../ui/story/algorithm/told-step';
+import { toldStep } from '../../../ui/views/algorithm/told-step';
 import { paxos } from '..';
 import { multi } from '../algorithm/multi';
 

@@ -5,9 +5,9 @@ import { processId } from '../../../engine/kernel/ids';
 import { actorOf } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
 import { currentScene } from '../../../state/player/told-run';
-import { codeWidth, joined, layoutOf, scrollOf } from '../../../ui/story/algorithm/layout';
-import { sheetOf } from '../../../ui/story/algorithm/sheet';
-import { shownStep } from '../../../ui/story/algorithm/steps';
+import { codeWidth, joined, layoutOf, scrollOf } from '../../../ui/views/algorithm/layout';
+import { sheetOf } from '../../../ui/views/algorithm/sheet';
+import { shownStep } from '../../../ui/views/algorithm/steps';
 import { raft } from '..';
 import { chaos } from './properties/chaos';
 

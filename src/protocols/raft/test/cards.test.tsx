@@ -7,11 +7,11 @@ import { createPage } from '../../../state/page/create-page';
 import type { Language } from '../../../state/player/contract';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { stopOf, toldRun } from '../../../state/player/told-run';
+import { measure } from '../../../ui/layout/measures';
 import { markupIn } from '../../../ui/page-fixture';
-import { measure } from '../../../ui/story/measures';
-import { earlierMark } from '../../../ui/story/stage/card-cells';
-import { StoryStage } from '../../../ui/story/stage/story-stage';
-import { MeasuresContext } from '../../../ui/story/use-story';
+import { earlierMark } from '../../../ui/stage/card-cells';
+import { StoryStage } from '../../../ui/stage/story-stage';
+import { MeasuresContext } from '../../../ui/use-story';
 import { raftEntry } from '../entries';
 
 let page: PageStore;

@@ -3,8 +3,8 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import { worldAt } from '../../../engine/kernel/run';
 import { perform } from '../../../engine/scenario/play';
 import { readScript } from '../../../engine/scenario/read-script';
-import { layoutOf } from '../../../ui/story/znodes/layout';
-import { treeMove } from '../../../ui/story/znodes/tree-move';
+import { layoutOf } from '../../../ui/views/znodes/layout';
+import { treeMove } from '../../../ui/views/znodes/tree-move';
 import { serviceEntry } from '../entries';
 import { znodes } from '../explain/znodes';
 

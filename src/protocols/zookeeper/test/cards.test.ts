@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { compactMeasures, measure } from '../../../ui/story/measures';
-import { cardsAfter, drawnShare } from '../../../ui/story/stage/cards-fixture';
+import { compactMeasures, measure } from '../../../ui/layout/measures';
+import { cardsAfter, drawnShare } from '../../../ui/stage/cards-fixture';
 
 const settled = (servers: number): string => `---\nservers: ${servers}\n---\nrun settled\n`;
 

@@ -17,11 +17,11 @@ import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
 import { toldRun } from '../../../state/player/told-run';
+import { MarksKey } from '../../../ui/caption/marks-key';
+import { measure } from '../../../ui/layout/measures';
 import { markupIn } from '../../../ui/page-fixture';
-import { measure } from '../../../ui/story/measures';
-import { StatesView } from '../../../ui/story/states/states-view';
-import { MarksKey } from '../../../ui/story/talk/marks-key';
-import { MeasuresContext } from '../../../ui/story/use-story';
+import { MeasuresContext } from '../../../ui/use-story';
+import { StatesView } from '../../../ui/views/states/states-view';
 import { zookeeperEntry } from '../entries';
 import { panels as zooKeeperPanels } from '../panels';
 

@@ -1,11 +1,11 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { type ListedLesson, type Part, parts } from '../../../../engine/lessons/lesson';
+import { Chevron } from '../../../../ui/caption/chevron';
 import { useHeading } from '../../../../ui/screen/use-heading';
-import { Chevron } from '../../../../ui/story/talk/chevron';
-import type { Strip } from '../../../../ui/story/time/strip';
-import { StripPicture } from '../../../../ui/story/time/strip-picture';
-import { useStoryMeasures } from '../../../../ui/story/use-story';
+import { useStoryMeasures } from '../../../../ui/use-story';
+import type { Strip } from '../../../../ui/views/time/strip';
+import { StripPicture } from '../../../../ui/views/time/strip-picture';
 import { dueOf, readingOf } from '../../../practice/model/progress';
 import { UnsavedBar } from '../../../practice/ui/storage-notes';
 import { lessonToRead, stopToRead } from '../../model/reading-on';

@@ -2,7 +2,7 @@ import { type JSX, use } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { byLesson } from '../../../../engine/lessons/contents';
 import { usePage } from '../../../../state/page/use-page';
-import { Chevron } from '../../../../ui/story/talk/chevron';
+import { Chevron } from '../../../../ui/caption/chevron';
 import { useCourse } from '../use-course';
 import { LinkList } from './link-list';
 import { Lead, PlaceLink, Sheet, useNamed } from './links';

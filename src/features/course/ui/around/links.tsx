@@ -6,8 +6,8 @@ import { followTo } from '../../../../state/page/open-link';
 import type { Route } from '../../../../state/page/route';
 import { addressOf, factsOf } from '../../../../state/page/routes';
 import { usePage } from '../../../../state/page/use-page';
+import { Chevron } from '../../../../ui/caption/chevron';
 import { useHeading } from '../../../../ui/screen/use-heading';
-import { Chevron } from '../../../../ui/story/talk/chevron';
 import { useLessonName } from '../../../../ui/use-lesson-name';
 import { useCourse } from '../use-course';
 

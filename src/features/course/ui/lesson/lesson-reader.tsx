@@ -6,7 +6,7 @@ import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/
 import { isAsking, stopsInSight } from '../../../../engine/lessons/position';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
-import { useStoryMeasures } from '../../../../ui/story/use-story';
+import { useStoryMeasures } from '../../../../ui/use-story';
 import { heightOnPhone } from '../picture/frame';
 import { StopPicture, type StopPictureProps } from '../picture/stop-picture';
 import { useStopPage } from '../picture/use-stop-page';

@@ -3,7 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { headingOf, textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { usePage } from '../../../../state/page/use-page';
-import { Chevron } from '../../../../ui/story/talk/chevron';
+import { Chevron } from '../../../../ui/caption/chevron';
 import { KeyPointList } from './key-points';
 import { HeadingText, Phrases, Prose } from './prose';
 

@@ -1,7 +1,7 @@
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import type { Picture, Stretch } from '../../../../engine/lessons/staging';
-import { compactMeasures, type Kind, type Measures, measure } from '../../../../ui/story/measures';
-import { type Scenery, sceneryOf } from '../../../../ui/story/stage/scenery';
+import { compactMeasures, type Kind, type Measures, measure } from '../../../../ui/layout/measures';
+import { type Scenery, sceneryOf } from '../../../../ui/stage/scenery';
 import { inFlightAfter } from './in-flight';
 import { viewOf } from './view-of';
 

@@ -9,10 +9,10 @@ import { usePage } from '../../../../state/page/use-page';
 import type { PlayerStore } from '../../../../state/player/contract';
 import { currentScene } from '../../../../state/player/told-run';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
-import { useReason } from '../../../../ui/story/by-hand/use-reason';
-import { NoticeLine } from '../../../../ui/story/talk/notice-line';
-import { sayingOf } from '../../../../ui/story/talk/saying';
-import { useStoryMeasures, useToldRun } from '../../../../ui/story/use-story';
+import { useReason } from '../../../../ui/actions/by-hand/use-reason';
+import { NoticeLine } from '../../../../ui/caption/notice-line';
+import { sayingOf } from '../../../../ui/caption/saying';
+import { useStoryMeasures, useToldRun } from '../../../../ui/use-story';
 import { Phrases } from '../lesson/prose';
 import { isOnlyHeartbeats, progressIn } from './stretch-player';
 

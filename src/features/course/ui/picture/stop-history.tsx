@@ -7,7 +7,7 @@ import { followTo } from '../../../../state/page/open-link';
 import { usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
 import { JudgedHistory } from '../../../../ui/history/judged-history';
-import type { Kind } from '../../../../ui/story/measures';
+import type { Kind } from '../../../../ui/layout/measures';
 import { useCourse } from '../use-course';
 
 interface StopHistoryProps {

@@ -1,7 +1,7 @@
 import { type JSX, useRef } from 'react';
 import type { ViewName } from '../../../../engine/story/view-names';
-import { views } from '../../../../ui/story/band/views';
-import { useRoom } from '../../../../ui/story/use-room';
+import { views } from '../../../../ui/band/views';
+import { useRoom } from '../../../../ui/layout/use-room';
 
 /** picture.css gives the measured element a text of this many design units. */
 const textSize = 20;

@@ -9,10 +9,10 @@ import { instantAt, secondAt } from '../../../../engine/story/reading';
 import { isByHandNow } from '../../../../state/player/by-hand';
 import { isMoving } from '../../../../state/player/shown';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
-import { HandSwitch } from '../../../../ui/story/by-hand/hand-switch';
-import { outlines, Sign } from '../../../../ui/story/time/time-buttons';
-import { usePlayhead } from '../../../../ui/story/time/use-playhead';
-import { useToldRun } from '../../../../ui/story/use-story';
+import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';
+import { useToldRun } from '../../../../ui/use-story';
+import { outlines, Sign } from '../../../../ui/views/time/time-buttons';
+import { usePlayhead } from '../../../../ui/views/time/use-playhead';
 import { progressIn, toggleStretch } from './stretch-player';
 
 interface StretchControlsProps {

@@ -3,7 +3,7 @@ import { phrasesIn } from '../../../../engine/lessons/blocks';
 import type { Picture } from '../../../../engine/lessons/staging';
 import type { StopText } from '../../../../engine/lessons/stop-text';
 import type { ViewName } from '../../../../engine/story/view-names';
-import { offeredViews } from '../../../../ui/story/band/views';
+import { offeredViews } from '../../../../ui/band/views';
 
 /** The view that takes the place of the disks. The time line does not: it stands below them. */
 export const viewOf = (picture: Picture): ViewName | null =>

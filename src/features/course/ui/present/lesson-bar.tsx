@@ -3,8 +3,8 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { presenting } from '../../../../state/page/talk/presenting';
 import type { Walk } from '../../../../state/page/talk/walk';
 import { usePageStore } from '../../../../state/page/use-page';
+import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../../ui/controls';
-import { HandSwitch } from '../../../../ui/story/by-hand/hand-switch';
 import { toggleFullscreen } from '../../../present/ui/presenter-bar';
 import { perform } from '../../../present/ui/use-presenter-keys';
 

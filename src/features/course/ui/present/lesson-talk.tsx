@@ -9,7 +9,7 @@ import { presenting } from '../../../../state/page/talk/presenting';
 import type { Walk } from '../../../../state/page/talk/walk';
 import { PageProvider } from '../../../../state/page/use-page';
 import type { PlayerStore } from '../../../../state/player/contract';
-import { offeredViews } from '../../../../ui/story/band/views';
+import { offeredViews } from '../../../../ui/band/views';
 import { PresenterFrame } from '../../../present/ui/presenter-frame';
 import { HeadlineWaits } from '../picture/stop-headline';
 import { useCourse } from '../use-course';

@@ -2,8 +2,8 @@ import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { usePlayer } from '../../../../state/player/use-player';
+import { offeredViews } from '../../../../ui/band/views';
 import { Button, Check, Select } from '../../../../ui/controls';
-import { offeredViews } from '../../../../ui/story/band/views';
 import { type ExportSettings, rangeOf, rangeTypes, speeds, widths } from './settings';
 
 interface SettingsFieldsProps {

@@ -10,7 +10,7 @@ import { toldRun } from '../../../../state/player/told-run';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
 import { timeText } from '../../../../ui/panels/time-text';
 import { TokenSign } from '../../../../ui/panels/token-sign';
-import { eraClass } from '../../../../ui/story/stage/mark';
+import { eraClass } from '../../../../ui/stage/mark';
 import { messageOf } from './step-summary';
 import { stepDeed, stepPlace, stepTitle } from './step-words';
 import { useSummaries } from './use-summaries';

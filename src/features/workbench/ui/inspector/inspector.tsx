@@ -12,7 +12,7 @@ import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
 import { ownName } from '../../../../ui/own-name';
 import { type LogSource, LogTable } from '../../../../ui/panels/log-table';
 import { chosenTab, type Overview, type ProtocolPanel } from '../../../../ui/panels/panel';
-import { eraClass } from '../../../../ui/story/stage/mark';
+import { eraClass } from '../../../../ui/stage/mark';
 import { fieldRows } from './figure-changes';
 import { inspectedProcess } from './inspected';
 import { StateTable } from './state-table';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import { cellText, sizes } from '../../../../ui/story/logs/cell-text';
-import { layoutOf } from '../../../../ui/story/logs/layout';
-import { ringsIn } from '../../../../ui/story/logs/marks';
-import { sheetOf } from '../../../../ui/story/logs/sheet';
+import { cellText, sizes } from '../../../../ui/views/logs/cell-text';
+import { layoutOf } from '../../../../ui/views/logs/layout';
+import { ringsIn } from '../../../../ui/views/logs/marks';
+import { sheetOf } from '../../../../ui/views/logs/sheet';
 import { story } from '../../explain/story/story';
 import { played } from '../played';
 

@@ -11,7 +11,7 @@ import { toArray } from '../../../../engine/kernel/vector';
 import { finish } from '../../../../engine/runs/finish';
 import { perform } from '../../../../engine/scenario/play';
 import { tell } from '../../../../engine/story/telling';
-import { textWidth } from '../../../../ui/story/text-width';
+import { textWidth } from '../../../../ui/layout/text-width';
 import { scriptOf } from '../../../shared/test/script';
 import { raftEntry } from '../../entries';
 import { portrait } from '../../explain/portrait';

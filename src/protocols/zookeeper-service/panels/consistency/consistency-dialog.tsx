@@ -11,7 +11,7 @@ import { barStyle, LanePicture } from '../../../../ui/history/lane-picture';
 import { lanesOf, mostBars, type Placed } from '../../../../ui/history/lanes';
 import { Modal } from '../../../../ui/modal/modal';
 import { timeText } from '../../../../ui/panels/time-text';
-import { RulesOffLine, usePlayedRules } from '../../../../ui/story/stage/rules-off';
+import { RulesOffLine, usePlayedRules } from '../../../../ui/stage/rules-off';
 import { accessesIn } from '../../explain/history/accesses';
 import { verdictOn } from '../../explain/history/consistency';
 import { operationsIn } from '../../explain/history/operations';

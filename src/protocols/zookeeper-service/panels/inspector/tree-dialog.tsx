@@ -4,7 +4,7 @@ import { Modal } from '../../../../ui/modal/modal';
 import { clickedZnode } from '../clicked-znode';
 import { usePanelWords } from '../use-panel-words';
 
-const ZnodeBrowser = late(async () => (await import('../../../../ui/story/znodes/znodes-view')).ZnodeBrowser);
+const ZnodeBrowser = late(async () => (await import('../../../../ui/views/znodes/znodes-view')).ZnodeBrowser);
 
 /** The view Znodes with more height than the band has. */
 export function TreeDialog(): JSX.Element {

@@ -4,12 +4,12 @@ import { isToken, type Place } from '../../../../engine/kernel/story';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { usePlayer } from '../../../../state/player/use-player';
-import { textWidth } from '../../../../ui/story/text-width';
-import { partsOf } from '../../../../ui/story/time/lane-words';
-import { roundedBar, short } from '../../../../ui/story/time/lanes';
-import type { LanesProps } from '../../../../ui/story/time/past-time';
-import { laneTop } from '../../../../ui/story/time/time-layout';
-import { instantUnder, positionOf } from '../../../../ui/story/time/time-scale';
+import { textWidth } from '../../../../ui/layout/text-width';
+import { partsOf } from '../../../../ui/views/time/lane-words';
+import { roundedBar, short } from '../../../../ui/views/time/lanes';
+import type { LanesProps } from '../../../../ui/views/time/past-time';
+import { laneTop } from '../../../../ui/views/time/time-layout';
+import { instantUnder, positionOf } from '../../../../ui/views/time/time-scale';
 import type { Service } from '../../model/state';
 import { type Countdown, countdownsIn } from './countdowns';
 

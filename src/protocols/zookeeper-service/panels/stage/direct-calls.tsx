@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { nameIn, type World } from '../../../../engine/kernel/world';
-import type { PictureProps } from '../../../../ui/story/stage/scenery';
+import type { PictureProps } from '../../../../ui/stage/scenery';
 import { say } from '../../explain/story/say';
 import { clientOf } from '../../model/servers-only';
 import type { Service } from '../../model/state';

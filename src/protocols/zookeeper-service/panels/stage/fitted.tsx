@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { cutTo, textWidth } from '../../../../ui/story/text-width';
+import { cutTo, textWidth } from '../../../../ui/layout/text-width';
 
 interface FittedProps {
   readonly children: string;

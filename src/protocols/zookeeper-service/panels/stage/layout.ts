@@ -1,6 +1,6 @@
-import type { Kind, Measures } from '../../../../ui/story/measures';
-import type { Box, Row, Seat } from '../../../../ui/story/stage/row';
-import type { TimeLayout } from '../../../../ui/story/time/time-layout';
+import type { Kind, Measures } from '../../../../ui/layout/measures';
+import type { Box, Row, Seat } from '../../../../ui/stage/row';
+import type { TimeLayout } from '../../../../ui/views/time/time-layout';
 
 export interface Area {
   readonly x: number;

@@ -1,4 +1,4 @@
-import type { Scenery } from '../../../../ui/story/stage/scenery';
+import type { Scenery } from '../../../../ui/stage/scenery';
 import { ClientLanes } from './client-lanes';
 import { rowOf, spaced } from './layout';
 import { Picture } from './picture';

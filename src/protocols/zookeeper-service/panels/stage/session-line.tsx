@@ -5,7 +5,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import type { PlayerState } from '../../../../state/player/contract';
 import { shown } from '../../../../state/player/shown';
 import { usePlayerStore } from '../../../../state/player/use-player';
-import { textWidth } from '../../../../ui/story/text-width';
+import { textWidth } from '../../../../ui/layout/text-width';
 import type { Session } from '../../explain/overview';
 import { say } from '../../explain/story/say';
 

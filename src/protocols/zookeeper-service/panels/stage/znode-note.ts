@@ -1,6 +1,6 @@
 import type { Translate } from '../../../../engine/i18n/translator';
 import type { Sentence } from '../../../../engine/kernel/describe';
-import { cutTo, textWidth } from '../../../../ui/story/text-width';
+import { cutTo, textWidth } from '../../../../ui/layout/text-width';
 import { clipped } from '../../explain/overview';
 import { say } from '../../explain/story/say';
 import { permsText } from '../../model/tree/acl';

@@ -1,0 +1,90 @@
+import { type WaitingMessage, waitingMessages } from '../../../engine/kernel/by-hand';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Era } from '../../../engine/kernel/story';
+import { nameIn, positionOf } from '../../../engine/kernel/world';
+import { textWidth } from '../../layout/text-width';
+import type { Sky } from '../../stage/flights';
+import { cargoOf } from '../../stage/pill';
+import { middleOf } from '../../stage/row';
+
+export type Waiting = WaitingMessage<ProtocolTypes>;
+export type QueueScene = Pick<Sky, 'world' | 'row' | 'entry' | 'measures' | 'size'>;
+
+/** A place in a queue. It has one message, or all for which the sky has no room. `x` and `y` are its centre. */
+export interface Slot extends Look {
+  readonly key: string;
+  readonly messages: readonly Waiting[];
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly font: number;
+  /** How far to the right its sender stands. */
+  readonly toSender: number;
+}
+
+interface Look {
+  readonly lines: readonly string[];
+  readonly era: Era;
+  readonly isFilled: boolean;
+}
+
+const gap = 5;
+const smallestFont = 9;
+/** Above a narrower card, the sender gets a line of its own. */
+const oneLineWidth = 110;
+
+/** The waiting messages above their receivers. The oldest is next to the card. */
+export function slotsIn(scene: QueueScene): readonly Slot[] {
+  const { world, row, measures, size } = scene;
+  const waiting = waitingMessages(world);
+  return row.boxes.flatMap((box) => {
+    const queue = waiting.filter(({ to }) => to === box.id);
+    const isNarrow = box.width < oneLineWidth;
+    const [height, largest] = isNarrow ? [32, 14] : [size + 2, size * 0.7];
+    const padding = isNarrow ? 4 : height / 2;
+    const room = Math.max(1, Math.floor((row.top - gap - measures.sky.top) / (height + gap)));
+    return queue.slice(0, room).map((first, i): Slot => {
+      const messages = i === room - 1 ? queue.slice(i) : [first];
+      const look = messages.length > 1 ? pileOf(messages) : lookOf(first, scene, isNarrow);
+      const lines = look.lines.map((line) => shortened(line, box.width - padding));
+      const length = Math.max(...lines.map((line) => textWidth(line, 1, true)));
+      const font = Math.min(largest, (box.width - padding) / length);
+      return {
+        ...look,
+        lines,
+        key: messages.length > 1 ? `more ${box.id}` : String(first.id),
+        messages,
+        x: middleOf(box),
+        y: row.top - gap - (i + 1) * (height + gap) + height / 2,
+        width: Math.min(box.width, length * font + height),
+        height,
+        font,
+        toSender: middleOf(row.boxes[positionOf(world, first.from)] ?? box) - middleOf(box),
+      };
+    });
+  });
+}
+
+/** The menu has the whole name. */
+const shortened = (line: string, room: number): string =>
+  line.length > 2 && textWidth(line, smallestFont, true) > room ? shortened(line.slice(0, -1), room) : line;
+
+const pileOf = ({ length }: readonly Waiting[]): Look => ({ lines: [`+${length}`], era: 'none', isFilled: false });
+
+/** Refusals and heartbeats are hollow. */
+function lookOf({ from, parcel: { message } }: Waiting, { world, entry }: QueueScene, isNarrow: boolean): Look {
+  const tokens = entry.story.tokens(message, world);
+  const [first] = tokens;
+  const [sender, name] = [nameIn(world, from), first?.name ?? message.type];
+  const cargo = cargoOf(tokens)
+    .map(({ label }) => label)
+    .filter((label) => label !== name && (label !== sender || name !== message.type))
+    .slice(0, 2)
+    .join(' ');
+  return {
+    lines: isNarrow ? [`${sender}: ${cargo}`.trim(), name] : [`${sender}: ${name} ${cargo}`.trim()],
+    era: first?.era ?? 'none',
+    isFilled: first !== undefined && first.form !== 'no',
+  };
+}

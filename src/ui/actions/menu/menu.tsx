@@ -1,0 +1,70 @@
+import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
+import { returnsFocus } from '../../stage/return-focus';
+import { goalOf } from './menu-keys';
+import { hasPopovers, showMenu } from './show-menu';
+import './menu.css';
+
+interface MenuProps {
+  readonly name: string;
+  /** The menu opens below this element. On a phone, it is a sheet at the bottom. */
+  readonly anchor: Element;
+  /** It opens above the element instead, if it has room there. */
+  readonly isAbove?: boolean;
+  readonly children: ReactNode;
+  close(): void;
+}
+
+/** Escape or a click elsewhere closes it. */
+export function Menu({ name, anchor, isAbove = false, children, close }: MenuProps): JSX.Element {
+  const box = useRef<HTMLDivElement>(null);
+  const onClose = useEffectEvent(close);
+  useLayoutEffect(() => {
+    if (box.current === null) return;
+    const leave = showMenu(box.current, onClose);
+    box.current.querySelector('button')?.focus();
+    return leave;
+  }, []);
+  useLayoutEffect(() => returnsFocus(box.current, anchor), [anchor]);
+  // The run can go on, which changes the height, or removes what has the focus.
+  useLayoutEffect(() => {
+    const menu = box.current;
+    if (menu === null) return;
+    if (document.activeElement === document.body) menu.focus();
+    const [above, { width, height }] = [anchor.getBoundingClientRect(), menu.getBoundingClientRect()];
+    const left = Math.min((above.left + above.right - width) / 2, window.innerWidth - width - edge);
+    const over = above.top - edge - height;
+    const top = isAbove && over >= edge ? over : Math.min(above.bottom + edge, window.innerHeight - height - edge);
+    menu.style.setProperty('--left', `${Math.max(edge, left)}px`);
+    menu.style.setProperty('--top', `${Math.max(edge, top)}px`);
+  });
+  const menu = (
+    <div
+      ref={box}
+      className="acts"
+      role="dialog"
+      aria-label={name}
+      tabIndex={-1}
+      onKeyDown={moveFocus}
+      data-testid="menu"
+    >
+      {children}
+    </div>
+  );
+  // Only a popover escapes from an element that is moved by a transform.
+  return hasPopovers() ? menu : createPortal(menu, anchor.closest('.story') ?? document.body);
+}
+
+const edge = 8;
+
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement) return;
+  const buttons = [...event.currentTarget.querySelectorAll('button')];
+  const present = buttons.findIndex((button) => button.matches(':focus'));
+  const texts = buttons.map(({ textContent }) => textContent ?? '');
+  const goal = goalOf(event.key, present, texts);
+  if (goal === null) return;
+  event.preventDefault();
+  buttons[goal]?.focus();
+}

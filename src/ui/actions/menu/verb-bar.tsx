@@ -1,0 +1,122 @@
+import { type JSX, useEffect, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { nameIn, type Process } from '../../../engine/kernel/world';
+import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { presenting } from '../../../state/page/talk/presenting';
+import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { late } from '../../late/late';
+import type { Measures } from '../../layout/measures';
+import { returnsFocus } from '../../stage/return-focus';
+import { type Box, middleOf, type Row } from '../../stage/row';
+import { verbsFor } from './acts';
+import { barAt, barTop, isBarAbove, useDeeds } from './use-deeds';
+import { useStillTime } from './use-still-time';
+
+const ProcessMenu = late(async () => (await import('./process-menu')).ProcessMenu);
+const VerbQuestions = late(async () => (await import('./verb-questions')).VerbQuestions);
+
+interface VerbBarProps {
+  readonly process: Process<ProtocolTypes>;
+  readonly world: AnyWorld;
+  readonly box: Box;
+  readonly row: Row;
+  readonly measures: Measures;
+  /** Whether the user has just done something to the process, and has not chosen it again. */
+  readonly hasActed: boolean;
+  setActed(hasActed: boolean): void;
+}
+
+/** What the reader can do to the chosen process, while time stands still. After an act, it offers to undo it for a moment. */
+export function VerbBar({ process, world, box, row, measures, hasActed, setActed }: VerbBarProps): JSX.Element {
+  const words = useWords();
+  const player = usePlayerStore();
+  const entry = usePlayer((state) => state.entry);
+  const leave = (): void => {
+    setActed(false);
+    // Next to the stage of the Workbench, the inspector also shows the chosen process.
+    const { isWorkbench, select } = player.getState();
+    if (!isWorkbench || measures.kind !== 'compact') select(null);
+  };
+  const { offer, isOutdated, perform } = useDeeds(leave);
+  /** The button that has opened the menu. */
+  const [anchor, setAnchor] = useState<Element | null>(null);
+  const [formAnchor, setFormAnchor] = useState<Element | null>(null);
+  const verbs = verbsFor(process, world, entry);
+  const asking = verbs.find(({ form }) => form);
+  const name = nameIn(world, process.id);
+  const undo = hasActed ? offer : null;
+  // A later act ends the offer early. The verbs must not return then, because they would stop its run.
+  const isDone = hasActed && isOutdated;
+  useStillTime(undo === null && !isDone);
+  useEffect(() => {
+    if (isDone) leave();
+  });
+  const isPlaying = usePlayer((state) => state.isPlaying);
+  // The speaker goes on without a verb. On a projector, the bar would cover the messages.
+  useEffect(() => {
+    if (isPlaying && presenting.get().isOn && undo === null && player.getState().isPlaying) leave();
+  });
+  useEffect(() => {
+    const leaveElsewhere = ({ target }: Event) =>
+      undo ?? (target as Element).closest('.card, .verbs, button, a') ?? leave();
+    document.addEventListener('click', leaveElsewhere);
+    return () => document.removeEventListener('click', leaveElsewhere);
+  });
+  const act = (...deed: Parameters<typeof perform>): boolean => {
+    // After a wrong request, the menu stays, so that the user can mend it.
+    if (!perform(...deed)) return false;
+    setAnchor(null);
+    setFormAnchor(null);
+    setActed(true);
+    return true;
+  };
+  return (
+    <div
+      className="verbs"
+      style={barAt(middleOf(box), barTop(measures, row), measures)}
+      data-above={isBarAbove(measures)}
+      data-testid="verbs"
+    >
+      {undo ?? (
+        <>
+          {verbs.map(({ id, deed, says, did, form }) => (
+            <button
+              key={id}
+              ref={returnsFocus}
+              type="button"
+              className="verbs-verb"
+              onClick={({ currentTarget }) =>
+                form ? setFormAnchor(currentTarget) : act(deed, did ? words(did) : words(`story.did.${id}`, { name }))
+              }
+              data-verb={id}
+            >
+              {says ? words(says) : words(`story.verb.${id}`)}
+            </button>
+          ))}
+          <button
+            ref={returnsFocus}
+            type="button"
+            className="verbs-verb"
+            aria-haspopup="dialog"
+            aria-expanded={anchor !== null}
+            onClick={({ currentTarget }) => setAnchor(anchor === null ? currentTarget : null)}
+            data-verb="more"
+          >
+            {words('story.verb.more')}
+          </button>
+        </>
+      )}
+      {formAnchor !== null && asking?.form && asking.says && (
+        <VerbQuestions
+          verb={words(asking.says)}
+          form={asking.form}
+          anchor={formAnchor}
+          perform={(command) => act(command, asking.did && words(asking.did))}
+          close={() => setFormAnchor(null)}
+        />
+      )}
+      {anchor !== null && <ProcessMenu {...{ process, world, anchor }} perform={act} close={() => setAnchor(null)} />}
+    </div>
+  );
+}

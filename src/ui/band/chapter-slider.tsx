@@ -1,0 +1,116 @@
+import { type CSSProperties, type JSX, useMemo, useRef, useState } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import { instant } from '../../engine/kernel/ids';
+import { instantAt, secondAt } from '../../engine/story/reading';
+import { usePlayerStore } from '../../state/player/use-player';
+import { ChapterList } from '../actions/menu/chapter-list';
+import { usePresentChapter } from '../caption/chapters';
+import { eraColour, eraName } from '../stage/era-colour';
+import { useToldRun } from '../use-story';
+import { useSliderRole } from '../views/time/time-slider';
+import { usePlayhead } from '../views/time/use-playhead';
+import { type Part, partsAround, type Segment, segmentsOf, shareOf } from './segments';
+import { useDrag } from './use-drag';
+import './chapter-slider.css';
+
+type Seconds = Pick<Segment, 'from' | 'to'>;
+
+/** The chapters of the run. A click goes to the start of one, and dragging goes to any instant. */
+export function ChapterSlider({ most }: { readonly most: number }): JSX.Element {
+  const t = useWords();
+  const player = usePlayerStore();
+  const run = useToldRun();
+  const segments = useMemo(() => segmentsOf(run), [run]);
+  const present = Math.max(0, usePresentChapter());
+  // While you drag, the widths must stay the same. Otherwise time would move away under the pointer.
+  const [held, hold] = useState<number | null>(null);
+  const centre = held ?? present;
+  const parts = partsAround(segments.length, centre, most);
+  const track = useRef<HTMLDivElement>(null);
+  const secondsOf = ({ first, end }: Part): Seconds => ({
+    from: segments[first]?.from ?? 0,
+    to: segments[end - 1]?.to ?? 0,
+  });
+  const goUnder = (x: number): void => {
+    const boxes = [...(track.current?.querySelectorAll('.chapter') ?? [])].map((each) => each.getBoundingClientRect());
+    const under = Math.max(
+      0,
+      boxes.findLastIndex(({ left }) => left <= x),
+    );
+    const [part, box] = [parts[under], boxes[under]];
+    if (part === undefined || box === undefined) return;
+    const { from, to } = secondsOf(part);
+    const second = from + (to - from) * shareOf(x, box.left, box.right);
+    player.getState().stopAt(instant(Math.round(instantAt(run.reading, second))));
+  };
+  const drag = useDrag(
+    (x) => {
+      hold(centre);
+      goUnder(x);
+    },
+    () => hold(null),
+  );
+  const buttonOf = ({ title, start }: Segment, position: number): JSX.Element | null =>
+    title && (
+      <button
+        key={position}
+        type="button"
+        aria-current={position === present ? 'step' : undefined}
+        title={t(title)}
+        onClick={() => {
+          player.getState().dismissNotice();
+          player.getState().seek(start);
+        }}
+      >
+        <span>{t(title)}</span>
+      </button>
+    );
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: two runs side by side must not have two landmarks with the same name
+    <div
+      ref={track}
+      role="group"
+      className="chapters"
+      aria-label={t('story.chapters')}
+      data-testid="chapters"
+      {...drag}
+    >
+      <Position />
+      {parts.map((part) => {
+        const { first, end } = part;
+        const buttons = segments.slice(first, end).map((segment, i) => buttonOf(segment, first + i));
+        const era = segments[end - 1]?.era ?? 'none';
+        // The titles far from the playhead give way first.
+        const style = {
+          flexShrink: 40 ** Math.min(Math.abs(first - centre), most),
+          '--era': eraName(era) === 'none' ? undefined : eraColour(era, '-mid'),
+        } as CSSProperties;
+        return (
+          <div
+            key={first}
+            className={first <= present ? 'chapter is-reached' : 'chapter'}
+            style={style}
+            onPointerUp={buttons.some(Boolean) ? undefined : ({ clientX }) => goUnder(clientX)}
+          >
+            {buttons.length > 1 ? <ChapterList buttons={buttons} /> : buttons}
+            {first <= present && present < end && <Knob {...secondsOf(part)} />}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The slider for the keyboard and for screen readers. */
+const Position = (): JSX.Element => <div className="chapters-position" {...useSliderRole('story.position')} />;
+
+/** It moves with every frame, without rendering. */
+function Knob({ from, to }: Seconds): JSX.Element {
+  const { reading } = useToldRun();
+  const knob = useRef<HTMLSpanElement>(null);
+  usePlayhead((when) => {
+    const share = shareOf(secondAt(reading, when), from, to);
+    knob.current?.style.setProperty('transform', `translateX(${(share * 100).toFixed(1)}%)`);
+  });
+  return <span className="chapter-knob" ref={knob} />;
+}

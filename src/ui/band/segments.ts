@@ -1,0 +1,54 @@
+import type { Sentence } from '../../engine/kernel/describe';
+import type { Instant } from '../../engine/kernel/ids';
+import type { Era } from '../../engine/kernel/story';
+import { at, lowerBound } from '../../engine/kernel/vector';
+import { lengthOf, secondAt } from '../../engine/story/reading';
+import type { Lane } from '../../engine/story/telling';
+import type { ToldRun } from '../../state/player/told-run';
+
+/** A chapter on the slider. */
+export interface Segment {
+  readonly title: Sentence | null;
+  readonly start: Instant;
+  /** In seconds of the reader. */
+  readonly from: number;
+  readonly to: number;
+  readonly era: Era;
+}
+
+export function segmentsOf({ chapters, reading, telling }: ToldRun): readonly Segment[] {
+  return chapters.flatMap(({ title, scenes }, i) => {
+    const [first, middle, next] = [scenes[0], scenes[Math.floor((scenes.length - 1) / 2)], chapters[i + 1]?.scenes[0]];
+    if (first === undefined || middle === undefined) return [];
+    const to = next === undefined ? lengthOf(reading) : secondAt(reading, next.at);
+    return { title, start: first.at, from: secondAt(reading, first.at), to, era: eraAt(telling.lanes, middle.at) };
+  });
+}
+
+/** The era of the newest leader. Without a leader, it is vacant as long as somebody looks for one. */
+function eraAt(lanes: readonly Lane[], when: Instant): Era {
+  const places = lanes
+    .flatMap(({ spans }) => at(spans, Math.max(0, lowerBound(spans, (span) => span.at > when) - 1))?.place ?? [])
+    .filter(({ life }) => life === 'up');
+  const leaders = places.filter(({ role }) => role === 'leads');
+  const eras = (leaders.length > 0 ? leaders : places).map(({ era }) => era);
+  return eras.includes('vacant') ? 'vacant' : Math.max(0, ...eras.filter((era) => typeof era === 'number'));
+}
+
+/** The chapters from `first` up to `end`, without it. */
+export interface Part {
+  readonly first: number;
+  readonly end: number;
+}
+
+/** The `most` chapters around `centre` each have a part of the slider. All earlier ones share one, and so do all later ones. */
+export function partsAround(count: number, centre: number, most: number): readonly Part[] {
+  const from = Math.max(0, Math.min(centre - Math.floor(most / 2), count - most));
+  const own = Array.from({ length: Math.min(most, count) + 1 }, (_, i) => from + i);
+  const edges = [...new Set([0, ...own, count])];
+  return edges.slice(1).map((end, i) => ({ first: edges[i] ?? 0, end }));
+}
+
+/** Where a value is between two others, from 0 to 1. */
+export const shareOf = (value: number, from: number, to: number): number =>
+  to <= from ? 1 : Math.min(1, Math.max(0, (value - from) / (to - from)));

@@ -1,0 +1,21 @@
+import type { JSX } from 'react';
+import type { ViewName } from '../../engine/story/view-names';
+import type { Box, ViewProps } from './box';
+import { views } from './views';
+
+interface ViewPaneProps extends ViewProps {
+  readonly view: ViewName;
+  readonly time?: ((box: Box) => JSX.Element) | undefined;
+}
+
+const units = (length: number): string => `calc(${length} * var(--u))`;
+
+/** One view, in an element of the size of its box. */
+export function ViewPane({ view, box, time }: ViewPaneProps): JSX.Element {
+  const { Picture } = views[view];
+  return (
+    <div className="band-view" style={{ width: units(box.width), height: units(box.height) }}>
+      {view === 'time' && time ? time(box) : <Picture box={box} />}
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Question } from '../../engine/kernel/describe';
+import type { AnyTrace } from '../../engine/runs/any-trace';
+import { currentTrace } from '../../engine/runs/selectors';
+import type { PlayerStore } from '../../state/player/contract';
+import { usePlayer } from '../../state/player/use-player';
+
+interface Asked {
+  readonly question: Question;
+  readonly trace: AnyTrace;
+}
+
+/** The question that the page answers now, and its run. Null while the page tells the run. */
+const store = createStore<Asked | null>()(() => null);
+/** "Why?" The answer chooses the question that fits this moment best. */
+export const openQuestion: Question = {
+  ...{ kind: 'why', about: { type: 'whole' } },
+  asked: { id: 'story.why', values: {} },
+};
+
+let unsubscribe: () => void = () => undefined;
+/** Goes on if the run was playing when it was asked. */
+let goOn: () => void = () => undefined;
+
+/** Stops the run and answers a question about this moment. An old error disappears. The answer disappears as soon as the run moves. */
+export function ask(player: PlayerStore, question: Question): void {
+  const { isPlaying, pause, dismissNotice, step, ...run } = player.getState();
+  pause();
+  dismissNotice();
+  const trace = currentTrace(run);
+  change({ question, trace });
+  goOn = isPlaying ? () => player.getState().play() : () => undefined;
+  unsubscribe = player.subscribe((now) => {
+    if (now.isPlaying || now.step !== step || currentTrace(now) !== trace) change(null);
+  });
+}
+
+export function stopAsking(): void {
+  change(null);
+  goOn();
+}
+
+function change(asked: Asked | null): void {
+  unsubscribe();
+  unsubscribe = () => undefined;
+  store.setState(asked, true);
+}
+
+/** Of two runs, only the one that was asked answers. */
+export function useAsked(): Question | null {
+  const trace = usePlayer(currentTrace);
+  return useStore(store, (asked) => (asked?.trace === trace ? asked.question : null));
+}
+export const askedNow = (): Question | null => store.getState()?.question ?? null;

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import type { ViewName } from '../../engine/story/view-names';
+import type { PageStore } from '../../state/page/contract';
+import { createPage } from '../../state/page/create-page';
+import { playerOf } from '../../state/player/player-fixture';
+import { compactMeasures } from '../layout/measures';
+import { markupIn } from '../page-fixture';
+import { MeasuresContext } from '../use-story';
+import { MarksKey } from './marks-key';
+
+let page: PageStore;
+
+it('names the dark lines of the time line from the first disk write to the end of its chapter', () => {
+  const player = playerOf('---\nservers: 3\n---\nrun settled\nleader create /a\nrun settled\n');
+  page = createPage(player);
+  const key = (view: ViewName = 'time'): string =>
+    markupIn(
+      page,
+      <MeasuresContext value={{ ...compactMeasures(800, 900), band: { top: 500, view } }}>
+        <MarksKey />
+      </MeasuresContext>,
+    );
+  player.getState().toStart();
+  expect(key()).toBe('');
+  player.getState().toEnd();
+  expect(key()).toContain('writing to disk');
+  expect(key('states')).toBe('');
+  player.getState().command('crash leader');
+  player.getState().toEnd();
+  expect(key()).toBe('');
+});

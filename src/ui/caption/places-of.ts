@@ -1,0 +1,42 @@
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { Tally } from '../../engine/kernel/story';
+
+export type Quorum = Tally['quorums'][number];
+
+/** A place in a quorum: a process that counts, an answer on its way, an empty place, or one that no process can take now. */
+export type QuorumPlace =
+  | { readonly type: 'counted' | 'coming'; readonly id: ProcessId }
+  | { readonly type: 'empty' | 'impossible' };
+
+export interface Places {
+  /** As many as are needed. */
+  readonly needed: readonly QuorumPlace[];
+  /** The processes that counted after the quorum was full. */
+  readonly later: readonly QuorumPlace[];
+}
+
+/** `canCome` says whether a missing process could still answer. */
+export function placesOf({ need, have, missing }: Quorum, canCome: (id: ProcessId) => boolean): Places {
+  const counted = have.filter(({ coming }) => !coming);
+  const inOrder = [...counted, ...have.filter(({ coming }) => coming)];
+  const taken = inOrder.slice(0, need).map(({ id, coming }) => ({ type: coming ? 'coming' : 'counted', id }) as const);
+  const possible = missing.filter(({ id, refuses }) => !refuses && canCome(id)).length;
+  const empty = Array.from({ length: need - taken.length }, (_, i) =>
+    i < possible ? ({ type: 'empty' } as const) : ({ type: 'impossible' } as const),
+  );
+  const later = counted.slice(need).map(({ id }) => ({ type: 'counted', id }) as const);
+  return { needed: [...taken, ...empty], later };
+}
+
+/**
+ * The oldest unfinished tally, or else the newest one, and how many more writes wait. An old leader that was cut off still
+ * counts, but only what the newest epoch or an election counts matters.
+ */
+export function shownTally(tallies: readonly Tally[]): { readonly tally: Tally | null; readonly more: number } {
+  const eraOf = ({ era }: Tally): number => (typeof era === 'number' ? era : Number.POSITIVE_INFINITY);
+  const newest = Math.max(...tallies.map(eraOf));
+  const current = tallies.filter((tally) => eraOf(tally) === newest);
+  const unfinished = current.filter(({ enough }) => !enough);
+  const more = unfinished.slice(1).filter(({ slot }) => slot !== null).length;
+  return { tally: unfinished[0] ?? current.at(-1) ?? null, more };
+}

@@ -1,0 +1,98 @@
+import type { JSX, SVGProps } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { Era, Tally } from '../../engine/kernel/story';
+import { nameIn } from '../../engine/kernel/world';
+import type { AnyWorld } from '../../engine/runs/any-trace';
+import { eraColour, eraInk } from '../stage/era-colour';
+import { placesOf, type Quorum, type QuorumPlace } from './places-of';
+import { canAnswer } from './quorum-note';
+
+/** The size of a card, and the distance to the next one. A large quorum has boxes without names. */
+const cards = { width: 45, height: 40, pitch: 52, radius: 6.7 };
+const boxes = { width: 19, height: 17, pitch: 23, radius: 3 };
+const mostCards = 8;
+/** The line is higher than the cards. */
+const height = 52;
+
+interface QuorumMarksProps extends SVGProps<SVGSVGElement> {
+  readonly quorum: Quorum;
+  readonly tally: Tally;
+  readonly world: AnyWorld;
+}
+
+/** As many places as the quorum needs, then a line. Later answers are behind the line. */
+export function QuorumMarks({ quorum, tally, world, ...frame }: QuorumMarksProps): JSX.Element {
+  const t = useWords();
+  const { needed, later } = placesOf(quorum, (id) => canAnswer(world, id, tally.by));
+  const size = quorum.need > mostCards ? boxes : cards;
+  const card = (place: QuorumPlace, x: number): JSX.Element => (
+    <Card
+      key={x}
+      x={x}
+      size={size}
+      era={tally.era}
+      type={place.type}
+      name={'id' in place ? nameIn(world, place.id) : ''}
+    />
+  );
+  const line = needed.length * size.pitch + 1;
+  const width = line + 3 + (later.length === 0 ? 0 : later.length * size.pitch + 6);
+  const who = quorum.have.map(({ id }) => nameIn(world, id));
+  return (
+    <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img" {...frame}>
+      <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
+      {needed.map((place, i) => card(place, i * size.pitch))}
+      <line x1={line} x2={line} y2={height} stroke="var(--ink)" strokeWidth="3" />
+      {later.map((place, i) => card(place, line + 9 + i * size.pitch))}
+    </svg>
+  );
+}
+
+interface CardProps {
+  readonly x: number;
+  readonly size: typeof cards;
+  readonly era: Era;
+  readonly type: QuorumPlace['type'];
+  readonly name: string;
+}
+
+function Card({ x, size, era, type, name }: CardProps): JSX.Element {
+  const y = (height - size.height) / 2;
+  const frame = {
+    ...{ x: x + 1, y: y + 1, width: size.width - 2, height: size.height - 2, rx: size.radius },
+    ...{ fill: 'var(--paper)', strokeWidth: 2.3 },
+  };
+  const isCard = size === cards;
+  const label = (fill: string, baseline: number): JSX.Element | false =>
+    isCard && (
+      <text x={x + size.width / 2} y={baseline} fill={fill} textAnchor="middle">
+        {name}
+      </text>
+    );
+  switch (type) {
+    case 'counted':
+      return (
+        <g>
+          <rect x={x} y={y} width={size.width} height={size.height} rx={size.radius} fill={eraColour(era)} />
+          {isCard && <path d={`M${x} ${y + 31.5}h${size.width}`} stroke="var(--paper)" strokeWidth="1.8" />}
+          {label(era === 'vacant' ? 'var(--on-vote)' : 'var(--on)', 30.9)}
+        </g>
+      );
+    case 'coming':
+      return (
+        <g>
+          <rect {...frame} stroke={eraInk(era)} strokeDasharray="5 4" />
+          {label(eraInk(era), 33.5)}
+        </g>
+      );
+    default:
+      return (
+        <rect
+          {...frame}
+          stroke={type === 'impossible' ? 'var(--bad)' : 'var(--ink-3)'}
+          strokeDasharray="1 6.2"
+          strokeLinecap="round"
+        />
+      );
+  }
+}

@@ -1,0 +1,147 @@
+import type { JSX } from 'react';
+import { isDown, isToken, type Place, type Token } from '../../engine/kernel/story';
+import { textWidth } from '../layout/text-width';
+import { entryOf, namedCells } from './card-disk';
+import type { CardProps } from './card-props';
+import { dialOf, isUpright, memoryOf } from './dial';
+import { firstFitting, type Line } from './line-of-parts';
+import { checkMark, crossMark, crown, Pieces, padlock, pauseBars, Sign } from './pieces';
+import { middleOf } from './row';
+
+type Parts = Place['stance'];
+
+/** The words in the upper half of a card: the role, and what the process does or waits for. */
+export const Memory = (props: CardProps): JSX.Element =>
+  isUpright(props) ? <BelowName {...props} /> : <BesideName {...props} />;
+
+function BesideName(props: CardProps): JSX.Element {
+  const { box, row, sizes, place, face, before, words } = props;
+  const dial = dialOf(props);
+  const gap = dial.x - dial.radius - box.x;
+  const left = dial.x + dial.radius + gap;
+  const room = box.x + box.width - left - Math.max(5, gap * 0.7);
+  const era = place.kept === null && face.era ? [face.era] : [];
+  const pitch = Math.min(
+    sizes.words * 1.38,
+    (memoryOf(props).bottom - row.top - 6 * (1 + era.length)) / (2 + era.length),
+  );
+  const font = Math.min(sizes.words, room / 4.3);
+  const size = { font: Math.min(font * 0.93, pitch * 0.85), mark: Math.min(sizes.ballot, pitch) };
+  const bold = { ...size, font: Math.min(font, pitch * 0.85), isBold: true };
+  const role = face.title === null ? [] : [face.title];
+  // A line of words leaves the marks to the title. If that has no room for them, they matter more than those words.
+  const marks = marksOf(props);
+  const marked = firstFitting([[...role, ...marks]], null, room, bold, words);
+  const lines = linesOf(props).filter((parts) => marks.length === 0 || marked !== null || parts.some(isToken));
+  const line = firstFitting(lines, before, room, size, words);
+  const hasMarks = line?.pieces.some(({ type }) => type === 'mark');
+  const title = (hasMarks ? null : marked) ?? firstFitting([role], null, room, bold, words);
+  const rows = [title, line, firstFitting([era], null, room, size, words)].filter((each) => each !== null);
+  const first = dial.y - (pitch * (rows.length - 1)) / 2;
+  const sign = signOf(props);
+  const signSize = Math.min(bold.font * 1.1, room - (rows[0]?.width ?? 0) - 4);
+  return (
+    <>
+      <Rows rows={rows} xOf={() => left} y={first} pitch={pitch} />
+      {sign !== null && signSize > 10 && (
+        <Sign d={sign} x={left + (rows[0]?.width ?? 0) + signSize * 0.8} y={first} size={signSize} />
+      )}
+      {title === null && <RoleAbove {...props} />}
+    </>
+  );
+}
+
+/** On a phone and in a large group: the role and a second row, or the one that matters more. */
+function BelowName(props: CardProps): JSX.Element {
+  const { box, place, face, words } = props;
+  const { x, y, radius } = dialOf(props);
+  const { top, bottom } = memoryOf(props);
+  const height = bottom - y - radius - 2;
+  const room = box.width - 4;
+  const lines = linesOf(props);
+  const tokens = lines.map((parts) => parts.filter(isToken));
+  // The narrowest cards have only the colour of a mark.
+  const marks = box.width < 24 ? tokens.map((all) => all.map((token) => ({ ...token, label: '' }))) : tokens;
+  const { smallestFont } = props.row;
+  // A mark in half the height would have smaller letters than that.
+  const hasTwoRows = height >= 28 && smallestFont === undefined;
+  const size = {
+    font: Math.min(14.5, hasTwoRows ? height * 0.45 : height),
+    mark: Math.min(height - 2, room, 29),
+    smallestFont,
+  };
+  const titles = [face.title, place.life === 'up' ? place.called : null].map((title) =>
+    title === null ? [] : [title],
+  );
+  const role = firstFitting(titles, null, room, { ...size, isBold: true }, words);
+  const mark = firstFitting(marks, null, room, role && hasTwoRows ? { ...size, mark: height * 0.62 } : size, words);
+  const said = firstFitting(place.kept === null && face.era ? [[face.era]] : lines, null, room, size, words);
+  // The padlock already tells the role. So a mark that is too wide stays, without its plate.
+  const labels = marksOf(props).map(({ label }) => [{ id: 'story.plain', values: { text: label } }]);
+  const bare = place.role === 'locked' && !face.look ? firstFitting(labels, null, room, size, words) : null;
+  const rows = (hasTwoRows ? [role, mark ?? said ?? bare] : [mark ?? bare ?? role ?? said]).filter(
+    (each) => each !== null,
+  );
+  const pitch = height / Math.max(1, rows.length);
+  const sign = signOf(props);
+  const corner = Math.min(20, Math.max(10, box.width / 2 - radius));
+  return (
+    <>
+      <Rows rows={rows} xOf={({ width }) => x - width / 2} y={y + radius + pitch / 2 - 1} pitch={pitch} />
+      {sign !== null &&
+        (rows.length === 0 ? (
+          <Sign d={sign} x={x} y={y + radius + height / 2} size={Math.min(24, room, height)} />
+        ) : (
+          <Sign d={sign} x={box.x + box.width - corner / 2 - 3} y={top + corner / 2 + 3} size={corner} />
+        ))}
+      {rows[0] !== role && props.row.form !== 'column' && <RoleAbove {...props} />}
+    </>
+  );
+}
+
+interface RowsProps {
+  readonly rows: readonly Line[];
+  readonly xOf: (line: Line) => number;
+  /** The middle of the first row. */
+  readonly y: number;
+  readonly pitch: number;
+}
+
+const Rows = ({ rows, xOf, y, pitch }: RowsProps): JSX.Element[] =>
+  // biome-ignore lint/suspicious/noArrayIndexKey: a row is known by its position
+  rows.map((line, i) => <Pieces key={i} line={line} x={xOf(line)} y={y + i * pitch} />);
+
+/** The sign of an outcome says the same as its mark. */
+const marksOf = ({ place, face }: CardProps): readonly Token[] =>
+  isDown(place) || face.look === 'committed' || face.look === 'aborted' ? [] : place.stance.filter(isToken);
+
+/** What the line below the role can say, the best first. An entry stands here until the disk has it. */
+function linesOf(props: CardProps): readonly Parts[] {
+  const { place, face } = props;
+  const unsaved = [namedCells(props), place.cells].flatMap((cells): readonly Parts[] => {
+    const entries = cells.filter(({ where }) => where === 'memory').map((cell) => ({ ...entryOf(cell), wave: '' }));
+    return entries.length === 0 ? [] : [[{ id: 'story.stage.saving', values: {} }, ...entries], entries];
+  });
+  const own = face.lines ?? [place.stance];
+  const marks = marksOf(props);
+  return [...unsaved, unsaved.at(-1)?.slice(-1) ?? [], ...own, marks, marks.slice(0, 1), own.at(-1)?.slice(0, 1) ?? []];
+}
+
+function signOf({ place: { life, role }, face: { look } }: CardProps): string | null {
+  if (life !== 'up') return life === 'paused' ? pauseBars : null;
+  if (look === 'committed') return checkMark;
+  if (look === 'aborted') return crossMark;
+  return role === 'leads' ? crown : role === 'locked' ? padlock : null;
+}
+
+/** A stale leader and the members of a separate group differ from the others. So a card without room for their role has it above. */
+function RoleAbove({ box, row, sizes, place, words }: CardProps): JSX.Element | null {
+  if ((place.group === '' && place.role !== 'stale') || place.called === null) return null;
+  const role = words(place.called);
+  const size = Math.min(sizes.kept * 0.85, (box.width + 4) / textWidth(role, 1));
+  return (
+    <text className="card-kept" x={middleOf(box)} y={row.top - sizes.kept * 0.6} fontSize={size} textAnchor="middle">
+      {role}
+    </text>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Translate } from '../../engine/i18n/translator';
+import type { Face, Place } from '../../engine/kernel/story';
+import type { Columns } from './card-cells';
+import type { Box, Row } from './row';
+import type { Sizes } from './sizes';
+import type { Pointed } from './use-pointed';
+
+export interface CardProps {
+  readonly box: Box;
+  readonly row: Row;
+  readonly sizes: Sizes;
+  readonly place: Place;
+  readonly face: Face;
+  /** For whom it voted before its present vote. */
+  readonly before: string | null;
+  readonly words: Translate;
+  readonly columns?: Columns | null;
+  readonly pointed?: Pointed | null;
+  readonly markedDisk?: number | undefined;
+}

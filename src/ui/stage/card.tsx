@@ -1,0 +1,78 @@
+import { type JSX, memo } from 'react';
+import { shallow } from 'zustand/shallow';
+import { isDown, isInferred, type Place } from '../../engine/kernel/story';
+import type { ScaledRing } from '../../engine/story/rings';
+import { Disk } from './card-disk';
+import { Memory } from './card-memory';
+import type { CardProps } from './card-props';
+import { dialOf, memoryOf } from './dial';
+import { eraClass } from './mark';
+import { RingedName } from './ring';
+import type { Box, Row } from './row';
+
+interface NamedProps extends CardProps {
+  readonly name: string;
+  readonly ring: ScaledRing | null;
+  readonly now: number;
+}
+
+/** A process: its memory above, and its disk below. */
+export function Card({ name, ring, now, ...props }: NamedProps): JSX.Element {
+  const { box, row, place, face } = props;
+  const { top, bottom } = memoryOf(props);
+  const isStale = (place.role === 'stale' && place.life === 'up') || isInferred(place);
+  // Processes of different kinds have the same numbers, so the letter stays while it has room.
+  const label = row.form === 'column' && box.width < 56 ? name.replace(/^\D+(?=\d)/, '') : name;
+  return (
+    <g className={`${face.look ? `card-${face.look}` : cardClass(place)} ${eraClass(place.era)}`}>
+      {place.kept !== null && <path className="card-disk" d={lowerHalf(box, row)} />}
+      <rect className="card-memory" x={box.x} y={top} width={box.width} height={bottom - top} rx={cornerOf(box)} />
+      {isStale && <path className="card-hatch" d={hatching(box, top, bottom)} />}
+      <RingedName name={label} dial={dialOf(props)} ring={ring} era={place.era} now={now} />
+      <Contents {...props} />
+    </g>
+  );
+}
+
+/** Laying out the words takes the most time, and most steps change only one card. */
+const Contents = memo(
+  function Contents(props: CardProps): JSX.Element {
+    const { box, row, place } = props;
+    // Seven cards in half a window need the room for text.
+    const sizes = { ...props.sizes, pad: Math.min(props.sizes.pad, box.width * 0.06) };
+    return (
+      <>
+        <Memory {...props} />
+        {box.id === props.markedDisk && <path className="card-outline" d={lowerHalf(box, row)} />}
+        {place.kept !== null && <Disk {...props} sizes={sizes} />}
+      </>
+    );
+  },
+  (a, b) => shallow({ ...a, face: JSON.stringify(a.face) }, { ...b, face: JSON.stringify(b.face) }),
+);
+
+export function cardClass(place: Place): string {
+  if (isInferred(place)) return 'card-stale';
+  if (isDown(place) || place.life === 'unknown') return 'card-down';
+  return place.life === 'paused' ? 'card-paused' : `card-${place.role}`;
+}
+
+const cornerOf = ({ width }: Box): number => Math.min(12, width / 4);
+
+/** It reaches up into the round corners of the upper half. */
+function lowerHalf(box: Box, { line, bottom }: Row): string {
+  const [x, width, c] = [box.x, box.width, cornerOf(box)];
+  const foot = `V${bottom - c}a${c} ${c} 0 0 0 ${c} ${c}H${x + width - c}a${c} ${c} 0 0 0 ${c} -${c}`;
+  return `M${x} ${line}${foot}V${line - c}a${c} ${c} 0 0 1 -${c} ${c}H${x + c}a${c} ${c} 0 0 1 -${c} -${c}z`;
+}
+
+/** Slanted lines. An SVG pattern would need an id that is unique on the page. */
+export function hatching({ x, width }: Box, top: number, line: number): string {
+  const [left, right, height] = [x + 3, x + width - 3, line - top];
+  let path = '';
+  for (let foot = left - height + 16; foot < right - 6; foot += 12) {
+    const [from, to] = [Math.max(foot, left), Math.min(foot + height - 2, right)];
+    path += `M${from} ${line - (from - foot)}L${to} ${line - (to - foot)}`;
+  }
+  return path;
+}

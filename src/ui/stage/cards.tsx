@@ -1,0 +1,139 @@
+import { type JSX, type KeyboardEvent, type MouseEvent, useRef } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import { isByHand } from '../../engine/kernel/by-hand';
+import { duration, type ProcessId } from '../../engine/kernel/ids';
+import type { Face, Place } from '../../engine/kernel/story';
+import { nameIn } from '../../engine/kernel/world';
+import type { AnyWorld } from '../../engine/runs/any-trace';
+import { currentTrace } from '../../engine/runs/selectors';
+import { isMoving, shown } from '../../state/player/shown';
+import type { ToldRun } from '../../state/player/told-run';
+import { usePlayer, usePlayerStore } from '../../state/player/use-player';
+import type { Measures } from '../layout/measures';
+import { useReducedMotion } from '../reduced-motion';
+import { voteBefore } from './before';
+import { Card } from './card';
+import { columnsOf } from './card-cells';
+import { describeCard, withRing } from './describe-card';
+import { facesIn } from './faces-in';
+import { hasInheritedFocus } from './return-focus';
+import { useRings, useRunningRings } from './ring';
+import type { Box, Row } from './row';
+import { sceneryOf } from './scenery';
+import type { Sizes } from './sizes';
+import { shownInstant } from './use-flight';
+import { usePointed } from './use-pointed';
+import { useSlide } from './use-slide';
+
+export interface CardsProps {
+  readonly world: AnyWorld;
+  readonly run: ToldRun;
+  readonly row: Row;
+  readonly places: readonly Place[];
+  readonly sizes: Sizes;
+  readonly measures: Measures;
+  readonly chosen: Box | null;
+  readonly hasActed: boolean;
+}
+
+/** All processes. A click, Enter or the space bar chooses one. */
+export function Cards({ world, run, row, places, sizes, measures, chosen, hasActed }: CardsProps): JSX.Element {
+  const words = useWords();
+  const player = usePlayerStore();
+  const step = usePlayer((state) => state.step);
+  const scenery = usePlayer(sceneryOf);
+  const picture = useRef<SVGSVGElement>(null);
+  useSlide(picture, row);
+  const story = usePlayer(({ entry }) => entry.story);
+  const state = shown(player.getState());
+  const trace = currentTrace(state);
+  const faces = facesIn(world, story, trace);
+  const rings = useRings(world, story);
+  useRunningRings(picture);
+  const isCalm = useReducedMotion();
+  // Where the run stops between two steps, a screen reader must get the time of the rings there.
+  const now =
+    usePlayer((present) => (isMoving(present) ? null : shown(present).playhead)) ??
+    shownInstant(player.getState(), isCalm);
+  const pointed = usePointed(world, places);
+  const room = (row.boxes[0]?.width ?? 0) - 4;
+  const shared = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
+  // Shared columns show only the end of the longest log. The sentence can be about the end of a shorter one.
+  const hidesEnd = places.some(({ cells }, i) => {
+    const end = cells.at(-1)?.slot;
+    return end !== undefined && end < (shared?.from ?? 0) && pointed?.[i]?.isOwn && pointed[i].slot === end;
+  });
+  const columns = hidesEnd ? null : shared;
+  const choose = (id: ProcessId): void =>
+    player.getState().select(chosen?.id === id && !hasActed ? null : { type: 'process', id });
+  const chooseByKey = (event: KeyboardEvent, id: ProcessId): void => {
+    if (event.key !== 'Enter' && (event.key !== ' ' || hasInheritedFocus(event.currentTarget))) return;
+    event.preventDefault();
+    choose(id);
+    // React draws the verbs at the end of this event.
+    queueMicrotask(() => picture.current?.parentElement?.querySelector<HTMLElement>('[data-verb]')?.focus());
+  };
+  const card = (position: number): object => {
+    const [{ id }, place] = [row.boxes[position] as Box, places[position] as Place];
+    const name = nameIn(world, id);
+    const [text, ring] = [describeCard(name, place, words, faces[position]), rings[position]];
+    const onClick = ({ target }: MouseEvent): void => {
+      if (ring && isByHand(world) && (target as Element).closest('.ring'))
+        player.getState().act({ type: 'timer', process: ring.owner, timer: ring.timer, after: duration(0) });
+      else choose(id);
+    };
+    return {
+      ...{ className: 'card', role: 'button', tabIndex: 0 },
+      ...{ 'aria-pressed': id === chosen?.id, 'aria-label': ring ? withRing(text, ring, now, words) : text },
+      ...{ onClick, onKeyDown: (event: KeyboardEvent) => chooseByKey(event, id) },
+      ...{ 'data-process': name, 'data-role': place.role, 'data-life': place.life, 'data-era': place.era },
+    };
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG cannot be a fieldset.
+    <svg
+      ref={picture}
+      className="story-stage"
+      viewBox={`0 0 ${measures.width} ${measures.height}`}
+      role="group"
+      aria-label={words('story.stage.name')}
+      data-testid="stage"
+      data-by-hand={isByHand(world) || undefined}
+      data-step={step}
+    >
+      {scenery ? (
+        <scenery.Picture {...{ world, row, places, sizes, measures, card, trace, rings }} />
+      ) : (
+        row.boxes.map((box, i) => {
+          const place = places[i] as Place;
+          const before = voteBefore(run.telling.lanes[i], place, world.now);
+          return (
+            <g key={box.id} {...card(i)}>
+              <Card
+                {...{ box, row, sizes, place, before, words, columns, now }}
+                face={faces[i] as Face}
+                ring={rings[i] ?? null}
+                pointed={pointed?.[i] ?? null}
+                markedDisk={measures.markedDisk}
+                name={nameIn(world, box.id)}
+              />
+              {box.id === chosen?.id && (
+                <Outline box={box} top={row.top} bottom={place.kept === null ? row.foot : row.bottom} />
+              )}
+            </g>
+          );
+        })
+      )}
+    </svg>
+  );
+}
+
+interface OutlineProps {
+  readonly box: Box;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+const Outline = ({ box: { x, width }, top, bottom }: OutlineProps): JSX.Element => (
+  <rect className="card-outline" {...{ x: x - 4, y: top - 4, width: width + 8, height: bottom - top + 8, rx: 15 }} />
+);

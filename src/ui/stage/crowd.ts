@@ -1,0 +1,167 @@
+import type { Token } from '../../engine/kernel/story';
+import type { Measures } from '../layout/measures';
+import { type Flight, placeOf } from './flights';
+import { cross, eraClass, fontOf, isRound, markWidth, tick } from './mark';
+
+/** How the small messages look: with a label, or only as a shape. */
+export interface CrowdLook {
+  readonly height: number;
+  /** Longer labels are left out. */
+  readonly mostLetters: number;
+}
+
+/** On a phone, the long labels of a broadcast would cover each other. */
+export const crowdLabel = ({ form, label }: Pick<Token, 'form' | 'label'>, { mostLetters }: CrowdLook): string =>
+  label.length <= mostLetters ? label : mostLetters === 0 ? '' : form === 'question' ? '?' : '…';
+
+interface CrowdMark extends Pick<Token, 'form' | 'label' | 'era' | 'final'> {
+  readonly height: number;
+  readonly opacity: number;
+}
+
+/** How a message looks in the crowd. Votes that win nothing must not hide the others. */
+export function crowdMark({ size }: Flight, token: Token, look: CrowdLook): CrowdMark {
+  const { form, era, final } = token;
+  if (size === 'dot') return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };
+  const opacity = form === 'ballot' && !final ? 0.42 : 0.8;
+  return { form, label: crowdLabel(token, look), era, final, height: look.height, opacity };
+}
+
+interface Sprite {
+  readonly image: HTMLCanvasElement;
+  /** Its size in design units. */
+  readonly width: number;
+  readonly height: number;
+}
+const sprites = new Map<string, Sprite>();
+/** Pixels in a unit. The browser computes a layout before it tells the width of the canvas. */
+const scales = new WeakMap<Measures, number>();
+
+/**
+ * Paints the messages without text. An election among 25 servers has a thousand messages in flight, too many for SVG
+ * elements.
+ */
+export function attachCrowd(
+  canvas: HTMLCanvasElement,
+  flights: readonly Flight[],
+  look: CrowdLook,
+  measures: Measures,
+): (now: number) => void {
+  const { width, card } = measures;
+  const scale = scales.get(measures) ?? ((canvas.clientWidth || width) * window.devicePixelRatio) / width;
+  scales.set(measures, scale);
+  // The canvas ends behind the cards.
+  const size = { width: Math.round(width * scale), height: Math.round((card.top + 20) * scale) };
+  // Setting a size clears the canvas, even if the size is the same. Most runs never need a context, and the first takes long.
+  if (flights.length === 0 || canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size);
+  const pixelsPerInstant = Math.max(...flights.map(({ way, at, sentAt }) => (way.length * scale) / (at - sentAt)));
+  let painted = Number.NaN;
+  let theme: string | undefined;
+  let signs: readonly (Sprite & { readonly flight: Flight })[] = [];
+  return (now) => {
+    const context = flights.length === 0 ? null : canvas.getContext('2d');
+    const { theme: present = '' } = document.documentElement.dataset;
+    // Marks stand on whole pixels, and in a large crowd they need several frames for one.
+    if (context === null || (present === theme && Math.abs(now - painted) * pixelsPerInstant < 1)) return;
+    painted = now;
+    context.clearRect(0, 0, canvas.width, canvas.height);
+    if (present !== theme)
+      signs = flights.flatMap((flight) =>
+        flight.tokens
+          .slice(0, 1)
+          .map((token) => ({ flight, ...spriteOf(crowdMark(flight, token, look), canvas, scale, present) })),
+      );
+    theme = present;
+    for (const { flight, image, ...half } of signs) {
+      const { x, y } = placeOf(flight, now);
+      context.drawImage(image, Math.round((x - half.width / 2) * scale), Math.round((y - half.height / 2) * scale));
+    }
+  };
+}
+
+/** Around a sprite, in design units. */
+const border = 2;
+
+/** Drawing a bitmap is faster than drawing a shape, and a frame does it a thousand times. */
+function spriteOf(mark: CrowdMark, canvas: HTMLCanvasElement, scale: number, theme: string): Sprite {
+  const { form, label, era, final } = mark;
+  const key = `${form} ${label} ${era} ${final} ${mark.height} ${scale} ${theme}`;
+  const known = sprites.get(key);
+  if (known !== undefined) return known;
+  const width = markWidth(mark, mark.height) + 2 * border;
+  const height = mark.height + 2 * border;
+  const sprite = document.createElement('canvas');
+  sprite.width = Math.ceil(width * scale);
+  sprite.height = Math.ceil(height * scale);
+  const context = sprite.getContext('2d');
+  if (context !== null) {
+    context.scale(scale, scale);
+    context.translate(width / 2, height / 2);
+    draw(context, mark, coloursOf(canvas, eraClass(era), theme));
+  }
+  const made = { image: sprite, width, height };
+  sprites.set(key, made);
+  return made;
+}
+
+function draw(
+  context: CanvasRenderingContext2D,
+  token: CrowdMark,
+  { solid, onSolid, line, paper, font }: Colours,
+): void {
+  const { height, opacity } = token;
+  const isSolid = token.final || token.form === 'yes' || token.form === 'question';
+  const width = markWidth(token, height);
+  context.beginPath();
+  if (isRound(token)) context.arc(0, 0, height / 2, 0, 2 * Math.PI);
+  else context.roundRect(-width / 2, -height / 2, width, height, 3);
+  context.fillStyle = paper;
+  context.fill();
+  context.globalAlpha = opacity;
+  context.fillStyle = solid;
+  context.strokeStyle = isSolid ? onSolid : line;
+  context.lineWidth = 1.8;
+  if (isSolid) context.fill();
+  else context.stroke();
+  // A faint tick on a faint plate would leave a grey dot.
+  if (isSolid) context.globalAlpha = 1;
+  if (token.form === 'yes' || token.form === 'no') {
+    context.scale(height / 26, height / 26);
+    context.stroke(new Path2D(token.form === 'yes' ? tick : cross));
+    return;
+  }
+  context.fillStyle = isSolid ? onSolid : line;
+  context.font = `650 ${fontOf(token, height)}px ${font}`;
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  context.fillText(token.label, 0, height * 0.04);
+}
+
+interface Colours {
+  readonly solid: string;
+  readonly onSolid: string;
+  readonly line: string;
+  readonly paper: string;
+  readonly font: string;
+}
+
+const palettes = new Map<string, Colours>();
+
+/** The classes of an epoch define its colours. So this asks an element that has such a class, which is slow. */
+function coloursOf(canvas: HTMLCanvasElement, era: string, theme: string): Colours {
+  const key = `${era} ${theme}`;
+  const known = palettes.get(key);
+  if (known !== undefined) return known;
+  const sample = document.createElement('span');
+  sample.className = era;
+  canvas.after(sample);
+  const style = getComputedStyle(sample);
+  const read = (name: string): string => style.getPropertyValue(name);
+  const colours = {
+    ...{ solid: read('--solid'), onSolid: read('--on-solid'), line: read('--line') },
+    ...{ paper: read('--paper'), font: style.fontFamily },
+  };
+  sample.remove();
+  palettes.set(key, colours);
+  return colours;
+}

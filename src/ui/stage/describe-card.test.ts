@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import type { Place } from '../../engine/kernel/story';
+import { describeDisk } from '../../engine/story/describe-disk';
+import { describeCard } from './describe-card';
+
+it('leaves no gap for a process whose memory says nothing', () => {
+  const place: Place = {
+    ...{ role: 'plain', era: 'vacant', group: '', life: 'up', called: null, stance: [], kept: null },
+    ...{ cells: [{ slot: 1, label: '1.1', era: 'vacant', where: 'disk', committed: true }], earlier: 0 },
+  };
+  expect(describeCard('C', place, (id, values) => `${id} ${JSON.stringify(values)}`)).toContain('{"card":"C",');
+  expect(describeCard('C', { ...place, cells: [] }, String)).toBe('C');
+});
+
+it('does not call an entry saved while the disk still writes it', () => {
+  const cells: Place['cells'] = [{ slot: 1, label: '1.1', era: 1, where: 'memory', committed: false }];
+  expect(describeDisk({ kept: null, cells } as Place, String)).toEqual(['story.stage.unsaved']);
+});

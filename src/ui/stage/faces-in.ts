@@ -1,0 +1,47 @@
+import type { Sentence } from '../../engine/kernel/describe';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import { type Face, isDown, isToken, type Place, type Story } from '../../engine/kernel/story';
+import { lowerBound, take } from '../../engine/kernel/vector';
+import { isRunning } from '../../engine/kernel/world';
+import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
+import { instantOf } from '../../engine/runs/timeline';
+
+/** What the card of each process says, in a world of this trace. */
+export function facesIn(world: AnyWorld, story: Story<ProtocolTypes>, trace: AnyTrace): readonly Face[] {
+  const reached = take(
+    trace.milestones,
+    lowerBound(trace.milestones, ({ step }) => instantOf(trace, step) > world.now),
+  );
+  return world.processes.map((process) => {
+    const place = story.place(process, world);
+    const own = isRunning(process) ? story.face?.(process, world, reached) : undefined;
+    if (own !== undefined && place.life === 'up') return own;
+    // In a protocol with logs, a disk begins with its term or epoch.
+    const era = story.logs === undefined ? undefined : place.kept?.[0];
+    return era === undefined || isToken(era) ? plainFace(place) : { ...plainFace(place), era };
+  });
+}
+
+/** The face that has only the words of a place. */
+export function plainFace(place: Place): Face {
+  const { word, rest } = statusOf(place);
+  return { title: word, lines: [rest] };
+}
+
+interface Status {
+  readonly word: Sentence | null;
+  /** The other words and marks of the process. */
+  readonly rest: Place['stance'];
+}
+
+/** What stands next to the name. */
+export function statusOf(place: Place): Status {
+  const { life, role, called, stance } = place;
+  if (isDown(place))
+    return { word: { id: life === 'off' ? 'story.stage.off' : 'story.stage.dead', values: {} }, rest: [] };
+  if (life === 'paused') return { word: { id: 'story.stage.paused', values: {} }, rest: stance };
+  if (called !== null) return { word: called, rest: stance };
+  const [first, ...rest] = stance;
+  const isRole = (role === 'leads' || role === 'locked') && first !== undefined && !isToken(first);
+  return isRole ? { word: first, rest } : { word: null, rest: stance };
+}

@@ -1,0 +1,72 @@
+import type { Translate } from '../../engine/i18n/translator';
+import type { Sentence } from '../../engine/kernel/describe';
+import { isToken, type Token } from '../../engine/kernel/story';
+import { textWidth } from '../layout/text-width';
+import { markWidth } from './mark';
+
+/** A word or a mark in a line on a card. `x` is the left end of a word and the centre of a mark. */
+export type Piece =
+  | { readonly type: 'words'; readonly x: number; readonly text: string; readonly isOver: boolean }
+  | { readonly type: 'mark'; readonly x: number; readonly token: Token; readonly isNew: boolean };
+
+export interface Line extends LineSizes {
+  readonly pieces: readonly Piece[];
+  readonly width: number;
+}
+
+interface LineSizes {
+  /** The size of the words, and the height of the marks. */
+  readonly font: number;
+  readonly mark: number;
+  readonly isBold?: boolean;
+  readonly smallestFont?: number | undefined;
+}
+type Part = Sentence | Token;
+
+/** Words shrink to these shares of their size, but never below `smallestFont`. */
+const scales = [1, 0.93, 0.86, 0.8, 0.74, 0.68, 0.62];
+const smallestFont = 10.5;
+
+/**
+ * Lays out the first of these lines that fits, with smaller words if necessary. `was` is the former name on its first mark. Where it
+ * has room, it stands struck out before that mark: an audience understands that without reading.
+ */
+export function firstFitting(
+  lines: readonly (readonly Part[])[],
+  was: string | null,
+  room: number,
+  sizes: LineSizes,
+  words: Translate,
+): Line | null {
+  // A role must show at almost any size. Other words have a shorter form.
+  const fonts = scales
+    .slice(0, sizes.isBold ? undefined : 5)
+    .map((scale) => Math.max(sizes.smallestFont ?? smallestFont, sizes.font * scale));
+  for (const parts of lines.filter(({ length }) => length > 0))
+    for (const former of new Set([was, null]))
+      for (const font of fonts) {
+        const line = lay(parts, former, { ...sizes, font }, words);
+        if (line.width <= room) return line;
+      }
+  return null;
+}
+
+export const emptyLine: Line = { font: 0, mark: 0, pieces: [], width: 0 };
+
+function lay(parts: readonly Part[], was: string | null, sizes: LineSizes, words: Translate): Line {
+  const gap = sizes.font * 0.32;
+  const pieces: Piece[] = [];
+  let end = 0;
+  const write = (text: string, isOver: boolean): void => {
+    pieces.push({ type: 'words', x: end, text, isOver });
+    end += textWidth(text, sizes.font, sizes.isBold) + gap;
+  };
+  for (const part of parts)
+    if (isToken(part)) {
+      if (was !== null && part === parts.find(isToken)) write(was, true);
+      const width = markWidth(part, sizes.mark);
+      pieces.push({ type: 'mark', x: end + width / 2, token: part, isNew: was !== null });
+      end += width + gap;
+    } else write(words(part.id, part.values), false);
+  return { ...sizes, pieces, width: Math.max(0, end - gap) };
+}

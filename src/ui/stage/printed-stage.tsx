@@ -1,0 +1,214 @@
+import { type JSX, useMemo } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { Instant } from '../../engine/kernel/ids';
+import type { Tally } from '../../engine/kernel/story';
+import { at } from '../../engine/kernel/vector';
+import { hasCutLink } from '../../engine/kernel/world';
+import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
+import { worldOf } from '../../engine/runs/selectors';
+import { stepAt } from '../../engine/runs/timeline';
+import type { Scene } from '../../engine/story/telling';
+import { sceneAt, type ToldRun } from '../../state/player/told-run';
+import { slotsIn } from '../actions/by-hand/queue-layout';
+import { Queues } from '../actions/by-hand/queues';
+import { shownTally } from '../caption/places-of';
+import { QuorumMarks } from '../caption/quorum-marks';
+import { sayingSizes } from '../caption/saying';
+import { type Measures, measure } from '../layout/measures';
+import { textWidth } from '../layout/text-width';
+import { type CrowdLook, crowdMark } from './crowd';
+import { Cuts } from './cuts';
+import { type Flight, flightsIn, isSwarm, placeOf, textsOf } from './flights';
+import { heldIn } from './held';
+import { Mark } from './mark';
+import { Messages } from './messages';
+import { placesIn } from './places-in';
+import { RulesOffBanner, useBannerInSky } from './rules-off';
+import { sceneries } from './scenery';
+import { sizes as allSizes } from './sizes';
+import { StillCards } from './still-cards';
+import { useRow } from './use-row';
+import { translateTo, waysOver } from './ways';
+import { Wires } from './wires';
+import { wiresIn } from './wires-in';
+
+export interface PrintedStageProps {
+  readonly run: ToldRun;
+  readonly trace: AnyTrace;
+  readonly entry: ProtocolEntry;
+  readonly now: Instant;
+  readonly title: string;
+  /** Writes the claim and its reason above the stage. */
+  readonly hasClaim?: boolean;
+  /** Only for a picture without a claim. */
+  readonly measures?: Measures;
+}
+
+/** A projector has the largest letters. */
+const projector = measure({ width: 1280, height: 720 }, true);
+/** A picture with a claim has its quorum below the cards. */
+const foot = 72;
+/** Half of a dashed border is outside its card. */
+const border = 2;
+const claimTop = 50;
+
+/** The cards and the messages at one instant, without anything to click. */
+export function PrintedStage({
+  run,
+  trace,
+  entry: { story, portrait },
+  now,
+  title,
+  hasClaim = false,
+  measures = projector,
+}: PrintedStageProps): JSX.Element {
+  const sizes = allSizes[measures.kind];
+  const step = stepAt(trace, now);
+  const world = worldOf(trace, step);
+  const places = placesIn(world, story, measures);
+  const scenery = sceneries.get(story);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
+  const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
+  const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
+  const wayOf = waysOver(row, below);
+  const cluster = { world, chosen: -1 };
+  const wires = wiresIn(cluster, story, places);
+  const sky = {
+    ...cluster,
+    run,
+    row,
+    entry: { story, portrait },
+    wires,
+    wayOf,
+    textOf,
+    measures: below,
+    size: sizes.message,
+  };
+  const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
+  // On paper, a message that sinks behind its card would stay half hidden.
+  const large = all.filter((flight) => hasClaim || now <= flight.at);
+  const slots = slotsIn(sky);
+  const held = heldIn(sky);
+  const { width, margin } = measures;
+  // An empty sky would only cost paper. But pictures side by side must have the same height.
+  const isLow =
+    measures === projector && [wires, large, crowd, heartbeats, slots].flat().length === 0 && !hasCutLink(world);
+  const top = isLow ? row.top - 2 * sizes.pad - banner.height : skyTop - 6;
+  return (
+    <svg
+      className="story-stage"
+      viewBox={
+        hasClaim
+          ? `0 ${claimTop} ${width} ${row.bottom + foot - claimTop}`
+          : `${margin - border} ${top} ${width - 2 * (margin - border)} ${row.bottom + border - top}`
+      }
+    >
+      <title>{title}</title>
+      {hasClaim && <Claimed scene={at(run.telling.scenes, sceneAt(run, step))} height={row.bottom + foot} />}
+      {hasClaim && <Counted tally={shownTally(story.tallies(world)).tally} world={world} top={row.bottom + 10} />}
+      <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
+      <Wires {...sky} />
+      <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />
+      <Messages {...{ large, crowd, heartbeats, now }} isStill size={sizes.message} />
+      <Queues slots={slots} />
+      <Cuts {...{ held, losses, sky }} />
+      <StillCards
+        story={story}
+        {...{ world, row, places, sizes, measures, trace, now, scenery }}
+        lanes={run.telling.lanes}
+      />
+    </svg>
+  );
+}
+
+interface CountedProps {
+  readonly tally: Tally | null;
+  readonly world: AnyWorld;
+  readonly top: number;
+}
+
+/** Several quorums share the width, and are smaller if they must be. */
+function Counted({ tally, world, top }: CountedProps): JSX.Element | null {
+  const words = useWords();
+  if (tally === null) return null;
+  const [size, height] = [28, 52];
+  const after = (x: number, text: string): number => x + (text === '' ? 0 : textWidth(text, size, true) + 16);
+  const left = after(projector.margin, words(tally.of));
+  const room = (projector.width - projector.margin - left) / tally.quorums.length;
+  return (
+    <g fill="var(--ink)" fontSize={size} fontWeight="650">
+      <text x={projector.margin} y={top + 36}>
+        {words(tally.of)}
+      </text>
+      {tally.quorums.map((quorum, i) => {
+        const [name, x] = [quorum.name === null ? '' : words(quorum.name), left + i * room];
+        return (
+          <svg key={name} x={x} y={top} width={room} height={height} aria-hidden="true">
+            <text y="36">{name}</text>
+            <QuorumMarks
+              {...{ quorum, tally, world }}
+              x={after(0, name)}
+              width={room - after(0, name) - 16}
+              fontSize="21.4"
+              preserveAspectRatio="xMinYMid"
+            />
+          </svg>
+        );
+      })}
+    </g>
+  );
+}
+
+interface ClaimedProps {
+  readonly scene: Scene | undefined;
+  readonly height: number;
+}
+
+function Claimed({ scene, height }: ClaimedProps): JSX.Element {
+  const words = useWords();
+  const { width, margin } = projector;
+  // A program that ignores the font of the file takes a wider one.
+  const room = (width - 2 * margin) / 1.08;
+  const [says, because] = [scene?.claim.says, scene?.claim.because].map((part) =>
+    part == null ? '' : words(part.id, part.values),
+  ) as [string, string];
+  const [claimSize, reasonSize] = sayingSizes.projector;
+  const sizeFor = (text: string, size: number, isBold: boolean): string =>
+    Math.min(size, (size * room) / textWidth(text, size, isBold)).toFixed(1);
+  return (
+    <>
+      <rect className="stage-ground" y={claimTop} width={width} height={height - claimTop} />
+      <text
+        className={`stage-claim${scene?.claim.tone === 'broken' ? ' is-broken' : ''}`}
+        {...{ x: margin, y: 112, fontSize: sizeFor(says, claimSize, true) }}
+      >
+        {says}
+      </text>
+      <text className="stage-reason" {...{ x: margin, y: 150, fontSize: sizeFor(because, reasonSize, false) }}>
+        {because}
+      </text>
+    </>
+  );
+}
+
+interface CrowdProps extends CrowdLook {
+  readonly flights: readonly Flight[];
+  readonly now: Instant;
+}
+
+/** The messages that the page paints on a canvas. */
+const Crowd = ({ flights, now, ...look }: CrowdProps): JSX.Element => (
+  <g className="sky-crowd">
+    {flights.map((flight) =>
+      flight.tokens.slice(0, 1).map((token) => {
+        const { opacity, ...mark } = crowdMark(flight, token, look);
+        return (
+          <g key={flight.id} transform={translateTo(placeOf(flight, now))} opacity={opacity}>
+            <Mark {...mark} />
+          </g>
+        );
+      }),
+    )}
+  </g>
+);

@@ -1,0 +1,48 @@
+import type { JSX } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Face, Place, Story } from '../../engine/kernel/story';
+import { nameIn } from '../../engine/kernel/world';
+import type { Lane } from '../../engine/story/telling';
+import { voteBefore } from './before';
+import { Card } from './card';
+import { columnsOf } from './card-cells';
+import { facesIn } from './faces-in';
+import { useRings } from './ring';
+import type { PictureProps, Scenery } from './scenery';
+
+interface StillProps extends Omit<PictureProps, 'rings'> {
+  readonly story: Story<ProtocolTypes>;
+  readonly now: NonNullable<PictureProps['now']>;
+  readonly scenery: Scenery | undefined;
+  /** They tell which vote a process had before. */
+  readonly lanes: readonly Lane[];
+}
+
+/** All processes at one instant, without anything to click. */
+export function StillCards({ story, scenery, lanes, ...props }: StillProps): JSX.Element {
+  const words = useWords();
+  const { world, row, places, sizes, now } = props;
+  const faces = facesIn(world, story, props.trace);
+  const rings = useRings(world, story);
+  const columns = row.form === 'stacked' ? columnsOf(places, (row.boxes[0]?.width ?? 0) - 4, sizes.cell) : null;
+  return (
+    <>
+      {scenery && <scenery.Picture {...props} rings={rings} />}
+      {(scenery ? [] : row.boxes).map((box, i) => {
+        const place = places[i] as Place;
+        const before = voteBefore(lanes[i], place, now);
+        return (
+          <Card
+            key={box.id}
+            {...{ box, row, sizes, place, before, words, columns, now }}
+            face={faces[i] as Face}
+            ring={rings[i] ?? null}
+            markedDisk={props.measures.markedDisk}
+            name={nameIn(world, box.id)}
+          />
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,43 @@
+import { useMemo } from 'react';
+import type { Era, Place } from '../../engine/kernel/story';
+import type { AnyWorld } from '../../engine/runs/any-trace';
+import { usePlayer } from '../../state/player/use-player';
+import { shownTally } from '../caption/places-of';
+import { useScene, useStoryMeasures } from '../use-story';
+
+/** An entry of the logs. Without an era, it is whichever entry has the slot. */
+export interface Pointed {
+  readonly slot: number | null;
+  readonly era: Era | null;
+  /** Whether the sentence has an index. Otherwise numbers above the logs would only crowd the cards. */
+  readonly isNumbered: boolean;
+  /** Whether the sentence names an entry of this very log. */
+  readonly isOwn: boolean;
+}
+
+/**
+ * For each process, the entry that the sentence is about, or else the one that is being counted. Null if the labels already say which
+ * is which.
+ */
+export function usePointed(world: AnyWorld, places: readonly Place[]): readonly Pointed[] | null {
+  const story = usePlayer((state) => state.entry.story);
+  const claim = useScene()?.claim;
+  const { index, noted: meant = index, term } = claim?.says.values ?? {};
+  const isNumbered = useStoryMeasures().isNumbered ?? (index ?? claim?.because?.values.index) !== undefined;
+  const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
+  // Next to an alarm, a ring would look like its cause.
+  const isCounted = needsHelp && meant === undefined && claim?.tone !== 'broken';
+  const { tally } = shownTally(isCounted ? story.tallies(world) : []);
+  const slot = typeof meant === 'number' ? meant - 1 : (tally?.slot ?? null);
+  const era = tally?.era ?? (typeof term === 'number' ? term : null);
+  const entries = claim?.entries;
+  const { processes } = world.setup;
+  return useMemo(() => {
+    if (!needsHelp) return null;
+    return processes.map(({ id }): Pointed => {
+      if (entries === undefined) return { slot, era, isNumbered, isOwn: false };
+      const own = entries.find(({ process }) => process === id);
+      return { slot: own?.slot ?? null, era: own?.era ?? null, isNumbered, isOwn: own !== undefined };
+    });
+  }, [needsHelp, processes, entries, slot, era, isNumbered]);
+}

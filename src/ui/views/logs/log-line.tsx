@@ -1,0 +1,97 @@
+// biome-ignore-all lint/a11y/useSemanticElements: SVG has no elements for tables
+// biome-ignore-all lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive
+// biome-ignore-all lint/a11y/noAriaHiddenOnFocusable: these SVG elements take no focus
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { textWidth } from '../../layout/text-width';
+import { sizes } from './cell-text';
+import { type Layout, type PlacedColumn, standingOf, widthOfAll } from './layout';
+import { EntryCell, FoldCell, HoleCell, SnapshotCell } from './log-cell';
+import { coveredIn, entryIn, type Line, type Sheet } from './sheet';
+
+interface LogLineProps {
+  readonly sheet: Sheet;
+  readonly line: Line;
+  readonly layout: Layout;
+  /** Its middle. */
+  readonly y: number;
+  readonly ringed: readonly number[];
+  /** Whether a cut runs above it. */
+  readonly isCutOff: boolean;
+}
+
+/** The row of one server. */
+export function LogLine({ sheet, line, layout, y, ringed, isCutOff }: LogLineProps): JSX.Element {
+  const t = useWords();
+  const { columns, names, pitch, isStacked } = layout;
+  const { row } = line;
+  const covered = columns.filter(({ to }) => to <= coveredIn(row));
+  const standing = standingOf(line);
+  const height = pitch * 0.85;
+  const contentOf = (column: PlacedColumn): JSX.Element | undefined => {
+    const size = { width: column.width, height };
+    if (column.isFold) return <FoldCell row={row} column={column} size={size} />;
+    const entry = entryIn(row, column.from);
+    if (entry === null) return <HoleCell size={size} />;
+    const isRinged = ringed.includes(column.from);
+    return (
+      entry && (
+        <EntryCell
+          sheet={sheet}
+          entry={entry}
+          size={size}
+          detail={column.detail}
+          isStacked={isStacked}
+          isRinged={isRinged}
+        />
+      )
+    );
+  };
+  return (
+    <g role="row" transform={`translate(0 ${y})`}>
+      <g role="rowheader">
+        <title>{[line.name, standing && t(standing.id), isCutOff && t('logs.cut')].filter(Boolean).join(', ')}</title>
+        <rect y={-pitch / 2} width={names} height={pitch} fill="transparent" />
+      </g>
+      {row.snapshot && covered.length > 0 && (
+        <g role="cell" aria-colspan={covered.length} transform={`translate(${names})`}>
+          <SnapshotCell sheet={sheet} snapshot={row.snapshot} size={{ width: widthOfAll(covered), height }} />
+        </g>
+      )}
+      {columns.slice(covered.length).map((column) => (
+        <g key={column.from} role="cell" transform={`translate(${column.x})`}>
+          {contentOf(column)}
+        </g>
+      ))}
+      <ServerName line={line} layout={layout} />
+      {isCutOff && (
+        <path
+          d={`M0 ${-pitch / 2}h${names + widthOfAll(columns) + 24}`}
+          stroke="var(--bad)"
+          strokeWidth={2.5}
+          strokeDasharray="8 5"
+        />
+      )}
+    </g>
+  );
+}
+
+/** It comes after the cells, because it covers those that scroll below it. */
+function ServerName({ line, layout: { names, pitch, hasWords } }: Pick<LogLineProps, 'line' | 'layout'>): JSX.Element {
+  const t = useWords();
+  const standing = standingOf(line);
+  const isDead = line.life === 'down';
+  return (
+    <g className="logs-name" aria-hidden="true">
+      <rect x={-1} y={-pitch / 2} width={names} height={pitch} fill="var(--ground)" />
+      <text y={6.5} fontSize={sizes.label} fontWeight={650} fill={isDead ? 'var(--ink-dim)' : 'var(--ink)'}>
+        {line.name}
+      </text>
+      {standing && (
+        <text x={textWidth(line.name, sizes.label, true) + 5} y={6.5} fill={isDead ? 'var(--bad)' : undefined}>
+          {hasWords ? t(standing.id) : standing.sign}
+        </text>
+      )}
+    </g>
+  );
+}

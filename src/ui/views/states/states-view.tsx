@@ -1,0 +1,153 @@
+import { type JSX, type SVGProps, useMemo, useRef, useState } from 'react';
+import type { Translate } from '../../../engine/i18n/translator';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { DrawnState } from '../../../engine/kernel/diagram';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { usePlayer } from '../../../state/player/use-player';
+import type { ViewProps } from '../../band/box';
+import { type FigureNow, figureNow, type SeatedToken, sheetWith } from './figure-now';
+import { type Controls, FigurePicture } from './figure-picture';
+import { type Moment, movedLast } from './moment';
+import { type Sheet, sheetsOf } from './sheets';
+import { StateDetails } from './state-details';
+import { useMoment } from './use-moment';
+import { useTravel } from './use-travel';
+import { fullName, type Wording, wordingOf } from './wording';
+
+/** The state charts of the run, with each process as a token on its state. */
+export function StatesView({ box: { width, height } }: ViewProps): JSX.Element | null {
+  const t = useWords();
+  const portrait = usePlayer((state) => state.entry.portrait);
+  const setup = usePlayer((state) => currentTrace(state).setup);
+  const selected = usePlayer(({ selection }) => (selection?.type === 'process' ? selection.id : null));
+  const diagrams = useMemo(() => portrait.diagrams(setup), [portrait, setup]);
+  const wording = useMemo(() => wordingOf(t, portrait, setup.code), [t, portrait, setup.code]);
+  const sheets = useMemo(() => sheetsOf(diagrams, { width, height }, wording), [diagrams, width, height, wording]);
+  const moment = useMoment(setup, diagrams);
+  // A narrow box shows one kind of process: the chosen one, that of the selected process, or the one that has moved last.
+  const [chosen, choose] = useState<string | null>(null);
+  const [moved, setMoved] = useState<string | null>(null);
+  const latest = movedLast(moment) ?? moved;
+  if (latest !== moved) setMoved(latest);
+  const ofSelected = moment.tokens.find(({ process }) => process === selected)?.diagram;
+  const sheet = sheetWith(sheets, chosen) ?? sheetWith(sheets, ofSelected ?? latest) ?? sheets[0];
+  if (sheet === undefined) return null;
+  const kinds = sheets.flatMap(({ figures }) => figures.map(({ diagram }) => diagram.name));
+  return (
+    <div className="states" data-testid="states">
+      {sheets.length > 1 && (
+        <div className="states-kinds">
+          {kinds.map((kind, i) => (
+            <button
+              key={kind}
+              type="button"
+              aria-pressed={sheets[i] === sheet}
+              onClick={() => choose(kind === chosen ? null : kind)}
+            >
+              {wording.name(kind)}
+            </button>
+          ))}
+        </div>
+      )}
+      <LiveSheet sheet={sheet} moment={moment} wording={wording} selected={selected} width={width} height={height} />
+    </div>
+  );
+}
+
+interface LiveSheetProps {
+  readonly sheet: Sheet;
+  readonly moment: Moment;
+  readonly wording: Wording;
+  readonly selected: ProcessId | null;
+  readonly width: number;
+  readonly height: number;
+}
+
+function LiveSheet({ sheet, moment, wording, selected, width, height }: LiveSheetProps): JSX.Element {
+  const t = useWords();
+  const select = usePlayer((state) => state.select);
+  const [opened, open] = useState<DrawnState | null>(null);
+  const figures = useMemo(
+    () => sheet.figures.map((figure) => figureNow(figure, moment, wording, selected)),
+    [sheet, moment, wording, selected],
+  );
+  const picture = useRef<SVGSVGElement>(null);
+  useTravel(picture, figures);
+  const controls: Controls = {
+    state: (state) => ({
+      ...buttonFor(() => open(state === opened ? null : state)),
+      'aria-label': t('story.states.about', { state: fullName(state, wording) }),
+      'aria-expanded': state === opened,
+    }),
+    token: (token) => ({
+      ...buttonFor(() => select(token.isSelected ? null : { type: 'process', id: token.process })),
+      'aria-label': describeToken(token, t, wording),
+      'aria-pressed': token.isSelected,
+    }),
+  };
+  const home = opened && figures.find(({ drawing }) => drawing.states.includes(opened));
+  return (
+    <>
+      <svg
+        ref={picture}
+        className="states-picture"
+        viewBox={`0 0 ${width} ${height}`}
+        aria-label={t('story.states.title')}
+      >
+        <g transform={`scale(${sheet.scale.toFixed(3)})`}>
+          {figures.map((figure) => (
+            <FigurePicture
+              key={figure.diagram.name}
+              figure={figure}
+              wording={wording}
+              hasTitle={figures.length > 1}
+              controls={controls}
+            />
+          ))}
+        </g>
+      </svg>
+      <p className="visually-hidden">{figures.flatMap((figure) => describeMoves(figure, t, wording)).join(' ')}</p>
+      {home && (
+        <StateDetails
+          state={opened}
+          drawing={home.drawing}
+          wording={wording}
+          side={(home.at[0] + home.rectOf(opened).x) * sheet.scale < 0.4 * width ? 'right' : 'left'}
+          onClose={() => open(null)}
+        />
+      )}
+    </>
+  );
+}
+
+/** Only Enter presses it, because the space bar always plays. */
+const buttonFor = (press: () => void): SVGProps<SVGGElement> => ({
+  role: 'button',
+  tabIndex: 0,
+  onClick: press,
+  onKeyDown(event) {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    press();
+  },
+});
+
+function describeToken({ name, shownIn, isUnsaved }: SeatedToken, t: Translate, wording: Wording): string {
+  const state = fullName(shownIn, wording);
+  return t('story.states.token', { name, state: isUnsaved ? t('story.states.unsaved', { state }) : state });
+}
+
+const describeMoves = ({ tokens, lit }: FigureNow, t: Translate, wording: Wording): readonly string[] =>
+  tokens.flatMap(({ name, hops }) =>
+    hops
+      .filter((hop) => lit.includes(hop))
+      .map(({ arrow, cause }) =>
+        t('story.states.move', {
+          name,
+          from: wording.name(arrow.from),
+          to: wording.name(arrow.to),
+          cause: wording.cause(cause),
+        }),
+      ),
+  );

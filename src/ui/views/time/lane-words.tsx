@@ -1,0 +1,91 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { isDown, isToken, type Place } from '../../../engine/kernel/story';
+import { at, slice } from '../../../engine/kernel/vector';
+import type { Lane } from '../../../engine/story/telling';
+import { textWidth } from '../../layout/text-width';
+import { short } from './lanes';
+import type { LanesProps } from './past-time';
+import { laneTop, type TimeLayout } from './time-layout';
+import { positionOf, type TimeScale } from './time-scale';
+
+interface LaneWordsProps extends LanesProps {
+  /** The Workbench has room for what each process does: "votes for S4". */
+  readonly isDetailed?: boolean;
+}
+
+const smallestType = 9;
+
+/** Writes on each lane where there is room. */
+export function LaneWords({
+  telling: { lanes },
+  marks,
+  scale,
+  layout,
+  isDetailed,
+}: LaneWordsProps): JSX.Element | null {
+  const t = useWords();
+  const size = layout.bar * (isDetailed ? 0.62 : 0.7);
+  if (size < smallestType) return null;
+  const sayingOf = ({ stance, onLane }: Place): string =>
+    (isDetailed ? stance : onLane ? [onLane] : []).map((part) => (isToken(part) ? part.label : t(part))).join(' ');
+  const texts = lanes.flatMap((lane, i) =>
+    partsOf(lane, sayingOf, scale, layout).map((part) => ({ ...part, lane: i })),
+  );
+  return (
+    <g fontSize={size} fontWeight={600}>
+      {texts.map(({ lane, from, to, text, role }) => {
+        const taken = marks
+          .filter((mark) => mark.lane === lane)
+          .map(({ x, width }) => [x - width / 2, x + width / 2] as const);
+        const start =
+          Math.max(from, ...taken.filter(([a]) => a < from + size).map(([, b]) => (b < to ? b : from))) + size * 0.4;
+        const end = start + textWidth(text, size, true);
+        if (text === '' || end > to || taken.some(([a, b]) => a < end && b > start)) return null;
+        return (
+          <text
+            key={`${lane} ${from}`}
+            className={role === 'leads' || role === 'proposes' ? 'time-solid' : undefined}
+            x={short(start)}
+            y={short(laneTop(layout, lane) + layout.bar / 2 + size * 0.34)}
+          >
+            {text}
+          </text>
+        );
+      })}
+    </g>
+  );
+}
+
+interface Part {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+  readonly role: Place['role'];
+}
+
+/** The visible parts of a lane in which its process says the same. */
+export function partsOf(
+  { spans }: Lane,
+  sayingOf: (place: Place) => string,
+  scale: TimeScale,
+  { left, right }: TimeLayout,
+): readonly Part[] {
+  const [first, last] = scale.readable;
+  const parts: Part[] = [];
+  for (const [i, { at: since, place }] of [...slice(spans)].entries()) {
+    const until = at(spans, i + 1)?.at ?? Number.POSITIVE_INFINITY;
+    // A locked lane has its word from the story.
+    if (until < first || since > last || isDown(place) || place.role === 'locked') continue;
+    const [from, to] = [
+      Math.max(left, positionOf(scale, since)),
+      Math.min(right, positionOf(scale, Math.min(until, last))),
+    ];
+    const text = sayingOf(place);
+    const before = parts.at(-1);
+    const { role } = place;
+    if (before?.text === text && before.role === role && before.to >= from) parts[parts.length - 1] = { ...before, to };
+    else parts.push({ from, to, text, role });
+  }
+  return parts;
+}

@@ -1,0 +1,26 @@
+import { isDown, isToken, type Place } from '../../../engine/kernel/story';
+import { eraColour, eraName } from '../../stage/era-colour';
+
+/** How a lane looks. The fill is null for a process that is down. */
+export interface Look {
+  readonly fill: string | null;
+  readonly isPaused: boolean;
+  readonly isLocked: boolean;
+}
+
+export function lookOf(place: Place): Look {
+  return {
+    fill: isDown(place) ? null : fillOf(place),
+    isPaused: place.life === 'paused',
+    isLocked: !isDown(place) && place.role === 'locked',
+  };
+}
+
+function fillOf({ role, era, stance, life }: Place): string {
+  if (role === 'locked') return 'var(--ink)';
+  if ((role === 'stale' || life === 'unknown') && typeof era === 'number') return `url(#stale-time-${eraName(era)})`;
+  if (life === 'unknown') return 'none';
+  if (role === 'leads' || role === 'proposes') return eraColour(era);
+  const hasOwnVote = stance.some((part) => isToken(part) && part.form === 'ballot' && !part.final);
+  return eraColour(era, role === 'looking' && hasOwnVote ? '-soft' : '-mid');
+}

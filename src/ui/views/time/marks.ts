@@ -1,0 +1,94 @@
+import type { Instant } from '../../../engine/kernel/ids';
+import { oncePer } from '../../../engine/kernel/once-per';
+import { type Cell, isDown, isToken, type Place, type Token } from '../../../engine/kernel/story';
+import { slice } from '../../../engine/kernel/vector';
+import type { Lane } from '../../../engine/story/telling';
+import { textWidth } from '../../layout/text-width';
+import type { TimeLayout } from './time-layout';
+import { positionOf, type TimeScale } from './time-scale';
+
+/** A vote or a log entry at the instant when it changed. */
+export interface Mark {
+  readonly at: Instant;
+  readonly token: Pick<Token, 'form' | 'label' | 'era' | 'final'>;
+}
+export interface PlacedMark extends Mark {
+  readonly lane: number;
+  readonly x: number;
+  readonly width: number;
+}
+
+/** Smaller marks could not be read. */
+const smallestType = 9;
+const space = 3;
+
+/** Places the marks that have room. The page does this for the whole run, so that no mark moves or vanishes later. */
+export function placeMarks(lanes: readonly Lane[], scale: TimeScale, layout: TimeLayout): readonly PlacedMark[] {
+  if (layout.type.mark < smallestType) return [];
+  const [first, last] = scale.readable;
+  const isReadable = ({ at }: Mark): boolean => at >= first && at <= last;
+  return lanes.flatMap((lane, i) => {
+    const taken: PlacedMark[] = [];
+    // A vote must not hide the cross of a crash.
+    const crosses = [...slice(lane.spans)].filter(({ place }) => isDown(place));
+    const isFree = (x: number, width: number): boolean =>
+      taken.every((other) => Math.abs(other.x - x) >= (other.width + width) / 2 + space);
+    for (const mark of mostImportantFirst(marksOf(lane).filter(isReadable))) {
+      const width = markWidth(mark, layout);
+      const x = Math.min(Math.max(positionOf(scale, mark.at), layout.left + width / 2), layout.right - width / 2);
+      const hides =
+        mark.token.form === 'ballot' && crosses.some(({ at }) => Math.abs(positionOf(scale, at) - x) < width);
+      if (isFree(x, width) && !hides) taken.push({ ...mark, lane: i, x, width });
+    }
+    return taken;
+  });
+}
+
+const mostImportantFirst = (marks: readonly Mark[]): readonly Mark[] =>
+  marks.toSorted((a, b) => Number(b.token.final) - Number(a.token.final) || a.at - b.at);
+
+const markWidth = ({ token }: Mark, { type, bar }: TimeLayout): number =>
+  token.form === 'ballot' ? bar * 1.1 : textWidth(token.label, type.mark) + type.mark * 0.6;
+
+const marksOf = oncePer((lane: Lane): readonly Mark[] => {
+  const marks: Mark[] = [];
+  let before: Place | null = null;
+  for (const { at, place } of slice(lane.spans)) {
+    const vote = voteIn(place);
+    const last = marks.at(-1);
+    // A vote can become the best one, or lose that, while the process keeps it.
+    if (last !== undefined && vote !== undefined && vote.label === last.token.label)
+      marks[marks.length - 1] = { ...last, token: vote };
+    for (const token of changedIn(place, before)) marks.push({ at, token });
+    before = place;
+  }
+  return marks;
+});
+
+/**
+ * A new vote, a decision, and at a leader a new entry or one that is now committed. Others have the same entries a little
+ * later.
+ */
+function changedIn(place: Place, before: Place | null): readonly Mark['token'][] {
+  if (isDown(place) || before === null) return [];
+  const vote = voteIn(place);
+  if (vote !== undefined && vote.label !== voteIn(before)?.label) return [vote];
+  // Of several at once, the newest says most.
+  if (place.role === 'leads' || place.role === 'proposes')
+    return place.cells
+      .filter((cell) => cell.where !== 'missing' && isNews(cell, before))
+      .map(tokenOf)
+      .toReversed();
+  return decisionsIn(place).filter(({ label }) => !decisionsIn(before).some((other) => other.label === label));
+}
+
+const decisionsIn = ({ kept }: Place): readonly Token[] => (kept ?? []).filter(isToken).filter(({ final }) => final);
+
+const voteIn = ({ stance }: Place): Token | undefined => stance.filter(isToken).find(({ form }) => form === 'ballot');
+
+function isNews({ slot, label, committed }: Cell, { cells, earlier }: Place): boolean {
+  const same = cells.find((cell) => cell.slot === slot && cell.label === label);
+  return same === undefined ? slot >= earlier : committed && !same.committed;
+}
+
+const tokenOf = ({ label, era, committed }: Cell): Mark['token'] => ({ form: 'entry', label, era, final: committed });

@@ -1,0 +1,68 @@
+import { type JSX, useMemo, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { secondAt } from '../../../engine/story/reading';
+import type { Scene } from '../../../engine/story/telling';
+import type { ToldRun } from '../../../state/player/told-run';
+import { usePlayer } from '../../../state/player/use-player';
+import { sceneryOf } from '../../stage/scenery';
+import { useScene, useStoryMeasures, useToldRun } from '../../use-story';
+import { DecidedMarks } from './decided-marks';
+import { LaneWords } from './lane-words';
+import { hasAlarm, newBarLength } from './new-bars';
+import { PastTime } from './past-time';
+import { PeriodLabels } from './period-labels';
+import { PresentTime } from './present-time';
+import { readablePart, timeScale } from './time-scale';
+import { useLanes, useTimeLayout } from './use-lanes';
+import './time.css';
+
+/** The clock and the chapters that decide the scale, if two time lines share it. */
+export interface SharedTime extends Pick<ToldRun, 'reading' | 'chapters'> {
+  readonly scene: Scene | null;
+  readonly hasAlarm: boolean;
+}
+
+const hintSeconds = 10;
+
+export interface StoryTimeProps {
+  readonly shared?: SharedTime | undefined;
+  /** Where the names of the periods can begin, if something stands before them. */
+  readonly firstLabel?: number | undefined;
+}
+
+/** Time: one lane for each process. Drag it to go to another instant. */
+export function StoryTime({ shared, firstLabel }: StoryTimeProps): JSX.Element {
+  const measures = useStoryMeasures();
+  const run = useToldRun();
+  const scene = useScene();
+  const scenery = usePlayer(sceneryOf);
+  const layout = useTimeLayout(measures, scenery);
+  const { reading, ...told } = shared ?? { ...run, scene, hasAlarm: hasAlarm(run) };
+  const second = secondAt(reading, told.scene?.at ?? 0);
+  const fresh = readablePart({ reading, ...told }, second, layout);
+  // While you drag, the scale must stay the same. Otherwise time would move away under the pointer.
+  const [held, hold] = useState<readonly [number, number] | null>(null);
+  const [from, to] = held ?? fresh;
+  const [left, right] = [layout.left, layout.right - (told.hasAlarm ? newBarLength : 0)];
+  const scale = useMemo(() => timeScale(reading, [from, to], { left, right }), [reading, from, to, left, right]);
+  const lanes = useLanes(scale, layout);
+  const t = useWords();
+  // The first run says what the lanes are. The runs of the other first questions begin by saying how to read them.
+  const entrance = usePlayer(({ scenario }) => scenario.parts.fields.entrance);
+  const isEarly = second < secondAt(reading, run.opening?.at ?? 0) + hintSeconds;
+  const hint =
+    shared || !entrance ? '' : entrance === '1' ? t('story.time.hint') : isEarly ? t('story.time.scale') : '';
+  return (
+    <>
+      <PastTime {...lanes} Overlay={scenery?.Lanes ?? LaneWords} />
+      <PresentTime {...lanes} chapters={run.chapters} hint={hint} hold={(isHeld) => hold(isHeld ? [from, to] : null)}>
+        <PeriodLabels
+          periods={run.telling.periods}
+          scale={scale}
+          layout={firstLabel ? { ...layout, firstLabel } : layout}
+        />
+        <DecidedMarks {...lanes} />
+      </PresentTime>
+    </>
+  );
+}
