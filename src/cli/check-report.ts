@@ -2,12 +2,13 @@ import type { Finding, Question } from '../engine/checker/check';
 import { trialFor } from '../engine/checker/question';
 import {
   askSentence,
+  batchSentences,
+  batchSize,
   checkedSentences,
   doubtSentences,
   faultsOf,
   idleSentences,
   meaningSentences,
-  reachedSentence,
   requestsSentence,
   rulesText,
   type Scope,
@@ -16,7 +17,7 @@ import {
   verdictSentences,
 } from '../engine/findings/check-words';
 import { foundText } from '../engine/findings/found-text';
-import { goalOf } from '../engine/findings/reach-plan';
+import { goalOf, reachedIn } from '../engine/findings/reach-plan';
 import type { Translate } from '../engine/i18n/translator';
 import { failedCall, failedCallId, failureSentence } from '../engine/kernel/code';
 import type { Sentence } from '../engine/kernel/describe';
@@ -103,18 +104,15 @@ export function asText(told: Told): Omit<Answer, 'status'> {
   }
   if (finding.type === 'found') {
     const name = words(`${script.entry.portrait.catalogue}.invariant.${finding.what}.name`);
+    const run = finding.run ? repeat(model.protocol, finding.run) : undefined;
     const what =
-      question.goal === null
-        ? words('invariants.nameBroken', { name })
-        : say(reachedSentence(question.goal, question.wanted));
+      question.goal === null ? words('invariants.nameBroken', { name }) : say(reachedIn(model, question, run));
     const scenario = scenarioOf(told);
     return {
       output: [scenario ?? ''],
       errors: [
         what,
-        ...(finding.run && question.goal === null
-          ? harmIn(repeat(model.protocol, finding.run), script.entry, words)
-          : []),
+        ...(run && question.goal === null ? harmIn(run, script.entry, words) : []),
         ...(code === undefined ? meaningSentences(script.entry, question.goal, rulesOff).map(say) : []),
         ...verdict,
         ...(told.disks?.finding === finding ? second.slice(0, 1) : []),
@@ -129,6 +127,7 @@ export function asText(told: Told): Omit<Answer, 'status'> {
       ...(script.commands.some(({ verb }) => verb !== 'request') ? [words('cli.onlyRequests')] : []),
       say(askSentence(question.goal)),
       ...verdict.slice(0, 1),
+      ...batchLines(told),
       ...(faultsOf(model).every((fault) => question.bounds[fault] === 0) ? [words('cli.noFaults')] : []),
       ...doubtSentences(rulesOff).flatMap((doubt) => [
         say(doubt),
@@ -148,6 +147,11 @@ export function asText(told: Told): Omit<Answer, 'status'> {
     ...uncheckedIn(told).map((sentence) => `- ${say(sentence)}`),
   ];
   return { output: lines.map((line) => `${line}\n`), errors: [] };
+}
+
+function batchLines({ scope, words }: Told): readonly string[] {
+  const offer = (batchSize(scope) ?? 1) > 1 ? [words('cli.oneEntry')] : [];
+  return [...batchSentences(scope).map((each) => words(each)), ...offer];
 }
 
 /** The only opening of typed goals stops processes. */

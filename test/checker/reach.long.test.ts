@@ -135,3 +135,30 @@ it('ZooKeeper elects without a server that has not started', async () => {
   const found = await expectReached(scenarioOf('servers: 3; start: none', 'start S1 S2\nrun settled'), 'leader S2');
   expect(found.match(/^(crash|start) .*/gm)).toEqual(['crash S3']);
 });
+
+const inWords = (scenario: string, ...goals: string[]) =>
+  answerTo(['check', fileWith(scenario), ...goals.flatMap((goal) => ['--reach', goal])]);
+
+it('a No about a log names the size of a message, and one entry reaches figure 8 (c)', async () => {
+  const fields = `${raft}; disks: {S1: {term: 3, log: [1, 2]}, S2: {term: 3, log: [1]}, S3: {term: 3, log: [1, 3]}}`;
+  expect((await inWords(scenarioOf(fields), 'S2 log 1 2')).output).toMatch(/up to 64 entries.*\n.*batch: 1/);
+  expect((await inWords(scenarioOf(fields), 'S2 leader')).output).not.toContain('64 entries');
+  await expectReached(scenarioOf(`${fields}; config: {batch: 1}`), 'S2 log 1 2');
+});
+
+it.each([
+  [paxos, 'P2 propose x\nP1 propose y', 'chosen x', 'A3 accepted y', true],
+  [raft, '', 'S1 leader', 'S1 term 1', true],
+  [raft, '', 'S1 follower', 'S2 follower', true],
+  [raft, '', 'S1 leader', 'leader S1', false],
+  [raft, '', 'S1 candidate', 'S1 leader', false],
+])('with %s %j, the answer to %s says whether %s held already', async (fields, commands, first, second, held) => {
+  const { errors } = await inWords(scenarioOf(fields, commands), first, second);
+  expect(errors[0].includes(`“${second}” held already`)).toBe(held);
+  expect(errors[0].includes('come true in order')).toBe(!held);
+});
+
+it('a No about a log of ZooKeeper says that a follower catches up in one write', async () => {
+  const start = scenarioOf('servers: 2; disks: {S1: {log: ["1.1"]}, S2: {log: ["1.1", "1.2", "1.3"]}}');
+  expect((await inWords(start, 'S1 log 1.1..1.2')).output).toContain('in one write');
+});

@@ -56,3 +56,18 @@ export function stepFinder(
     return found;
   };
 }
+
+/** The goals that were true in this run before their turn came, and stayed so. They have not come true after the goal before them. */
+export function heldAlready(
+  model: Model,
+  wanted: readonly Wanted[],
+  first: number,
+  run: Trace<Any>,
+): readonly Wanted[] {
+  const steps = stepFinder(model, wanted, run.setup, first)(run);
+  return wanted.filter((goal, i) => {
+    const step = steps[i];
+    if (step === undefined || step !== steps[i - 1]) return false;
+    return step === first || testOf(model, goal, run.setup)(rewind(run, step - 1));
+  });
+}

@@ -10,7 +10,7 @@ import { nameIn } from '../kernel/world';
 /** What the checker has explored. */
 export interface Scope {
   readonly entry: ProtocolEntry;
-  readonly model: Pick<Model, 'protocol' | 'suspicions' | 'heartbeats' | 'choices' | 'ownSteps'>;
+  readonly model: Pick<Model, 'protocol' | 'suspicions' | 'heartbeats' | 'choices' | 'ownSteps' | 'reach'>;
   /** The run at whose end the search begins. */
   readonly start?: Recipe<ProtocolTypes> | undefined;
   /** The counters that the cards show, at that moment. */
@@ -48,8 +48,7 @@ const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.${id}`,
 
 /** The question about a goal. Null asks for any broken invariant. */
 export const askSentence = (goal: string | null): Sentence => said(`ask.${goal ?? 'any'}`);
-export const reachedSentence = (goal: string, wanted?: Scope['wanted']): Sentence =>
-  said(`reached.${goal}`, wanted && { goals: wanted.map(({ text }) => text).join(' → '), count: wanted.length });
+export const reachedSentence = (goal: string): Sentence => said(`reached.${goal}`);
 /** What it means that a run reaches a goal. Without a rule, even a harmless goal can do harm. */
 export const meaningSentences = (
   entry: ProtocolEntry,
@@ -192,6 +191,19 @@ export function idleSentences({ requests, start }: Scope, goal: string | null): 
   return goal === null && isIdle ? [said('checked.idle')] : [];
 }
 
+/** The most entries in a message. Null if the goals of the search do not depend on it. */
+export function batchSize({ model, wanted, start }: Pick<Scope, 'model' | 'wanted' | 'start'>): number | null {
+  const batch = model.reach?.batch;
+  return batch && start && wanted?.some(({ word }) => batch.words.includes(word)) ? batch.sizeIn(start.setup) : null;
+}
+
+/** What a No to typed goals assumes about the way in which logs are copied. */
+export function batchSentences(scope: Pick<Scope, 'model' | 'wanted' | 'start'>): readonly Sentence[] {
+  const count = batchSize(scope);
+  const fixed = new Set(scope.wanted?.flatMap(({ word }) => scope.model.reach?.assumes?.[word] ?? []));
+  return [...(count === null ? [] : [said('reach.batch', { count })]), ...[...fixed].map((id) => ({ id, values: {} }))];
+}
+
 /** The list under `check.unchecked`. `exceeded` has the counters that would have grown beyond their bounds. */
 export function uncheckedSentences(
   scope: Scope,
@@ -201,9 +213,11 @@ export function uncheckedSentences(
 ): readonly Sentence[] {
   const { model, bounds, start, isSettled, hasOpening, hasSecond = false, slowOption: option = 'none' } = scope;
   const counters = exceeded.map((counter) => say(said(`counter.${counter}`)));
+  const batch = batchSize(scope) ?? 1;
   const item = (id: string, isTrue = true, values: Facts = {}) => (isTrue ? [said(`unchecked.${id}`, values)] : []);
   return [
     ...item('faults', true, { bounds: boundPhrases(scope).map(say), counters, isCut: counters.length > 0 }),
+    ...item('batch', batch > 1, { count: batch }),
     ...item('slowWrites', bounds.slowWrites === 0, { hasSecond, option }),
     ...item('longWrites', bounds.slowWrites > 0 && bounds.timers === 'inTime'),
     ...item('progress', goal === null),

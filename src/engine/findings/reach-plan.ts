@@ -1,7 +1,8 @@
 import type { Question } from '../checker/check';
 import { countsIn } from '../checker/counters';
 import { mostOfEach } from '../checker/moves';
-import { stepFinder } from '../checker/wanted';
+import { heldAlready, stepFinder } from '../checker/wanted';
+import type { Sentence } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
 import type { Goal, Model, Plan } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
@@ -10,6 +11,7 @@ import { begin, runTo } from '../kernel/run';
 import { slice } from '../kernel/vector';
 import type { Setup } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';
+import { reachedSentence } from './check-words';
 
 type Any = ProtocolTypes;
 
@@ -70,4 +72,14 @@ export function goalOf(
     id: reachId,
     expectedAlong: (trace) => stepsIn(trace).map((step, i) => ({ step, text: wanted[i]?.text ?? '' })),
   };
+}
+
+/** Says that a run reaches the goal of its question. Typed goals come true in order only if the run shows that. */
+export function reachedIn(model: Model, { goal, wanted, start }: Question, run?: AnyTrace): Sentence {
+  if (wanted === undefined) return reachedSentence(goal ?? '');
+  const goals = wanted.map(({ text }) => text).join(' → ');
+  const early = run ? heldAlready(model, wanted, start.steps - 1, run).map(({ text }) => `“${text}”`) : [];
+  return early.length > 0 || (run === undefined && wanted.length > 1)
+    ? { id: 'check.reach.held', values: { goals, early, count: early.length } }
+    : { id: 'check.reached.reach', values: { goals, count: wanted.length } };
 }

@@ -5,10 +5,11 @@ import { isShipped } from '../kernel/code';
 import { nameIn } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';
 import type { StepNote } from '../scenario/write-acts';
-import { type Fault, faultPhrase, reachedSentence } from './check-words';
+import { type Fault, faultPhrase } from './check-words';
 import type { FoundRun } from './found-run';
 import { missedIn } from './missing-rule';
 import type { Planned } from './plan';
+import { reachedIn } from './reach-plan';
 import { type Replay, replayOf } from './replay';
 import { foundName, plain, ruleOffText } from './words';
 import { type Row, writtenRun } from './written-run';
@@ -23,7 +24,7 @@ export const replayIn = ({ entry }: Planned, finding: Finding | null): Replay | 
 export function linesOf(plan: Planned, replay: Replay | null, t: Translate): readonly Row[] {
   if (replay === null) return [];
   const { question } = plan;
-  const answer = question?.goal ? reachedSentence(question.goal, question.wanted) : null;
+  const answer = question?.goal ? reachedIn(plan.model, question, replay.trace) : null;
 
   const [past] = pastNotes(plan, replay.run, t);
   const rows = writtenRun(replay, answer, {
@@ -82,10 +83,10 @@ export function confirmationNotes(plan: Planned, { trace, scenes }: Replay, t: T
 }
 
 /** What goes wrong, as the page says it when it plays the run. The name of an invariant would read like good news. */
-export function harmText(plan: Planned, what: string, rows: readonly Row[], t: Translate): string {
+export function harmText(plan: Planned, what: string, rows: readonly Row[], t: Translate, run?: AnyTrace): string {
   // Next to rows about lost data, it must be clear that this one is only about waiting.
   if (plan.isRule && what === 'blocked') return t('check.table.blocked');
-  if (plan.question?.goal) return foundName(plan, what, t);
+  if (plan.question?.goal) return foundName(plan, what, t, run);
   const alarm = rows.find(({ kind }) => kind === 'alarm');
   return alarm ? t(alarm.says) : t('check.table.broken', { name: foundName(plan, what, t) });
 }

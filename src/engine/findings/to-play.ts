@@ -22,7 +22,7 @@ export function toPlay(plan: Planned, what: string, replay: Replay, t: Translate
   const goal = plan.question && goalOf(plan.model, plan.question);
   const found = { ...replay, goal };
   const { run } = replay;
-  const name = foundName(plan, what, t);
+  const name = foundName(plan, what, t, replay.trace);
   if (blamesRule(plan, replay))
     return {
       found: {

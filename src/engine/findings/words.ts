@@ -5,9 +5,11 @@ import type { RuleRemark, Sentence } from '../kernel/describe';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { Plan } from '../kernel/model';
 import type { Facts, ProtocolTypes, RuleId } from '../kernel/protocol';
-import { reachedSentence, rulesText } from './check-words';
+import type { AnyTrace } from '../runs/any-trace';
+import { rulesText } from './check-words';
 import type { FoundRun } from './found-run';
 import type { Planned, Subject } from './plan';
+import { reachedIn } from './reach-plan';
 import { bugName } from './rule-rows';
 import type { Row } from './written-run';
 
@@ -20,8 +22,8 @@ export const invariantText = ({ portrait }: ProtocolEntry, id: string): string =
   id === failedCallId ? 'own-rule.invalid' : `${portrait.catalogue}.invariant.${id}`;
 
 /** The name of what a search has found: an invariant, or the goal of its question. */
-export const foundName = ({ entry, question }: Planned, what: string, t: Translate): string =>
-  t(question?.goal ? reachedSentence(what, question.wanted) : `${invariantText(entry, what)}.name`);
+export const foundName = ({ entry, model, question }: Planned, what: string, t: Translate, run?: AnyTrace): string =>
+  t(question?.goal ? reachedIn(model, question, run) : `${invariantText(entry, what)}.name`);
 
 /** The title of a run without its rules, or of the same acts with them. */
 export const rulesTitle = ({ entry, run: { setup } }: FoundRun, side: 'with' | 'without', t: Translate): string =>

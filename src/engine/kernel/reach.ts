@@ -23,6 +23,14 @@ export interface Reach<P extends ProtocolTypes> extends Pick<Dialect<P>, 'readEx
    * the highest value of each counter. It can rely on all rules.
    */
   isLost?(goal: Wanted, process: Seen<P>, most: Bounds['growth']): boolean;
+  /** If a message carries several entries, a follower skips the logs between them. That matters to the goals with these words. */
+  readonly batch?: {
+    readonly words: readonly string[];
+    sizeIn(setup: Setup<P>): number;
+    withOneEntry(setup: Setup<P>): Setup<P>;
+  };
+  /** For a word of a goal: the id of a text with what a No assumes, and no setting changes. */
+  readonly assumes?: Readonly<Record<string, string>>;
   /** What gives these goals a chance. `counts` has the counters of the model at the start. */
   needs(goals: readonly Wanted[], setup: Setup<P>, counts: Bounds['growth']): Needs<P>;
 }

@@ -33,6 +33,7 @@ import type { Row } from '../../../engine/findings/written-run';
 import { useWords } from '../../../engine/i18n/use-words';
 import { failedCall, failureSentence } from '../../../engine/kernel/code';
 import type { Bounds } from '../../../engine/kernel/model';
+import { BatchNote } from './batch-note';
 import { Link } from './bounds-text';
 import type { Checker } from './checker-ports';
 import { RunList } from './run-list';
@@ -76,7 +77,7 @@ export function Answer({ plan, checker, ask, bound, children }: PropsWithChildre
     if (question === null) return ['impossible', t('check.impossible'), null];
     if (failure !== null) return ['failure', t('check.failure'), <p key="why">{failure || t('check.failure.load')}</p>];
     if (finding?.type === 'found') {
-      const name = harmText(plan, finding.what, rows, t);
+      const name = harmText(plan, finding.what, rows, t, replay?.trace);
       const headline = t('check.yes', { name, isRule: plan.isRule, off: setup?.rulesOff.length ?? 0 });
       return ['found', headline, <Found key="found" {...{ plan, checker, finding, replay, rows }} />];
     }
@@ -149,6 +150,7 @@ function Unchecked({
         {why.map((sentence) => t(sentence)).join(' ')}
       </p>
       <p className="checker-lesson">{argumentText(plan, t)}</p>
+      <BatchNote plan={plan} />
       <Harder {...{ plan, bound }} />
       <Doubt plan={plan}>{children}</Doubt>
       {plan.model.goals.some(({ id }) => id === price) && (

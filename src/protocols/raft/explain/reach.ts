@@ -40,5 +40,10 @@ export const models = [
     ofProcess: [...states, 'term', 'log'],
     needs,
     isLost,
+    batch: {
+      words: ['log'],
+      sizeIn: ({ config }) => config.batch,
+      withOneEntry: (setup) => ({ ...setup, config: { ...setup.config, batch: 1 } }),
+    },
   }),
 ];

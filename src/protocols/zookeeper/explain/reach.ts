@@ -36,6 +36,7 @@ export const models = [
     readExpectation,
     ofCluster: ['leader', 'no', 'epoch'],
     ofProcess: [...states, 'phase', 'accepted', 'current', 'log', 'last'],
+    assumes: { log: 'check.reach.oneWrite', last: 'check.reach.oneWrite' },
     needs,
   }),
 ];
