@@ -15,7 +15,8 @@ export function BackToClass(): JSX.Element | null {
   if (room === null || isThere) return null;
   return (
     <Button
-      className="primary class-return"
+      kind="primary"
+      className="class-return"
       data-testid="class-return"
       onClick={() => navigate({ screen: 'join', room })}
     >

@@ -5,6 +5,7 @@ import { currentTrace } from '../engine/runs/selectors';
 import type { PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
 import type { PlayerState } from '../state/player/contract';
+import { Button } from '../ui/controls';
 
 interface State {
   readonly error: Error | null;
@@ -54,9 +55,7 @@ export function Collapsed({ state, error, scenario }: CollapsedProps): JSX.Eleme
       <pre>{error.stack ?? error.message}</pre>
       <h2>{t('app.error.scenario')}</h2>
       <textarea readOnly rows={16} aria-label={t('app.error.scenario')} value={scenario} />
-      <button type="button" className="button" onClick={() => window.location.reload()}>
-        {t('app.error.reload')}
-      </button>
+      <Button onClick={() => window.location.reload()}>{t('app.error.reload')}</Button>
     </main>
   );
 }

@@ -4,6 +4,7 @@ import { impossibleStart } from '../engine/kernel/answers';
 import { currentTrace } from '../engine/runs/selectors';
 import { usePage } from '../state/page/use-page';
 import { usePlayer } from '../state/player/use-player';
+import { Button, Notice } from '../ui/controls';
 import { useLoaded } from '../ui/late/use-loaded';
 import './offline/update-bar.css';
 
@@ -21,14 +22,12 @@ export function ImpossibleBar(): JSX.Element {
   return (
     <div aria-live="polite">
       {found && closed !== setup && (
-        <div className="update-bar field-row" data-testid="impossible-start">
+        <Notice className="update-bar" data-testid="impossible-start">
           <p>
             <strong>{t('logs.impossibleStart')}</strong> {t(found.reason)}
           </p>
-          <button type="button" className="button" onClick={() => close(setup)}>
-            {t('app.close')}
-          </button>
-        </div>
+          <Button onClick={() => close(setup)}>{t('app.close')}</Button>
+        </Notice>
       )}
     </div>
   );

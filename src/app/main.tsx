@@ -36,7 +36,8 @@ import { collectText } from './typed-ahead';
 import type { Arrival } from './visit/arrive';
 import { type Address, isRunExpected } from './visit/expected';
 import './theme.css';
-import './controls.css';
+import '../ui/controls/type.css';
+import '../ui/controls/controls.css';
 import './shell/shell.css';
 import './cover.css';
 

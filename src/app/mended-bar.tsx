@@ -10,6 +10,7 @@ import { currentState } from '../state/page/current-run';
 import { usePageStore, usePair } from '../state/page/use-page';
 import type { Player, PlayerState, PlayerStore } from '../state/player/contract';
 import { usePlayer, usePlayerStore } from '../state/player/use-player';
+import { Button, Notice } from '../ui/controls';
 import { loadedRegistry } from './registry';
 import { showOpened } from './visit/arrive';
 import './offline/update-bar.css';
@@ -25,17 +26,15 @@ export function MendedBar(): JSX.Element {
   return (
     <div role="status">
       {mistake === null || kept === setup ? null : (
-        <div className="update-bar field-row" data-testid="mended">
+        <Notice className="update-bar" data-testid="mended">
           <p>
             {t('sharing.mended.found', { step: mistake.step + 1 })} {t(mistake.reason)}
           </p>
-          <button type="button" className="button primary" onClick={() => openTodaysRun(page)}>
+          <Button kind="primary" onClick={() => openTodaysRun(page)}>
             {t('sharing.mended.open')}
-          </button>
-          <button type="button" className="button" onClick={() => keep(setup)}>
-            {t('sharing.mended.keep')}
-          </button>
-        </div>
+          </Button>
+          <Button onClick={() => keep(setup)}>{t('sharing.mended.keep')}</Button>
+        </Notice>
       )}
     </div>
   );

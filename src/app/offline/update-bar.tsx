@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../engine/i18n/use-words';
 import { isAnyUnsaved, unsaved } from '../../state/player/unsaved';
+import { Button, Notice } from '../../ui/controls';
 import { updates } from './updates';
 import './update-bar.css';
 
@@ -13,20 +14,15 @@ export function UpdateBar(): JSX.Element {
   return (
     <div role="status">
       {update === null ? null : (
-        <div className="update-bar field-row" data-testid="update">
+        <Notice className="update-bar" data-testid="update">
           <p>{t(isUnsaved ? 'update.unsaved' : 'update.ready')}</p>
-          <button type="button" className="button primary" data-testid="update-take" onClick={update.take}>
+          <Button kind="primary" data-testid="update-take" onClick={update.take}>
             {t('update.take')}
-          </button>
-          <button
-            type="button"
-            className="button"
-            data-testid="update-later"
-            onClick={() => updates.setState({ update: null })}
-          >
+          </Button>
+          <Button data-testid="update-later" onClick={() => updates.setState({ update: null })}>
             {t('update.later')}
-          </button>
-        </div>
+          </Button>
+        </Notice>
       )}
     </div>
   );

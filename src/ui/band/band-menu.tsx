@@ -15,6 +15,7 @@ export function BandMenu<Value extends string | number>({ label, choose, ...rest
   return (
     <Select
       {...rest}
+      kind="quiet"
       className="band-menu"
       aria-label={label}
       title={label}

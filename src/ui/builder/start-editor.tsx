@@ -107,14 +107,14 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
         <div className="start-head">
           <h2 id="start-title">{t('story.editStart')}</h2>
           {drafts.before !== null && (
-            <Button className="quiet" onClick={drafts.undo}>
+            <Button kind="quiet" onClick={drafts.undo}>
               {t('builder.undo')}
             </Button>
           )}
-          <Button className="quiet" onClick={cancel}>
+          <Button kind="quiet" onClick={cancel}>
             {t('builder.cancel')}
           </Button>
-          <Button type="submit" className="primary" data-testid="build" disabled={!scenario}>
+          <Button type="submit" kind="primary" data-testid="build" disabled={!scenario}>
             {t('builder.build')}
           </Button>
           <p id={remarkId} role="status" data-testid="start-remark">

@@ -45,7 +45,7 @@ export function CopyField({ id, label, text, isCopied = false, onTake }: CopyFie
       <span role="status" className="hint">
         {copied === 'no' ? '' : t(`share.copied.${copied}`)}
       </span>
-      <Button className="primary" data-testid={`copy-${id}`} aria-label={`${t('share.copy')}: ${label}`} onClick={copy}>
+      <Button kind="primary" data-testid={`copy-${id}`} aria-label={`${t('share.copy')}: ${label}`} onClick={copy}>
         {t('share.copy')}
       </Button>
     </div>

@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
-import { Modal } from '../modal/modal';
+import { Dialog } from '../controls/dialog';
 import { capsOf } from './caps-of';
 import { keyBindings } from './keys';
 import { isLessonAction } from './lesson-actions';
@@ -13,13 +13,13 @@ export function KeysSheet(): JSX.Element {
   const t = useWords();
   const isLesson = usePage(({ where }) => 'stop' in where.route);
   return (
-    <Modal id="keys" title={t('keys.title')}>
+    <Dialog id="keys" title={t('keys.title')}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the lists */}
       <div className="keys-lists" tabIndex={0}>
         <KeysLists isPresenting={usePresenting((now) => now.isOn)} isLesson={isLesson} />
       </div>
       <p className="hint">{t('keys.hint')}</p>
-    </Modal>
+    </Dialog>
   );
 }
 

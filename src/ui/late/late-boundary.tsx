@@ -1,6 +1,7 @@
 import { Component, type ComponentType, type JSX, type ReactNode, useEffect, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePageStore } from '../../state/page/use-page';
+import { Button } from '../controls';
 import { isNotFetched } from './failed-downloads';
 import { reloadIfServed } from './reload-page';
 import './late.css';
@@ -55,9 +56,7 @@ function Missing({ hasRetried, tryAgain }: { readonly hasRetried: boolean; tryAg
   return (
     <div className="late-missing" role="alert" data-testid="late-missing">
       <p>{t(isServed ? 'app.late.missing' : 'app.late.offline')}</p>
-      <button type="button" className="button" onClick={tryAgain}>
-        {t('app.late.again')}
-      </button>
+      <Button onClick={tryAgain}>{t('app.late.again')}</Button>
     </div>
   );
 }

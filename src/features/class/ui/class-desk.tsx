@@ -53,7 +53,7 @@ function Beginning(): JSX.Element {
     <>
       <p>{t('class.about')}</p>
       <p className="class-buttons">
-        <Button className="primary" data-testid="class-begin" onClick={() => giveClass(null)}>
+        <Button kind="primary" data-testid="class-begin" onClick={() => giveClass(null)}>
           {t('class.begin')}
         </Button>
         <PlaceLink to={{ screen: 'join', room: '' }} className="button">
@@ -99,7 +99,7 @@ function Running({ session }: OfSession): JSX.Element {
         // biome-ignore lint/a11y/noLabelWithoutControl: `Select` is one
         <label>
           {t('class.address')}
-          <Select className="field" value={page} values={pages} say={String} choose={choosePage} />
+          <Select value={page} values={pages} say={String} choose={choosePage} />
         </label>
       )}
       <HomeField session={session} />

@@ -26,7 +26,7 @@ export function MissList({ misses, course }: MissListProps): JSX.Element {
       {isPractised && (
         <p className="class-buttons">
           {t('class.misses.listed')}
-          <Button className="primary" data-testid="class-practise" onClick={() => course?.practise({ lesson: null })}>
+          <Button kind="primary" data-testid="class-practise" onClick={() => course?.practise({ lesson: null })}>
             {t('class.misses.practise')}
           </Button>
         </p>

@@ -63,7 +63,7 @@ function JoinForm({
           />
         </label>
         <p role="alert">{problem && t(problem)}</p>
-        <Button type="submit" className="primary">
+        <Button type="submit" kind="primary">
           {t('class.join.button')}
         </Button>
       </form>

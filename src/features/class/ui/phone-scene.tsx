@@ -71,7 +71,7 @@ export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.E
         <p>{t(isLoading ? 'class.loading' : 'class.noPicture')}</p>
       )}
       {own !== null && (
-        <Button className="primary class-return" data-testid="class-return" onClick={comeBack}>
+        <Button kind="primary" className="class-return" data-testid="class-return" onClick={comeBack}>
           {t(scene.poll?.split === null ? 'class.return.asking' : 'class.return')}
         </Button>
       )}

@@ -11,7 +11,7 @@ import { usePageStore } from '../../../state/page/use-page';
 import type { BuildOffer } from '../../../state/player/cluster-draft';
 import { headingIn } from '../../../state/player/heading';
 import { usePlayerStore } from '../../../state/player/use-player';
-import { Modal } from '../../../ui/modal/modal';
+import { Dialog } from '../../../ui/controls/dialog';
 import { branchName } from '../../../ui/panels/branch-name';
 import { ProblemText } from '../../../ui/panels/problem-text';
 import { ScenarioChoice } from './scenario-choice';
@@ -54,7 +54,7 @@ export function BesideDialog({ workshop, offers, lessons }: BesidePorts): JSX.El
     setExpected(null);
   };
   return (
-    <Modal
+    <Dialog
       id="beside"
       title={t('lock-step.dialog.title')}
       footer={
@@ -91,6 +91,6 @@ export function BesideDialog({ workshop, offers, lessons }: BesidePorts): JSX.El
         {way === 'setup' ? <SetupChoice {...{ offers, registry }} choose={setReady} report={setExpected} /> : null}
         {way === 'scenario' ? <ScenarioChoice registry={registry} lessons={lessons} choose={setReady} /> : null}
       </form>
-    </Modal>
+    </Dialog>
   );
 }

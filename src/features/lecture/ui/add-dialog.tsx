@@ -13,7 +13,7 @@ import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/told-run';
 import { useShownView } from '../../../ui/band/shown-view';
 import { Select } from '../../../ui/controls';
-import { Modal } from '../../../ui/modal/modal';
+import { Dialog } from '../../../ui/controls/dialog';
 import { headlineAt, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
 import { addStop, beginLecture } from './lecture-actions';
 import { newestFirst } from './lecture-store';
@@ -68,19 +68,13 @@ export function AddDialog(): JSX.Element {
     return saved ? inLanguage(saved.title, language) : t('lecture.dialog.new');
   };
   return (
-    <Modal id="lecture" title={t('story.addToLecture')}>
+    <Dialog id="lecture" title={t('story.addToLecture')}>
       <form className="lecture-form" onSubmit={add}>
         <p>{t('lecture.dialog.about')}</p>
         {/* biome-ignore lint/a11y/noLabelWithoutControl: `Select` is the control */}
         <label className="lecture-field">
           <span>{t('lecture.dialog.which')}</span>
-          <Select
-            className="field"
-            value={id}
-            values={[...lectures.keys(), fresh]}
-            say={nameOf}
-            choose={(each: string) => setId(each)}
-          />
+          <Select value={id} values={[...lectures.keys(), fresh]} say={nameOf} choose={(each: string) => setId(each)} />
         </label>
         <TextField name="headline" value={headline} set={setHeadline} />
         <ProblemLine problem={problem} about="change" />
@@ -88,6 +82,6 @@ export function AddDialog(): JSX.Element {
           {t('lecture.add')}
         </button>
       </form>
-    </Modal>
+    </Dialog>
   );
 }

@@ -47,7 +47,7 @@ export function ConsentDialog({ code, carrier, onClose }: ConsentProps): JSX.Ele
       </div>
       <footer className="field-row">
         <Button onClick={close}>{t('own-rule.consent.refuse')}</Button>
-        <Button className="primary" disabled={running !== null} onClick={run}>
+        <Button kind="primary" disabled={running !== null} onClick={run}>
           {t('own-rule.consent.run')}
         </Button>
       </footer>

@@ -76,7 +76,7 @@ export function NotesPage({ channel, follow, own }: NotesPageProps): JSX.Element
         {asks.map((what) => (
           <Button
             key={what}
-            className={what === 'next' ? 'primary' : ''}
+            kind={what === 'next' ? 'primary' : 'plain'}
             data-testid={`notes-${what}`}
             disabled={isOver || (state.isCover && moves.includes(what))}
             onClick={() => ask(what)}

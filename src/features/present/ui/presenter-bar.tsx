@@ -36,7 +36,7 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   };
   const button = (id: string, onClick: () => void, isDone = false): JSX.Element => (
     <Button
-      className={id === 'leave' ? '' : 'quiet'}
+      kind={id === 'leave' ? 'plain' : 'quiet'}
       data-testid={`presenter-${id}`}
       aria-pressed={id === 'laser' ? isPointing : undefined}
       disabled={isDone}
@@ -49,7 +49,7 @@ export function PresenterBar({ walk, openNotes }: PresenterBarProps): JSX.Elemen
   return (
     // A click leaves the focus on the button, and the bar would stay open.
     <footer className="presenter-bar" onPointerUp={() => requestAnimationFrame(blur)}>
-      <Button className="quiet" onClick={() => open(overview.go)}>
+      <Button kind="quiet" onClick={() => open(overview.go)}>
         {t(overview.labelId)}
       </Button>
       {button('previous', walk.back)}

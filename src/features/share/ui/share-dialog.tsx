@@ -3,10 +3,10 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { useOpenDialog, usePage } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
+import { Dialog } from '../../../ui/controls/dialog';
 import { CopyField } from '../../../ui/files/copy-field';
 import { isLocal } from '../../../ui/files/is-local';
 import { saveFile } from '../../../ui/files/save-file';
-import { Modal } from '../../../ui/modal/modal';
 import { EmbedFields } from './embed-fields';
 import type { MadeLink, SharePorts } from './ports';
 import './share-dialog.css';
@@ -19,7 +19,7 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
   const file = ports.fileFor(place);
   if (file !== null)
     return (
-      <Modal id="share" title={t('course.share.title')}>
+      <Dialog id="share" title={t('course.share.title')}>
         <p role="alert">{t('lecture.overLink')}</p>
         <button
           type="button"
@@ -29,15 +29,15 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
         >
           {t('lecture.saveForStudents')}
         </button>
-      </Modal>
+      </Dialog>
     );
   const link = ports.linkTo(place);
   return (
-    <Modal id="share" title={t('course.share.title')}>
+    <Dialog id="share" title={t('course.share.title')}>
       <p>{t('course.share.about', { view: place.screen })}</p>
       <CopyField id="link" label={t('share.link')} text={link} isCopied />
       {isLocal(link) && <p role="alert">{t('course.share.local')}</p>}
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -49,7 +49,7 @@ function ShareRun({ ports }: { readonly ports: SharePorts }): JSX.Element {
   const [made, setMade] = useState<MadeLink | null>(null);
   useEffect(() => void ports.link().then(setMade), [ports]);
   return (
-    <Modal
+    <Dialog
       id="share"
       title={t('share.title')}
       footer={
@@ -64,7 +64,7 @@ function ShareRun({ ports }: { readonly ports: SharePorts }): JSX.Element {
       }
     >
       {made === null ? <p role="status">{t('share.making')}</p> : <Made made={made} ports={ports} />}
-    </Modal>
+    </Dialog>
   );
 }
 

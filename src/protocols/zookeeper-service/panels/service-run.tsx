@@ -13,7 +13,7 @@ import { usePageStore } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
 import { titlesOf } from '../../../ui/builder/titles-of';
 import { Button } from '../../../ui/controls';
-import { Modal } from '../../../ui/modal/modal';
+import { Dialog } from '../../../ui/controls/dialog';
 import { form } from '../explain/dialect/form';
 import { readSetup } from '../explain/dialect/setup-reader';
 import { writeSetup } from '../explain/dialect/setup-writer';
@@ -50,35 +50,35 @@ export function useStart(): (setup: Setup<Service>, lines?: readonly string[]) =
  * The search finds a dialog during any run. If that run has no clients, the dialog offers one that has. Without `lines`,
  * there is nothing to see yet, so the console opens.
  */
-export const needingClients = (name: string, Dialog: ComponentType, lines: readonly string[] = []) =>
+export const needingClients = (name: string, Tool: ComponentType, lines: readonly string[] = []) =>
   function WithClients(): JSX.Element {
     const t = useWords();
     const page = usePageStore();
     const start = useStart();
     const hasClients = usePlayer((state) => Boolean(serviceTrace(currentTrace(state))?.setup.config.clients.length));
-    if (hasClients) return <Dialog />;
+    if (hasClients) return <Tool />;
     const begin = (): void => {
       start(usualSetup(), ['run settled', ...lines]);
       currentState(page).seekStep(currentState(page).scriptEnd);
       page.getState().openDialog(lines.length > 0 ? `overview-${name}` : 'overview-console');
     };
     const footer = (
-      <Button type="submit" className="primary" onClick={begin}>
+      <Button type="submit" kind="primary" onClick={begin}>
         {t('zookeeper.service.panel.startCluster')}
       </Button>
     );
     return (
-      <Modal id="no-clients" title={t(`zookeeper.service.panel.${name}`)} footer={footer}>
+      <Dialog id="no-clients" title={t(`zookeeper.service.panel.${name}`)} footer={footer}>
         <p>{t('zookeeper.service.panel.noClients')}</p>
-      </Modal>
+      </Dialog>
     );
   };
 
 /** The same for a dialog that needs only ZooKeeper's servers. */
-export function needingZooKeeper(name: string, Dialog: ComponentType): () => JSX.Element {
-  const Offer = needingClients(name, Dialog);
+export function needingZooKeeper(name: string, Tool: ComponentType): () => JSX.Element {
+  const Offer = needingClients(name, Tool);
   return function WithZooKeeper(): JSX.Element {
     const protocol = usePlayer((state) => currentTrace(state).protocol.id);
-    return protocol === service.id || protocol === 'zookeeper' ? <Dialog /> : <Offer />;
+    return protocol === service.id || protocol === 'zookeeper' ? <Tool /> : <Offer />;
   };
 }

@@ -1,6 +1,6 @@
 import { type JSX, type ReactNode, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Menu } from './menu';
+import { Menu } from '../../controls/menu';
 
 /** Three dots that open a list of chapters. */
 export function ChapterList({ buttons }: { readonly buttons: readonly ReactNode[] }): JSX.Element | null {

@@ -4,7 +4,7 @@ import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import { useOpenDialog } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button, Check } from '../../controls';
-import { Modal } from '../../modal/modal';
+import { Dialog } from '../../controls/dialog';
 import { hasScissors, offerScissors } from '../hands/offer-scissors';
 import './partition-dialog.css';
 
@@ -42,7 +42,7 @@ function PartitionForm(): JSX.Element {
     player.getState().command(command);
   };
   return (
-    <Modal id="partition" title={t('hands.form.title')}>
+    <Dialog id="partition" title={t('hands.form.title')}>
       <form className="partition" onSubmit={split}>
         {processes.map(({ id, name }, i) => (
           <fieldset key={id} className="field-row">
@@ -61,10 +61,10 @@ function PartitionForm(): JSX.Element {
           </fieldset>
         ))}
         <p role="status">{groups.length > 1 ? <code>{command}</code> : t('hands.form.missing')}</p>
-        <Button type="submit" className="primary" disabled={groups.length < 2}>
+        <Button type="submit" kind="primary" disabled={groups.length < 2}>
           {t('hands.form.split')}
         </Button>
       </form>
-    </Modal>
+    </Dialog>
   );
 }

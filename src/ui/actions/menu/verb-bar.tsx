@@ -12,6 +12,7 @@ import { type Box, middleOf, type Row } from '../../stage/row';
 import { verbsFor } from './acts';
 import { barAt, barTop, isBarAbove, useDeeds } from './use-deeds';
 import { useStillTime } from './use-still-time';
+import './menu.css';
 
 const ProcessMenu = late(async () => (await import('./process-menu')).ProcessMenu);
 const VerbQuestions = late(async () => (await import('./verb-questions')).VerbQuestions);

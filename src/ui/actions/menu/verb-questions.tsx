@@ -2,7 +2,7 @@ import { type FormEvent, type JSX, useEffect, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { VerbForm } from '../../../engine/kernel/story';
 import { verbatim } from '../../controls';
-import { Menu } from './menu';
+import { Menu } from '../../controls/menu';
 
 interface VerbQuestionsProps {
   readonly verb: string;

@@ -50,7 +50,7 @@ export function WholeAlgorithm(props: WholeProps): JSX.Element {
           {name} <small>{variant}</small>
         </h2>
         <Button onClick={() => window.print()}>{t('algorithm.print')}</Button>
-        <Button className="quiet" aria-label={t('app.close')} onClick={close}>
+        <Button kind="quiet" aria-label={t('app.close')} onClick={close}>
           ✕
         </Button>
       </header>

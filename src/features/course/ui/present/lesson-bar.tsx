@@ -36,13 +36,13 @@ export function LessonBar({ walk, tools, openNotes }: LessonBarProps): JSX.Eleme
   return (
     <footer className="presenter-bar">
       {tools.map(({ key, label, use }) => (
-        <Button key={key} className="quiet" aria-keyshortcuts={key} onClick={use}>
+        <Button key={key} kind="quiet" aria-keyshortcuts={key} onClick={use}>
           {label}
         </Button>
       ))}
       <HandSwitch />
       {Object.entries(buttons).map(([id, onClick]) => (
-        <Button key={id} className={id === 'leave' ? '' : 'quiet'} data-testid={`presenter-${id}`} onClick={onClick}>
+        <Button key={id} kind={id === 'leave' ? 'plain' : 'quiet'} data-testid={`presenter-${id}`} onClick={onClick}>
           {t(`presenter.${id}`)}
         </Button>
       ))}

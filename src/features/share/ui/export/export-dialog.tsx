@@ -6,7 +6,7 @@ import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { useShownView } from '../../../../ui/band/shown-view';
 import { Button } from '../../../../ui/controls';
-import { Modal } from '../../../../ui/modal/modal';
+import { Dialog } from '../../../../ui/controls/dialog';
 import { shownTheme } from '../../../../ui/preferences';
 import type { SharePorts } from '../ports';
 import { MainChoices, MoreFormats } from './kind-list';
@@ -24,11 +24,11 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   // Enter saves the step trace.
   useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-markdown]')?.focus(), []);
   return (
-    <Modal id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
+    <Dialog id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
       <MainChoices exporter={exporter} />
       <SettingsFields settings={settings} change={(part) => setSettings({ ...settings, ...part })} />
       <MoreFormats exporter={exporter} />
-    </Modal>
+    </Dialog>
   );
 }
 

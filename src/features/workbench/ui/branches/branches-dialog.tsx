@@ -8,7 +8,7 @@ import { inTreeOrder } from '../../../../state/player/branch-tree';
 import { longestName } from '../../../../state/player/branching';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { Button } from '../../../../ui/controls';
-import { Modal } from '../../../../ui/modal/modal';
+import { Dialog } from '../../../../ui/controls/dialog';
 import { branchName } from '../../../../ui/panels/branch-name';
 import './branches.css';
 
@@ -19,7 +19,7 @@ export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): J
   const notice = usePlayer((state) => state.notice);
   const undo = usePlayer((state) => state.undo);
   return (
-    <Modal id="branches" title={t('branches.title')}>
+    <Dialog id="branches" title={t('branches.title')}>
       <ul className="branches">
         {inTreeOrder(branches).map(({ branch, depth }) => (
           <BranchRow key={branch.id} branch={branch} depth={depth} workshop={workshop} />
@@ -34,7 +34,7 @@ export function BranchesDialog({ workshop }: { readonly workshop: Workshop }): J
           </Button>
         </p>
       ) : null}
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -59,7 +59,7 @@ function BranchRow({ branch, depth, workshop }: BranchRowProps): JSX.Element {
   };
   const button = (what: string, perform: () => void): JSX.Element => (
     <Button
-      className="quiet"
+      kind="quiet"
       data-testid={`${what}-${id}`}
       aria-label={t(`branches.${what}.name`, { name })}
       onClick={perform}
@@ -73,7 +73,8 @@ function BranchRow({ branch, depth, workshop }: BranchRowProps): JSX.Element {
         <NameField branch={branch} done={() => setNaming(false)} />
       ) : (
         <Button
-          className="quiet branch-name is-wide"
+          kind="quiet"
+          className="branch-name is-wide"
           aria-current={isCurrent}
           data-testid={`branch-${id}`}
           onClick={choose}

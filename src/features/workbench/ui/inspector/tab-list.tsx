@@ -1,7 +1,7 @@
 import type { JSX, KeyboardEvent, ReactNode } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
+import { indexAfterKey } from '../../../../ui/controls/roving';
 import type { ProtocolPanel } from '../../../../ui/panels/panel';
-import { indexAfterKey } from './roving';
 
 interface TabListProps {
   readonly tabs: readonly Pick<ProtocolPanel, 'id' | 'labelId'>[];

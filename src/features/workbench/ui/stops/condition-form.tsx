@@ -67,7 +67,7 @@ export function ConditionForm({ text, write }: ConditionFormProps): JSX.Element 
             <option key={completion.word} value={complete(text, completion)} />
           ))}
         </datalist>
-        <Button className="primary" onClick={() => use(runUntil)}>
+        <Button kind="primary" onClick={() => use(runUntil)}>
           {t('stops.run')}
         </Button>
         <Button onClick={() => use(breakAt)}>{t('stops.break')}</Button>

@@ -3,7 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { readableCondition } from '../../../../state/player/readable-condition';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { Button, Check, Select } from '../../../../ui/controls';
-import { Modal } from '../../../../ui/modal/modal';
+import { Dialog } from '../../../../ui/controls/dialog';
 import { milestoneName } from '../../../../ui/own-name';
 import { ConditionForm } from './condition-form';
 import './stops.css';
@@ -18,7 +18,7 @@ export function StopsDialog(): JSX.Element {
   const nameOf = (ready: string): string =>
     general.includes(ready) ? t(`stops.ready.${ready}`) : milestoneName(t, portrait, ready);
   return (
-    <Modal id="stops" title={t('stops.title')}>
+    <Dialog id="stops" title={t('stops.title')}>
       <ConditionForm text={text} write={setText} />
       {/* A choice writes its condition into the input, so that the user learns the language. */}
       <Select<string>
@@ -43,7 +43,7 @@ export function StopsDialog(): JSX.Element {
               <code title={text}>{readableCondition(text)}</code>
             </Check>
             <Button
-              className="quiet"
+              kind="quiet"
               aria-label={t('stops.remove', { condition: readableCondition(text) })}
               onClick={() => removeBreakpoint(id)}
             >
@@ -52,7 +52,7 @@ export function StopsDialog(): JSX.Element {
           </li>
         ))}
       </ul>
-    </Modal>
+    </Dialog>
   );
 }
 

@@ -7,9 +7,9 @@ import { currentTrace } from '../../../../engine/runs/selectors';
 import { useNavigate, useOpenDialog } from '../../../../state/page/use-page';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { Button } from '../../../../ui/controls';
+import { Dialog } from '../../../../ui/controls/dialog';
 import { barStyle, LanePicture } from '../../../../ui/history/lane-picture';
 import { lanesOf, mostBars, type Placed } from '../../../../ui/history/lanes';
-import { Modal } from '../../../../ui/modal/modal';
 import { timeText } from '../../../../ui/panels/time-text';
 import { RulesOffLine, usePlayedRules } from '../../../../ui/stage/rules-off';
 import { accessesIn } from '../../explain/history/accesses';
@@ -28,10 +28,10 @@ export function ConsistencyDialog(): JSX.Element {
   const rules = usePlayedRules();
   const [trace] = useState(() => serviceTrace(currentTrace(player.getState())));
   return (
-    <Modal id="consistency" title={say('consistency')}>
+    <Dialog id="consistency" title={say('consistency')}>
       <RulesOffLine {...rules} />
       {trace === null ? null : <Verdict trace={trace} />}
-    </Modal>
+    </Dialog>
   );
 }
 

@@ -48,7 +48,6 @@ export function ConsoleDialog(): JSX.Element {
       <div className="console-head field-row">
         <h2 id="console-title">zkCli</h2>
         <Select
-          className="field"
           aria-label={t('zookeeper.service.panel.console.client')}
           {...{ value: user, values: users, choose }}
           say={(id) => nameIn(trace, id)}
@@ -61,7 +60,7 @@ export function ConsoleDialog(): JSX.Element {
             {t('zookeeper.service.panel.console.tall')}
           </Check>
         )}
-        <Button className="quiet" onClick={() => openDialog(null)} aria-label={t('app.close')}>
+        <Button kind="quiet" onClick={() => openDialog(null)} aria-label={t('app.close')}>
           ✕
         </Button>
       </div>

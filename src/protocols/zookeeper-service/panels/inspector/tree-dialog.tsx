@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import { Dialog } from '../../../../ui/controls/dialog';
 import { late } from '../../../../ui/late/late';
-import { Modal } from '../../../../ui/modal/modal';
 import { clickedZnode } from '../clicked-znode';
 import { usePanelWords } from '../use-panel-words';
 
@@ -9,10 +9,10 @@ const ZnodeBrowser = late(async () => (await import('../../../../ui/views/znodes
 /** The view Znodes with more height than the band has. */
 export function TreeDialog(): JSX.Element {
   return (
-    <Modal id="tree" title={usePanelWords()('tree')}>
+    <Dialog id="tree" title={usePanelWords()('tree')}>
       <div className="service-tree">
         <ZnodeBrowser isWide={false} wanted={clickedZnode.path} />
       </div>
-    </Modal>
+    </Dialog>
   );
 }

@@ -5,7 +5,7 @@ import { memoryOver } from '../../../../state/page/memory';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { Button, verbatim } from '../../../../ui/controls';
-import { Modal } from '../../../../ui/modal/modal';
+import { Dialog } from '../../../../ui/controls/dialog';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import { tellerIn } from '../../explain/overview';
 import { servingOf } from '../../model/server/turn';
@@ -77,13 +77,13 @@ export function ZooCfgDialog(): JSX.Element {
       <Button disabled={text === current} onClick={() => write(current)}>
         {say('zoo-cfg.reset')}
       </Button>
-      <Button type="submit" form="zoo-cfg-form" className="primary" aria-disabled={!read.ok}>
+      <Button type="submit" form="zoo-cfg-form" kind="primary" aria-disabled={!read.ok}>
         {say('zoo-cfg.apply')}
       </Button>
     </>
   );
   return (
-    <Modal id="zoo-cfg" title="zoo.cfg" footer={footer}>
+    <Dialog id="zoo-cfg" title="zoo.cfg" footer={footer}>
       <p className="hint">{say('zoo-cfg.hint')}</p>
       {isSaved ? null : <p role="alert">{say('zoo-cfg.notSaved')}</p>}
       <form id="zoo-cfg-form" className="zoo-cfg" onSubmit={apply}>
@@ -105,7 +105,7 @@ export function ZooCfgDialog(): JSX.Element {
           onChange={({ target }) => write(target.value)}
         />
       </form>
-    </Modal>
+    </Dialog>
   );
 }
 

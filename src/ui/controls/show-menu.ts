@@ -1,5 +1,5 @@
-import { bindKeys, confineKeys } from '../../keys/key-scopes';
-import { textFields } from '../../keys/text-fields';
+import { bindKeys, confineKeys } from '../keys/key-scopes';
+import { textFields } from '../keys/text-fields';
 
 /**
  * Shows a menu above the page. Escape or a click elsewhere calls `close`, and returns the focus. Call the result when the menu

@@ -1,6 +1,6 @@
 import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { returnsFocus } from '../../stage/return-focus';
+import { returnsFocus } from '../stage/return-focus';
 import { goalOf } from './menu-keys';
 import { hasPopovers, showMenu } from './show-menu';
 import './menu.css';

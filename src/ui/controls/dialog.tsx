@@ -1,11 +1,11 @@
 import { type JSX, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePage } from '../../state/page/use-page';
-import { Button } from '../controls';
-import { showModal } from './show-modal';
-import './modal.css';
+import { showModal } from '../modal/show-modal';
+import { Button } from './button';
+import './dialog.css';
 
-interface ModalProps {
+interface DialogProps {
   readonly id: string;
   readonly title: string;
   readonly children: ReactNode;
@@ -13,7 +13,7 @@ interface ModalProps {
 }
 
 /** A native dialog: it keeps the focus inside, closes with Escape, and returns the focus. */
-export function Modal({ id, title, children, footer }: ModalProps): JSX.Element {
+export function Dialog({ id, title, children, footer }: DialogProps): JSX.Element {
   const t = useWords();
   const element = useRef<HTMLDialogElement>(null);
   const closeDialog = usePage((page) => page.closeDialog);
@@ -44,7 +44,7 @@ export function Modal({ id, title, children, footer }: ModalProps): JSX.Element 
         <h2 className="is-wide" id={`${id}-title`}>
           {title}
         </h2>
-        <Button className="quiet" onClick={close} aria-label={t('app.close')}>
+        <Button kind="quiet" onClick={close} aria-label={t('app.close')}>
           ✕
         </Button>
       </header>

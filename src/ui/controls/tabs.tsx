@@ -1,0 +1,60 @@
+import type { ComponentProps, JSX, KeyboardEvent, ReactNode } from 'react';
+import { indexAfterKey } from './roving';
+
+interface TabsProps<Value> {
+  readonly label: string;
+  /** Null if no tab is chosen. */
+  readonly value: Value | null;
+  readonly values: readonly Value[];
+  /** The id of the element that shows the chosen tab. */
+  readonly panelId?: string;
+  readonly className?: string;
+  say(value: Value): ReactNode;
+  choose(value: Value): void;
+  /** More attributes for the button of one tab. */
+  propsOf?(value: Value): ComponentProps<'button'> & { readonly 'data-testid'?: string };
+}
+
+/** Tabs as in the ARIA practices: one tab stop, and the arrow keys choose. A row that is too long scrolls. */
+export function Tabs<Value extends string | number>(props: TabsProps<Value>): JSX.Element {
+  const { label, value, values, panelId, className = '', say, choose, propsOf } = props;
+  const index = value === null ? 0 : Math.max(0, values.indexOf(value));
+  const move = (event: KeyboardEvent): void => {
+    const goal = indexAfterKey(event, { index, count: values.length });
+    const next = goal === null ? undefined : values[goal];
+    if (goal === null || next === undefined) return;
+    // Elsewhere on the page, these keys move through the run.
+    event.preventDefault();
+    event.stopPropagation();
+    event.currentTarget.querySelectorAll('button')[goal]?.focus();
+    choose(next);
+  };
+  return (
+    <div className={`tabs ${className}`} role="tablist" aria-label={label} onKeyDown={move}>
+      {values.map((each, position) => (
+        <button
+          key={each}
+          ref={each === value ? reveal : undefined}
+          type="button"
+          role="tab"
+          aria-selected={each === value}
+          aria-controls={each === value ? panelId : undefined}
+          tabIndex={position === index ? 0 : -1}
+          onClick={() => choose(each)}
+          {...propsOf?.(each)}
+        >
+          {say(each)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** Scrolls only the row, and not the page. It waits a frame, because a dialog around it opens later. */
+export function reveal(tab: HTMLElement | null): () => void {
+  const frame = requestAnimationFrame(() => {
+    const row = tab?.parentElement;
+    if (row) row.scrollTo({ left: tab.offsetLeft + (tab.offsetWidth - row.clientWidth) / 2 });
+  });
+  return () => cancelAnimationFrame(frame);
+}
