@@ -11,14 +11,19 @@ test('the znodes of each server can be read by keyboard, with what a dead one la
   }
   await page.getByTestId('view-znodes').click();
   const view = page.getByTestId('znodes');
-  await expect(view.getByRole('tree', { name: 'Tree of S4' })).not.toContainText('missing');
+  await expect(view.getByRole('treeitem', { name: 'not yet on S5' })).toHaveAccessibleName(
+    /S5 \(on disk\): does not exist/,
+  );
   const step = await stepNumber(page);
   await view.getByRole('tree').press('ArrowDown');
   await expect(view.getByRole('region')).toContainText('czxid2.2');
   await page.keyboard.press('ArrowLeft');
-  await expect(view.getByRole('treeitem', { selected: true })).toHaveAccessibleName('/');
+  await expect(view.getByRole('treeitem', { selected: true })).toHaveAttribute('data-znode', '/');
   expect(await stepNumber(page)).toBe(step);
-  await view.getByRole('button', { name: 'S5' }).press('Enter');
-  await expect(view.getByRole('tree', { name: 'Tree of S5' })).toContainText('missing, S4 has it');
+  await page.keyboard.press('ArrowDown');
+  await view.getByRole('tab', { name: 'S5' }).press('Enter');
+  await expect(view.getByRole('region')).toContainText('does not exist');
+  await view.getByRole('treeitem', { selected: true }).locator('[data-server="S1"]').click();
+  await expect(view.getByRole('region')).toContainText('czxid2.2');
   expect(await violationsIn(page, { part: '.znodes' })).toEqual([]);
 });

@@ -6,46 +6,67 @@ import type { World } from './world';
 
 /** The data of a protocol whose servers each have a copy of one tree. */
 export interface Znodes<P extends ProtocolTypes = ProtocolTypes> {
-  copies(world: World<P>): readonly TreeCopy[];
-  /** The tree of a server, with its changes since `before`. It is the same object while nothing in it changes. */
-  treeOf(server: ProcessId, worlds: { readonly world: World<P>; readonly before: World<P> }): ZnodeTree;
+  /** All copies, with their changes since `before`. It is the same object while nothing in it changes. */
+  treeOf(worlds: { readonly world: World<P>; readonly before: World<P> }): ZnodeTree;
 }
 
-export interface TreeCopy {
-  readonly server: ProcessId;
-  /** Exactly one copy is the `reference`, with which the others are compared. */
-  readonly standing: 'reference' | 'level' | 'behind';
-  /** Then its tree is the one that it would load from its disk. */
+/** The copies, laid over each other. They can have many thousands of znodes, so a view asks only for those that it shows. */
+export interface ZnodeTree {
+  readonly servers: readonly TreeServer[];
+  /** The server with whose copy the others are compared. */
+  readonly reference: TreeServer;
+  /** By name, and then the sequential ones by number. Every call returns the same array. */
+  childrenOf(path: string): readonly ZnodeChild[];
+  znodeAt(path: string): Znode;
+  detailOf(path: string, server: ProcessId): ZnodeDetail;
+}
+
+export interface TreeServer {
+  readonly id: ProcessId;
+  readonly name: string;
+  /** Then its copy is the one that it would load from its disk. */
   readonly isDown: boolean;
 }
 
-/** A tree can have many thousands of znodes, so a view asks only for those that it opens. */
-export interface ZnodeTree {
-  readonly root: Znode;
-  childrenOf(path: string): readonly Znode[];
-  detailOf(path: string): ZnodeDetail;
+export interface ZnodeChild {
+  readonly path: string;
+  /** The most important thing about it, or about a znode below it. */
+  readonly interest: Interest;
 }
+
+/** The most important first. The service itself owns the `internal` znodes. One that is `gone` was deleted a few writes ago. */
+export const interests = ['lock', 'change', 'difference', 'lastWrite', 'watch', 'plain', 'gone', 'internal'] as const;
+export type Interest = (typeof interests)[number];
 
 export interface Znode {
   readonly path: string;
   readonly name: string;
-  /** False for one that the server has just deleted or still lacks, or that a client waits for. */
-  readonly exists: boolean;
-  readonly data: string;
+  /** One for each server. */
+  readonly copies: readonly ZnodeCopy[];
+  /** The copy of the reference. */
+  readonly reference: ZnodeCopy;
+  readonly notes: readonly ZnodeNote[];
+}
+
+export interface ZnodeCopy {
+  readonly server: TreeServer;
+  /** Null if the server does not have the znode. */
+  readonly data: string | null;
   /** That of its last write. */
   readonly era: Era;
   readonly change: 'created' | 'changed' | 'deleted' | null;
-  /** How the reference differs, if this server is behind. */
-  readonly lag: Sentence | null;
-  /** What ends its life, such as the session of a client. Null if it is persistent. */
-  readonly life: Sentence | null;
-  readonly watchers: readonly { readonly client: string; readonly server: string }[];
-  /** The most important thing about it, or about a znode below it. */
-  readonly interest: (typeof interests)[number];
+  /** How it differs from the reference. Only a server that is not behind has an `other` copy. */
+  readonly difference: 'missing' | 'undeleted' | 'older' | 'other' | null;
 }
 
-/** The most important first. The service itself owns the `internal` znodes. */
-export const interests = ['change', 'lag', 'watch', 'plain', 'internal'] as const;
+/** What clients have to do with a znode. */
+export interface ZnodeNote {
+  /** `life` says what will delete it, and `deletion` what has. */
+  readonly kind: 'life' | 'lock' | 'deletion' | 'version' | 'acl' | 'watch';
+  readonly long: Sentence;
+  /** For a narrow row. */
+  readonly short: Sentence;
+}
 
 export interface ZnodeDetail {
   /** Empty if the znode does not exist. `exact` is the value as the real system prints it. */

@@ -1,101 +1,132 @@
 import type { Sentence } from '../../../engine/kernel/describe';
-import { mapEntries } from '../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../engine/kernel/protocol';
-import { slice } from '../../../engine/kernel/vector';
-import { nameIn, processOf, type World } from '../../../engine/kernel/world';
-import type { Znodes } from '../../../engine/kernel/znodes';
-import type { Clients } from '../../zookeeper/explain/znode-tree';
-import { znodes as ofServers, treeWith } from '../../zookeeper/explain/znodes';
-import type { DataNode, TxnBody } from '../../zookeeper/model/data/data-tree';
+import { processOf, type World } from '../../../engine/kernel/world';
+import type { ZnodeNote, Znodes } from '../../../engine/kernel/znodes';
+import type { Clients, PathInterest } from '../../zookeeper/explain/znode-tree';
+import { treeWith } from '../../zookeeper/explain/znodes';
+import { type DataNode, findNode } from '../../zookeeper/model/data/data-tree';
 import { childPath } from '../../zookeeper/model/data/znode-path';
 import type { ServerContext } from '../../zookeeper/model/state';
-import { shortZxid } from '../../zookeeper/model/zxid';
-import { linkAt, servingOf } from '../model/server/turn';
+import { servingOf } from '../model/server/turn';
 import { serverOf, serversIn } from '../model/servers-only';
-import { askerOf, type Service } from '../model/state';
-import { aclText } from '../model/tree/acl';
-import { ownerOf, withoutZeros } from './overview';
+import type { Service } from '../model/state';
+import { aclText, permsText } from '../model/tree/acl';
+import { lastKnown, ownerOf, tellerIn, withoutZeros } from './overview';
+import {
+  type Deletion,
+  deletionsIn,
+  type HeldLock,
+  lastWrittenIn,
+  locksIn,
+  runningIn,
+  versionedIn,
+  type Watch,
+  watchesIn,
+} from './znode-uses';
 
-/** ZooKeeper's trees with owners, permissions and watches, and why znodes have disappeared. */
+/** ZooKeeper's tree with owners, locks, permissions and watches, and why znodes have disappeared. */
 export const znodes: Znodes<Service> = {
-  copies: (world) => ofServers.copies(serversIn(world)),
-  treeOf: (id, { world, before }) =>
+  treeOf: ({ world, before }) =>
     treeWith(
-      id,
       { world: serversIn(world), before: serversIn(before) },
-      runningIn(world).map((server) => servingOf(server).watches),
-      () => clientsOf(serverOf(processOf(world, id)), world),
+      [
+        world.requests,
+        ...runningIn(world).flatMap((server) => [servingOf(server).watches, server.applied]),
+        ...world.processes.map((process) => lastKnown(process)?.program?.holds),
+      ],
+      () => clientsOf(world),
     ),
 };
 
 const say = (id: string, values: Facts = {}): Sentence => ({ id: `zookeeper.service.panel.${id}`, values });
 
-const runningIn = ({ processes }: World<Service>): readonly ServerContext[] =>
-  processes.flatMap((process) => serverOf(process) ?? []);
+/** A deleted znode keeps its row for this many transactions, and its line in the details for that many. */
+const keptFor = { row: 4, details: 100 } as const;
 
-function clientsOf(server: ServerContext | null, world: World<Service>): Clients {
-  const watchers = watchesIn(world);
+function clientsOf(world: World<Service>): Clients {
+  const teller = tellerIn(world);
+  const watches = watchesIn(world);
+  const locks = locksIn(world);
+  const versioned = versionedIn(world);
+  const deletions = teller
+    ? deletionsIn(world, teller, keptFor.row).filter(({ path }) => findNode(teller.tree, path) === null)
+    : [];
   return {
-    watchers,
+    paths: [
+      ...locks.map(({ path }): PathInterest => [path, 'lock']),
+      ...(teller ? lastWrittenIn(teller) : []).map((path): PathInterest => [path, 'lastWrite']),
+      ...Array.from(watches.keys(), (path): PathInterest => [path, 'watch']),
+      ...deletions.map(({ path }): PathInterest => [path, 'gone']),
+    ],
     shortName: withoutZeros,
-    lifeOf: (node) => lifeOf(node, world),
-    detailOf: (path, { stat }, node) => ({
+    notesOn: (path, node) => {
+      const deletion = deletions.find((each) => each.path === path);
+      const living = deletion ? null : node;
+      return [
+        deletion && deletionNote(deletion),
+        living && lifeNote(living, world),
+        ...locks.filter((lock) => lock.path === path).map(lockNote),
+        living && versioned.includes(path) ? note('version', 'version', { version: living.version }) : null,
+        living && aclNote(living),
+        watchNote(watches.get(path) ?? []),
+      ].flatMap((each) => each ?? []);
+    },
+    detailOf: (path, id, { stat }, node) => ({
       stat: node === null ? stat : [...stat, { name: 'ACL', value: aclText(node.acl) }],
       lists: [
         {
           title: say('znodes.watches'),
-          lines: (watchers.get(path) ?? []).map(({ kind, ...who }) => [say('znodes.watch', who), say(`watch.${kind}`)]),
+          lines: (watches.get(path) ?? []).map(({ kind, ...who }) => [say('znodes.watch', who), say(`watch.${kind}`)]),
         },
-        { title: say('znodes.deleted'), lines: server ? deletionsAt(path, server, world).map((line) => [line]) : [] },
+        {
+          title: say('znodes.deleted'),
+          lines: deletedBelow(path, serverOf(processOf(world, id)), world).map((line) => [line]),
+        },
       ],
     }),
   };
 }
 
-function lifeOf({ ephemeralOwner, cleanup }: DataNode, world: World<Service>): Sentence | null {
-  if (ephemeralOwner !== 0) return say('znodes.ephemeral', { client: ownerOf(world, ephemeralOwner) });
-  if (typeof cleanup === 'number') return say('znodes.ttl', { ms: cleanup });
-  return cleanup === 'container' ? say('znodes.container') : null;
+const note = (kind: ZnodeNote['kind'], id: string, values: Facts = {}): ZnodeNote => ({
+  kind,
+  long: say(`znodes.${id}`, values),
+  short: say(`znodes.${id}.short`, values),
+});
+
+const lockNote = ({ isShared }: HeldLock): ZnodeNote => note('lock', isShared ? 'shared' : 'held');
+
+const deletionNote = ({ cause, client }: Deletion): ZnodeNote => ({
+  kind: 'deletion',
+  long: say(`znodes.gone.${cause === 'expired' || cause === 'closed' ? 'session' : cause}`, { client }),
+  short: say('znodes.gone.short'),
+});
+
+function lifeNote({ ephemeralOwner, cleanup }: DataNode, world: World<Service>): ZnodeNote | null {
+  if (ephemeralOwner !== 0) return note('life', 'ephemeral', { client: ownerOf(world, ephemeralOwner) });
+  if (typeof cleanup === 'number') return note('life', 'ttl', { ms: cleanup });
+  return cleanup === 'container' ? note('life', 'container') : null;
 }
 
-type Watch = Readonly<Record<'client' | 'server' | 'kind', string>>;
-
-/** By path. A server knows only the watches of its own clients. One that lasts is in both tables. */
-function watchesIn(world: World<Service>): ReadonlyMap<string, readonly Watch[]> {
-  const found = new Map<string, readonly Watch[]>();
-  for (const server of runningIn(world))
-    for (const table of ['data', 'children'] as const)
-      for (const [path, all] of mapEntries(servingOf(server).watches[table])) {
-        const watches = all.flatMap(({ link, mode }) => {
-          const client = linkAt(server, link)?.stream?.client;
-          if (client === undefined || (mode !== 'once' && table === 'children')) return [];
-          return {
-            client: nameIn(world, client),
-            server: nameIn(world, server.self),
-            kind: mode === 'once' ? table : mode,
-          };
-        });
-        if (watches.length > 0) found.set(path, [...(found.get(path) ?? []), ...watches]);
-      }
-  return found;
+/** A row has no room for the hash of a password. */
+function aclNote({ acl }: DataNode): ZnodeNote | null {
+  const rights = acl
+    .map(({ scheme, id, perms }) => `${scheme}:${scheme === 'digest' ? id.split(':')[0] : id}:${permsText(perms)}`)
+    .join(',');
+  return rights === 'world:anyone:cdrwa' ? null : note('acl', 'acl', { rights });
 }
 
-/** It looks for deletions only in this many of the last transactions. */
-const mostTransactions = 100;
+const mostNames = 4;
 
-const deletedBy = (body: TxnBody): readonly string[] =>
-  'parts' in body ? body.parts.flatMap(deletedBy) : body.type === 'delete' ? [body.path] : [];
-
-/** Those of a znode and of all below it, the newest first. */
-function deletionsAt(top: string, { stable, applied }: ServerContext, world: World<Service>): readonly Sentence[] {
-  return [...slice(stable.history, Math.max(0, applied - mostTransactions), applied)].reverse().flatMap((txn) => {
-    const { body, zxid } = txn;
-    const { client: asker = null, call, server = 0 } = askerOf(txn) ?? {};
-    const isEnd = body.type === 'closeSession';
-    const cause = isEnd ? (asker === null ? 'expired' : 'closed') : call === 'deleteContainer' ? 'reaped' : 'asked';
-    const client = isEnd ? ownerOf(world, body.session) : nameIn(world, asker ?? server);
-    return deletedBy(body)
-      .filter((path) => `${path}/`.startsWith(childPath(top, '')))
-      .map((path) => say(`znodes.deleted.${cause}`, { client, path: withoutZeros(path), zxid: shortZxid(zxid) }));
-  });
+function watchNote(watches: readonly Watch[]): ZnodeNote | null {
+  const clients = [...new Set(watches.map(({ client }) => client))].sort();
+  const count = clients.length;
+  if (count === 0) return null;
+  return count > mostNames
+    ? note('watch', 'manyWatchers', { count })
+    : note('watch', 'watchers', { names: clients.join(' '), count });
 }
+
+const deletedBelow = (top: string, server: ServerContext | null, world: World<Service>): readonly Sentence[] =>
+  (server ? deletionsIn(world, server, keptFor.details) : [])
+    .filter(({ path }) => `${path}/`.startsWith(childPath(top, '')))
+    .map(({ cause, client, path, zxid }) => say(`znodes.deleted.${cause}`, { client, path: withoutZeros(path), zxid }));

@@ -1,126 +1,131 @@
-import type { Sentence } from '../../../engine/kernel/describe';
-import { oncePer } from '../../../engine/kernel/once-per';
-import { mapEntries, mapGet, mapSize } from '../../../engine/kernel/persistent-map';
-import type { Znode, ZnodeDetail, ZnodeTree } from '../../../engine/kernel/znodes';
+import { assert } from '../../../engine/kernel/assert';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { mapEntries } from '../../../engine/kernel/persistent-map';
+import {
+  type Interest,
+  interests,
+  type TreeServer,
+  type Znode,
+  type ZnodeChild,
+  type ZnodeCopy,
+  type ZnodeDetail,
+  type ZnodeNote,
+  type ZnodeTree,
+} from '../../../engine/kernel/znodes';
 import { type DataNode, type DataTree, findNode, statOf } from '../model/data/data-tree';
 import { childPath, parentPath, znodeName } from '../model/data/znode-path';
 import { epochOf, hexZxid, shortZxid } from '../model/zxid';
+import { differ, differingChildren } from './differing-children';
 
-/** What a server has, what it had a moment ago, and what it will have once it has caught up. */
-type Versions<T> = Readonly<Record<'own' | 'earlier' | 'newest', T>>;
-type Nodes = Versions<DataNode | null>;
+/** What a server has, and what it had a moment ago. */
+export interface ServerTrees {
+  readonly server: TreeServer;
+  readonly own: DataTree;
+  readonly earlier: DataTree;
+  /** Whether it has applied less than the reference. */
+  readonly isBehind: boolean;
+}
+
+export type PathInterest = readonly [path: string, interest: Interest];
 
 /** What sessions add to a tree. */
 export interface Clients {
-  /** By path. */
-  readonly watchers: ReadonlyMap<string, Znode['watchers']>;
+  /** The tree lists these paths, even if no server has them. */
+  readonly paths: readonly PathInterest[];
   shortName(name: string): string;
-  lifeOf(node: DataNode): Sentence | null;
-  detailOf(path: string, plain: ZnodeDetail, node: DataNode | null): ZnodeDetail;
+  /** `node` is null if no server has the znode, or has just had it. */
+  notesOn(path: string, node: DataNode | null): readonly ZnodeNote[];
+  detailOf(path: string, server: ProcessId, plain: ZnodeDetail, node: DataNode | null): ZnodeDetail;
 }
 
-/** Lays the versions of a tree over each other. `reference` names the server that has the newest. */
-export function znodeTree(trees: Versions<DataTree>, reference: string, clients: Clients): ZnodeTree {
-  const watched = withAncestors(clients.watchers.keys());
-  const nodesAt = (path: string): Nodes => inEach(trees, (tree) => findNode(tree, path));
-  const znodeOf = (path: string, nodes: Nodes): Znode => {
-    const { own, earlier, newest } = nodes;
-    const node = own ?? earlier ?? newest;
+/** Lays the trees of all servers over each other. `reference` is one of them. */
+export function znodeTree(all: readonly ServerTrees[], reference: ServerTrees, clients: Clients): ZnodeTree {
+  const ofClients = clients.paths.flatMap(withAncestors);
+  const childrenOf = (path: string): readonly ZnodeChild[] => {
+    const parent = findNode(reference.own, path);
+    const found = new Map<string, Interest>();
+    const add = (name: string, interest: Interest): void => {
+      if (interests.indexOf(interest) <= interests.indexOf(found.get(name) ?? interest)) found.set(name, interest);
+    };
+    for (const [name] of mapEntries(parent?.children ?? null))
+      found.set(name, path === '/' && name === 'zookeeper' ? 'internal' : 'plain');
+    for (const [child, interest] of ofClients) if (parentPath(child) === path) add(znodeName(child), interest);
+    for (const { own, earlier } of all) {
+      const node = findNode(own, path);
+      for (const name of differingChildren(node, parent)) add(name, 'difference');
+      for (const name of differingChildren(node, findNode(earlier, path))) add(name, 'change');
+    }
+    return Array.from(found, ([name, interest]) => ({
+      path: childPath(path, name),
+      interest,
+      key: sortKey(name),
+    })).sort((a, b) => (a.key < b.key ? -1 : 1));
+  };
+  const znodeAt = (path: string): Znode => {
+    const newest = findNode(reference.own, path);
+    const others = all.flatMap(({ own, earlier }) => findNode(own, path) ?? findNode(earlier, path) ?? []);
     return {
       path,
       name: path === '/' ? path : clients.shortName(znodeName(path)),
-      exists: own !== null,
-      data: own?.data ?? '',
-      era: own === null || isBuiltIn(path) ? 'none' : Math.max(1, epochOf(own.mzxid)),
-      change: changeOf(nodes),
-      lag: lagOf(nodes, reference),
-      life: node && clients.lifeOf(node),
-      watchers: clients.watchers.get(path) ?? [],
-      interest: interestOf(path, nodes, watched),
+      copies: all.map((trees) => copyOf(path, trees, newest)),
+      reference: copyOf(path, reference, newest),
+      notes: clients.notesOn(path, newest ?? others[0] ?? null),
     };
   };
-  const childrenOf = (path: string): readonly Znode[] => {
-    const parents = nodesAt(path);
-    const names = [...new Set(Object.values(parents))].flatMap((node) =>
-      Array.from(mapEntries(node?.children ?? null), ([name]) => name),
-    );
-    const awaited = [...watched].filter((each) => parentPath(each) === path).map(znodeName);
-    return [...new Set([...names, ...awaited])].sort().map((name) =>
-      znodeOf(
-        childPath(path, name),
-        inEach(parents, (node) => mapGet(node?.children ?? null, name) ?? null),
-      ),
-    );
-  };
-  const known = new Map<string, readonly Znode[]>();
   return {
-    root: znodeOf('/', nodesAt('/')),
-    childrenOf: (path) => {
-      const children = known.get(path) ?? childrenOf(path);
-      known.set(path, children);
-      return children;
-    },
-    detailOf: (path) => {
+    servers: all.map(({ server }) => server),
+    reference: reference.server,
+    childrenOf: oncePerPath(childrenOf),
+    znodeAt: oncePerPath(znodeAt),
+    detailOf: (path, id) => {
+      const trees = all.find(({ server }) => server.id === id);
+      assert(trees !== undefined, 'the server has a copy');
       const node = findNode(trees.own, path);
-      return clients.detailOf(path, { stat: node === null ? [] : fieldsOf(node), lists: [] }, node);
+      return clients.detailOf(path, id, { stat: node === null ? [] : fieldsOf(node), lists: [] }, node);
     },
   };
 }
 
-const inEach = <From, To>({ own, earlier, newest }: Versions<From>, read: (version: From) => To): Versions<To> => ({
-  own: read(own),
-  earlier: read(earlier),
-  newest: read(newest),
-});
+function oncePerPath<T>(compute: (path: string) => T): (path: string) => T {
+  const known = new Map<string, T>();
+  return (path) => {
+    const value = known.get(path) ?? compute(path);
+    known.set(path, value);
+    return value;
+  };
+}
+
+const withAncestors = ([path, interest]: PathInterest): readonly PathInterest[] =>
+  path === '/' ? [] : [[path, interest], ...withAncestors([parentPath(path), interest])];
+
+/** The ten digits of a sequential znode give its place in a queue, whatever stands before them. */
+const sortKey = (name: string): string => (/\d{10}$/.test(name) ? `1${name.slice(-10)}${name}` : `0${name}`);
 
 const isBuiltIn = (path: string): boolean => path === '/' || `${path}/`.startsWith('/zookeeper/');
 
-function withAncestors(paths: Iterable<string>): ReadonlySet<string> {
-  const all = new Set<string>();
-  for (const path of paths) for (let each = path; each !== '/'; each = parentPath(each)) all.add(each);
-  return all;
+function copyOf(path: string, { server, own, earlier, isBehind }: ServerTrees, newest: DataNode | null): ZnodeCopy {
+  const node = findNode(own, path);
+  return {
+    server,
+    data: node && (node.data ?? ''),
+    era: node === null || isBuiltIn(path) ? 'none' : Math.max(1, epochOf(node.mzxid)),
+    change: changeOf(node, findNode(earlier, path)),
+    difference: differenceOf(node, newest, isBehind),
+  };
 }
 
-function changeOf({ own, earlier }: Nodes): Znode['change'] {
+function changeOf(own: DataNode | null, earlier: DataNode | null): ZnodeCopy['change'] {
   if (!differ(own, earlier)) return null;
   if (own === null) return 'deleted';
   return own.czxid === earlier?.czxid ? 'changed' : 'created';
 }
 
-function lagOf({ own, newest }: Nodes, name: string): Sentence | null {
+function differenceOf(own: DataNode | null, newest: DataNode | null, isBehind: boolean): ZnodeCopy['difference'] {
   if (!differ(own, newest)) return null;
-  if (own === null) return { id: 'znodes.lag.missing', values: { name } };
-  if (newest === null) return { id: 'znodes.lag.deleted', values: { name } };
-  const { data } = newest;
-  return data && data !== own.data && data.length <= longestQuote
-    ? { id: 'znodes.lag.data', values: { name, data } }
-    : { id: 'znodes.lag.older', values: { name } };
+  if (!isBehind) return 'other';
+  if (own === null) return 'missing';
+  return newest === null ? 'undeleted' : 'older';
 }
-const longestQuote = 16;
-
-function interestOf(path: string, { own, earlier, newest }: Nodes, watched: ReadonlySet<string>): Znode['interest'] {
-  if (differBelow(own, earlier)) return 'change';
-  if (differBelow(own, newest)) return 'lag';
-  if (watched.has(path)) return 'watch';
-  return path === '/zookeeper' ? 'internal' : 'plain';
-}
-
-/** Whether a transaction has written one version and not the other. Children do not count. */
-const differ = (a: DataNode | null, b: DataNode | null): boolean =>
-  a?.mzxid !== b?.mzxid || a?.aversion !== b?.aversion;
-
-/** The same for a znode with everything below it. */
-export const differBelow = (a: DataNode | null, b: DataNode | null): boolean =>
-  a !== b && (a === null || b === null || differ(a, b) || childrenDiffer(a)(b));
-
-/** Two servers share no znodes, so each pair is compared only once. */
-const childrenDiffer: (a: DataNode) => (b: DataNode) => boolean = oncePer((a: DataNode) =>
-  oncePer(
-    (b: DataNode) =>
-      mapSize(a.children) !== mapSize(b.children) ||
-      [...mapEntries(a.children)].some(([name, child]) => differBelow(child, mapGet(b.children, name) ?? null)),
-  ),
-);
 
 function fieldsOf(node: DataNode): ZnodeDetail['stat'] {
   const { czxid, mzxid, pzxid, ctime, mtime, ephemeralOwner, ...counts } = statOf(node);

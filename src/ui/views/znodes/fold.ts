@@ -1,61 +1,183 @@
 import { oncePer } from '../../../engine/kernel/once-per';
-import { interests, type Znode, type ZnodeTree } from '../../../engine/kernel/znodes';
+import { interests, type ZnodeChild, type ZnodeTree } from '../../../engine/kernel/znodes';
 
-/** A znode in the picture, or the line that stands for the rest of its children. */
-export interface Twig {
+/** A znode, or a gap: one row for several neighbouring siblings. */
+export interface Row {
   /** Unique in the tree. That of a znode is its path. */
   readonly id: string;
-  readonly znode: Znode;
-  readonly isRest: boolean;
-  /** How many children of the znode the picture leaves out. */
+  /** A gap has the path of its parent. */
+  readonly path: string;
+  readonly parent: string | null;
+  readonly isGap: boolean;
+  readonly isOpen: boolean;
+  readonly isMinor: boolean;
+  /** How many folded children of `path` it stands for, and from which index on. */
   readonly hidden: number;
-  readonly children: readonly Twig[];
+  readonly from: number;
+  /** For each level down to its own: whether a later row hangs on that line. */
+  readonly stems: readonly boolean[];
 }
 
+/** Paths that the user has unfolded or folded. They count even if the tree must scroll. */
 export interface Wishes {
-  /** How many children the user wants to see, by the path of their parent. */
-  readonly opened: ReadonlyMap<string, number>;
-  /** This path shows even if it does not fit. */
-  readonly wanted: string | null;
+  readonly shown: ReadonlySet<string>;
+  readonly closed: ReadonlySet<string>;
 }
 
-/** No view has room for more. */
-const mostTried = 80;
+export const noWishes: Wishes = { shown: new Set(), closed: new Set() };
 
-/** As much of a tree as `fits`, the most interesting znodes first. The user's wishes count even if they do not fit. */
-export function folded(tree: ZnodeTree, fits: (root: Twig) => boolean, wishes: Wishes): Twig {
-  const candidatesIn = ({ path, interest }: Znode): readonly Znode[] =>
-    interest === 'internal' ? [] : mostInteresting(tree.childrenOf(path));
-  const shown = new Set<Znode>();
-  let waiting = [...candidatesIn(tree.root)];
-  for (let tried = 0; tried < mostTried; tried++) {
-    const next = waiting.shift();
-    if (next === undefined) break;
-    shown.add(next);
-    if (fits(twigOf(tree.root, tree, (znode) => candidatesIn(znode).filter((child) => shown.has(child)))))
-      waiting = [...waiting, ...candidatesIn(next)].sort(byInterest);
-    else shown.delete(next);
+/** The page stays fast with this many rows. A click unfolds at most as many more. */
+const mostRows = 200;
+
+interface Child extends ZnodeChild {
+  readonly parent: string;
+  readonly index: number;
+}
+
+const isPinned = ({ interest }: ZnodeChild): boolean => interest === 'lock' || interest === 'change';
+/** Such a znode only takes room that is left over. */
+const isMinor = ({ interest }: ZnodeChild): boolean => interest === 'gone' || interest === 'internal';
+const byInterest = (a: ZnodeChild, b: ZnodeChild): number =>
+  interests.indexOf(a.interest) - interests.indexOf(b.interest);
+
+/** The znodes in the order in which they get a row. A parent comes before its children. */
+const rankedIn = oncePer((tree: ZnodeTree): readonly Child[] => {
+  const bestIn = (parent: string): readonly Child[] =>
+    tree
+      .childrenOf(parent)
+      .map(({ path, interest }, index) => ({ path, interest, parent, index }))
+      .sort(byInterest)
+      .slice(0, mostRows);
+  const ranked: Child[] = [];
+  const waiting = [...bestIn('/')];
+  for (let next = waiting.shift(); next && ranked.push(next) < mostRows; next = waiting.shift()) {
+    const below = next.interest === 'internal' ? [] : bestIn(next.path);
+    if (below.length === 0) continue;
+    waiting.push(...below);
+    waiting.sort(byInterest).splice(mostRows);
   }
-  return twigOf(tree.root, tree, ({ path }) => {
-    const count = wishes.opened.get(path);
-    if (count === 0) return [];
-    return tree
-      .childrenOf(path)
-      .filter((child, i) => shown.has(child) || i < (count ?? 0) || `${wishes.wanted}/`.startsWith(`${child.path}/`));
-  });
+  return ranked;
+});
+
+/** How many rows below the root show the whole tree, and how many show what must never fold. */
+export function rowsNeeded(tree: ZnodeTree): { readonly whole: number; readonly pinned: number } {
+  const ranked = rankedIn(tree);
+  return { whole: ranked.filter((child) => !isMinor(child)).length, pinned: ranked.filter(isPinned).length };
 }
 
-const byInterest = (a: Znode, b: Znode): number => interests.indexOf(a.interest) - interests.indexOf(b.interest);
-const mostInteresting = oncePer((all: readonly Znode[]) => all.toSorted(byInterest).slice(0, mostTried / 4));
+/**
+ * The root, and below it as much of the tree as fits into `room` rows. The holders of locks and the znodes that have just changed get
+ * rows beyond that, if the view can scroll.
+ */
+export function folded(tree: ZnodeTree, room: number, wishes: Wishes, canScroll: boolean): readonly Row[] {
+  const ranked = rankedIn(tree).filter(({ path }) => !ancestorsOf(path).some((above) => wishes.closed.has(above)));
+  const pinned = ranked.filter(isPinned).length;
+  const fits = (count: number): boolean => rowsOf(tree, ranked.slice(0, count), true).length - 1 <= room;
+  let count = Math.min(room, ranked.length);
+  while (count > pinned && !fits(count)) count--;
+  // If not even the gaps have room, each parent counts its folded children.
+  const hasGaps = count >= Math.max(1, pinned) && fits(count);
+  const fitting = ranked.slice(0, hasGaps ? count : Math.max(room, canScroll ? pinned : 0));
+  return rowsOf(tree, [...fitting, ...wishedIn(tree, wishes)], hasGaps || wishes.shown.size > 1);
+}
 
-function twigOf(znode: Znode, tree: ZnodeTree, shownIn: (parent: Znode) => readonly Znode[]): Twig {
-  const all = tree.childrenOf(znode.path);
-  const some = shownIn(znode);
-  // "1 more" would take the line that the znode itself needs.
-  const shown = some.length > 0 && some.length === all.length - 1 ? all : some;
-  const hidden = all.length - shown.length;
-  const children = shown.map((child) => twigOf(child, tree, shownIn));
-  if (hidden > 0 && shown.length > 0)
-    children.push({ id: `${znode.path}/`, znode, isRest: true, hidden, children: [] });
-  return { id: znode.path, znode, isRest: false, hidden, children };
+const ancestorsOf = (path: string): readonly string[] =>
+  path === '/' ? [] : Array.from(path.matchAll(/\//g), ({ index }) => path.slice(0, index) || '/');
+
+function wishedIn(tree: ZnodeTree, { shown, closed }: Wishes): readonly Child[] {
+  const parents = new Set([...shown].flatMap(ancestorsOf));
+  return [...parents]
+    .filter((parent) => !closed.has(parent))
+    .flatMap((parent) =>
+      tree
+        .childrenOf(parent)
+        .flatMap((child, index) =>
+          shown.has(child.path) || parents.has(child.path) ? { ...child, parent, index } : [],
+        ),
+    );
+}
+
+const minorIn = oncePer((all: readonly ZnodeChild[]) =>
+  all.flatMap((child, index) => (isMinor(child) ? { index, isGone: child.interest === 'gone' } : [])),
+);
+
+/** A child with a row of its own, or a gap. */
+interface Item {
+  readonly child: ZnodeChild | undefined;
+  readonly from: number;
+  readonly hidden: number;
+}
+
+/** The children at these indexes, and the gaps around them. */
+function itemsOf(all: readonly ZnodeChild[], indexes: readonly number[], hasGaps: boolean): readonly Item[] {
+  const gapOf = (from: number, to: number): readonly Item[] => {
+    const minor = minorIn(all).filter(({ index }) => index >= from && index < to);
+    if (!hasGaps || minor.length === to - from) return [];
+    const hidden = to - from - minor.length;
+    // "1 more" would take the row that the znode itself needs.
+    return [{ child: hidden === 1 ? all.slice(from, to).find((each) => !isMinor(each)) : undefined, from, hidden }];
+  };
+  return indexes.flatMap((index, i) => [
+    ...(i === 0 ? gapOf(0, index) : []),
+    { child: all[index], from: index, hidden: 1 },
+    ...gapOf(index + 1, indexes[i + 1] ?? all.length),
+  ]);
+}
+
+function rowsOf(tree: ZnodeTree, shown: readonly Child[], hasGaps: boolean): readonly Row[] {
+  const indexes = new Map<string, Set<number>>();
+  for (const { parent, index } of shown) indexes.set(parent, (indexes.get(parent) ?? new Set<number>()).add(index));
+  const visit = (znode: ZnodeChild, parent: string | null, stems: readonly boolean[]): readonly Row[] => {
+    const { path } = znode;
+    const all = tree.childrenOf(path);
+    const items = itemsOf(
+      all,
+      [...(indexes.get(path) ?? [])].sort((a, b) => a - b),
+      hasGaps,
+    );
+    const covered = items.reduce((sum, { child, hidden }) => sum + (child?.interest === 'gone' ? 0 : hidden), 0);
+    const hidden = all.length - minorIn(all).filter(({ isGone }) => isGone).length - covered;
+    const below = items.flatMap(({ child, ...gap }, i): readonly Row[] => {
+      const own = [...stems, i < items.length - 1];
+      if (child) return visit(child, path, own);
+      return [
+        {
+          ...gap,
+          id: `${path}//${gap.from}`,
+          path,
+          parent: path,
+          isGap: true,
+          isOpen: false,
+          isMinor: true,
+          stems: own,
+        },
+      ];
+    });
+    return [
+      {
+        id: path,
+        path,
+        parent,
+        isGap: false,
+        isOpen: below.length > 0,
+        isMinor: isMinor(znode),
+        hidden,
+        from: 0,
+        stems,
+      },
+      ...below,
+    ];
+  };
+  return visit({ path: '/', interest: 'plain' }, null, []);
+}
+
+/** The wishes after the user has unfolded a row. */
+export function withOpened({ shown, closed }: Wishes, tree: ZnodeTree, { path, from }: Row): Wishes {
+  const children = tree
+    .childrenOf(path)
+    .filter((child, i) => (i >= from && i < from + mostRows) || child.interest === 'internal');
+  return {
+    shown: new Set([...shown, ...children.map((child) => child.path)]),
+    closed: new Set([...closed].filter((each) => each !== path)),
+  };
 }

@@ -1,92 +1,173 @@
-import { cluster, type HierarchyNode, hierarchy } from 'd3-hierarchy';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { ZnodeTree } from '../../../engine/kernel/znodes';
-import { folded, type Twig, type Wishes } from './fold';
-import { type Label, labelOf, sizes } from './label';
+import type { TreeServer, Znode, ZnodeTree } from '../../../engine/kernel/znodes';
+import { textWidth } from '../../layout/text-width';
+import type { Room } from '../../layout/use-room';
+import { textSizeIn } from '../text-size';
+import { folded, noWishes, type Row, rowsNeeded, type Wishes } from './fold';
+import { elided, fontSize, notesOn, type PlacedNote, placedNotes, quoted, shortened, widthOfAll } from './notes';
 
-interface Size {
+/** Lengths are in the units of the drawing. */
+export interface TreeLayout extends Columns {
+  /** Pixels for each unit. */
+  readonly scale: number;
+  /** The size of a row. */
   readonly width: number;
-  readonly height: number;
+  readonly pitch: number;
+  readonly indent: number;
+  /** The root is first, and shares its line with the names of the servers. */
+  readonly rows: readonly PlacedRow[];
+  /** What stands above the right half, if the tree continues there. */
+  readonly continued: string | null;
 }
 
-/** Its place is the middle of the left edge of its plate. */
-export interface PlacedTwig extends Twig {
+interface Columns {
+  /** All servers, or only the reference. */
+  readonly servers: readonly TreeServer[];
+  readonly cellsLeft: number;
+  readonly cellWidth: number;
+}
+
+interface NamedRow extends Row {
+  /** Null for a gap. */
+  readonly znode: Znode | null;
   readonly x: number;
-  readonly y: number;
-  readonly depth: number;
-  readonly label: Label;
-  readonly parent: PlacedTwig | null;
+  readonly name: string;
+  /** What follows the name in a lighter ink, such as "+3". */
+  readonly suffix: string;
+  readonly nameEnd: number;
 }
 
-export interface TreeLayout extends Size {
-  readonly isIndented: boolean;
-  /** Each comes directly before its descendants. */
-  readonly twigs: readonly PlacedTwig[];
+export interface PlacedRow extends NamedRow {
+  readonly half: number;
+  readonly line: number;
+  readonly notes: readonly PlacedNote[];
 }
 
-const pitches = { least: 35, most: 56 };
-export const notePitch = 24;
-const [edge, branch, indent] = [5, 56, 26];
+export const edge = 12;
+export const cellPadding = 14;
+const pitches = { least: 25, most: 38 } as const;
+/** A cell is at least `least` wide. Long data gets `legible`, or else the servers share one column. */
+const cells = { least: 44, roomy: 96, legible: 130, most: 320 } as const;
+const narrowestHalf = 460;
+/** The cells begin here if they can, so that they stay in place while notes come and go. */
+const usualLeft = 540;
+/** In pixels. */
+export const smallestText = 13;
 
-/** The tree grows from left to right. If that is too wide, each znode gets a line of its own, as in a list of files. */
-export function layoutOf(tree: ZnodeTree, room: Size, wishes: Wishes, t: Translate): TreeLayout {
-  const leavesFit = (root: Twig): boolean => hierarchy(root).leaves().length * pitches.least <= room.height;
-  const wide = branching(folded(tree, leavesFit, wishes), room, t);
-  if (wide.width <= room.width) return wide;
-  return indented(
-    folded(tree, (root) => indented(root, room, t).height <= room.height, wishes),
-    room,
-    t,
+/** An indented tree with a column for each server. A printed tree has no `wishes`, and never needs to scroll. */
+export function layoutOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, t: Translate): TreeLayout {
+  const grid = gridOf(tree, room);
+  const { scale, lines } = grid;
+  const all = folded(tree, lines * grid.halves, wishes ?? noWishes, wishes !== null);
+  const count = all.length - 1;
+  const halves = count > lines && count <= lines * grid.halves ? 2 : 1;
+  const inFirst = halves === 1 ? count : lines;
+  const width = room.width / scale / halves;
+  const indent = Math.min(22, width / 4 / Math.max(...all.map(({ stems }) => stems.length)));
+  const named = all.map((row) => namedRow(row, tree, { width, indent }, t));
+  const columns = columnsOf(named, tree, width, t);
+  const rows = named.map((row, i): PlacedRow => {
+    const notes = row.znode ? notesOn(row.znode, columns.servers.length > 1, t) : [];
+    // The notes of siblings begin below each other, if that leaves them their room.
+    const aligned =
+      notes.length === 0
+        ? 0
+        : Math.max(
+            ...named.map((each) => (each.parent === row.parent && !each.isMinor ? each.nameEnd : 0)),
+            row.nameEnd,
+          );
+    const left = aligned + widthOfAll(notes) <= columns.cellsLeft ? aligned : row.nameEnd;
+    return {
+      ...row,
+      half: Number(i > inFirst),
+      line: i > inFirst ? i - inFirst : i,
+      notes: placedNotes(notes, left, columns.cellsLeft),
+    };
+  });
+  const parted = rows[inFirst + 1]?.parent;
+  return {
+    ...columns,
+    scale,
+    width,
+    pitch: Math.max(pitches.least, Math.min(pitches.most, room.height / scale / (inFirst + 1))),
+    indent,
+    rows,
+    continued: parted ? elided(t('znodes.continued', { name: parted }), columns.cellsLeft - edge) : null,
+  };
+}
+
+interface Grid {
+  readonly scale: number;
+  /** Below the head. */
+  readonly lines: number;
+  readonly halves: number;
+}
+
+/** Before it folds, a tree continues in the right half of a wide room, and then its text shrinks a little. */
+function gridOf(tree: ZnodeTree, room: Room): Grid {
+  const wanted = textSizeIn(room, Math.max(smallestText, room.textSize));
+  const gridAt = (share: number, most: number): Grid => {
+    const scale = Math.max(smallestText, share * wanted) / fontSize;
+    const lines = Math.max(1, Math.floor(room.height / scale / pitches.least) - 1);
+    return { scale, lines, halves: room.width / scale >= 2 * narrowestHalf ? most : 1 };
+  };
+  const firstWith = (count: number, shares: readonly number[]): Grid | undefined =>
+    shares
+      .flatMap((share) => [gridAt(share, 1), gridAt(share, 2)])
+      .find(({ lines, halves }) => lines * halves >= count);
+  const { whole, pinned } = rowsNeeded(tree);
+  const fitting = firstWith(whole, [1, 0.9, 0.8]);
+  if (fitting) return fitting;
+  return (
+    [1, 0.9, 0.8, 0.7].map((share) => gridAt(share, 2)).find(({ lines, halves }) => lines * halves >= pinned) ??
+    gridAt(0.7, 2)
   );
 }
 
-function branching(top: Twig, room: Size, t: Translate): TreeLayout {
-  const root = hierarchy(top);
-  const count = root.leaves().length;
-  const height = Math.max(count * pitches.least, Math.min(count * pitches.most, room.height));
-  const above = Math.max(0, room.height - height) / 2;
-  // Each leaf has a line of its own, so labels of any length stay apart.
-  const spread = cluster<Twig>()
-    .size([height, 1])
-    .separation(() => 1);
-  const twigs = placed(spread(root), ({ data, x: across = 0 }, parent) => ({
-    x: parent === null ? edge : parent.x + parent.label.width + branch,
-    y: above + across,
-    label: labelOf(data, Number.POSITIVE_INFINITY, t),
-  }));
-  return { isIndented: false, twigs, width: widthOf(twigs), height: above + height };
+function namedRow(
+  row: Row,
+  tree: ZnodeTree,
+  { width, indent }: Pick<TreeLayout, 'width' | 'indent'>,
+  t: Translate,
+): NamedRow {
+  const znode = row.isGap ? null : tree.znodeAt(row.path);
+  const x = edge + row.stems.length * indent;
+  const name = znode ? elided(znode.name, width / 2 - x) : t('znodes.more', { count: row.hidden });
+  // The root has the names of the servers in place of cells.
+  const data = row.parent === null && znode?.reference.data ? ` ${quoted(znode.reference.data, width / 4)}` : '';
+  const suffix = data + (znode && row.hidden > 0 ? ` +${row.hidden}` : '');
+  return { ...row, znode, x, name, suffix, nameEnd: x + textWidth(name + suffix, fontSize, true) };
 }
 
-function indented(top: Twig, room: Size, t: Translate): TreeLayout {
-  let height = 0;
-  const twigs = placed(hierarchy(top), ({ data, depth }) => {
-    const [x, y] = [edge + depth * indent, height + pitches.least / 2];
-    const label = labelOf(data, room.width - x - edge, t);
-    height += pitches.least + (label.lines - 1) * notePitch;
-    return { x, y, label };
-  });
-  return { isIndented: true, twigs, width: widthOf(twigs), height };
-}
-
-function placed(
-  root: HierarchyNode<Twig>,
-  placeOf: (node: HierarchyNode<Twig>, parent: PlacedTwig | null) => Pick<PlacedTwig, 'x' | 'y' | 'label'>,
-): readonly PlacedTwig[] {
-  const twigs = new Map<HierarchyNode<Twig> | null, PlacedTwig>();
-  root.eachBefore((node) => {
-    const parent = twigs.get(node.parent) ?? null;
-    twigs.set(node, { ...node.data, ...placeOf(node, parent), depth: node.depth, parent });
-  });
-  return [...twigs.values()];
-}
-
-const widthOf = (twigs: readonly PlacedTwig[]): number =>
-  Math.max(...twigs.map(({ x, label }) => x + label.width)) + edge;
-
-/** The line from its parent, as an SVG path. */
-export function linkTo({ x, y, parent }: PlacedTwig, isIndented: boolean): string {
-  if (parent === null) return '';
-  if (isIndented) return `M${parent.x + indent / 2} ${parent.y + sizes.plate / 2}V${y}H${x}`;
-  const [start, middle] = [x - branch + (parent.label.notes.length > 0 ? 4 : 0), x - branch / 2];
-  return `M${start} ${parent.y}C${middle} ${parent.y} ${middle} ${y} ${x} ${y}`;
+function columnsOf(rows: readonly NamedRow[], tree: ZnodeTree, width: number, t: Translate): Columns {
+  const values = new Set(rows.slice(1).flatMap(({ znode }) => znode?.copies.map(({ data }) => data ?? '') ?? []));
+  const texts = [...Array.from(values, (data) => `"${data.slice(0, 60)}"`), ...tree.servers.map(({ name }) => name)];
+  const whole = Math.min(
+    cells.most,
+    Math.max(cells.least, ...texts.map((text) => textWidth(text, fontSize, true) + cellPadding)),
+  );
+  const legible = Math.min(whole, cells.legible);
+  const freeWith = (hasColumns: boolean): number =>
+    width -
+    edge -
+    Math.max(
+      ...rows.map(
+        ({ znode, nameEnd }) =>
+          nameEnd + 1 + (znode ? widthOfAll(notesOn(znode, hasColumns, t).flatMap(shortened)) : 0),
+      ),
+    );
+  const beside = freeWith(true);
+  const hasColumns = beside >= tree.servers.length * legible;
+  const servers = hasColumns ? tree.servers : [tree.reference];
+  const most = hasColumns ? beside / servers.length : Math.max(Math.min(legible, width / 4), freeWith(false));
+  const cellWidth = Math.min(most, Math.max(whole, Math.min(cells.roomy, (width - edge - usualLeft) / servers.length)));
+  const longest = rows.map(
+    ({ znode, nameEnd }) =>
+      nameEnd + edge + (znode ? widthOfAll(notesOn(znode, true, t).filter(({ short }) => short !== '')) : 0),
+  );
+  return {
+    servers,
+    cellWidth,
+    cellsLeft: Math.min(Math.max(usualLeft, ...longest), width - edge - servers.length * cellWidth),
+  };
 }

@@ -1,72 +1,65 @@
-import { type KeyboardEvent, memo, type SVGProps, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, memo, useEffect, useId, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ZnodeTree } from '../../../engine/kernel/znodes';
-import { useRoom } from '../../layout/use-room';
-import type { Wishes } from './fold';
-import { sizes } from './label';
-import { layoutOf, type PlacedTwig } from './layout';
-import { TreeDrawing } from './tree-drawing';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { TreeServer, ZnodeTree } from '../../../engine/kernel/znodes';
+import { type Room, useRoom } from '../../layout/use-room';
+import { noWishes, type Row, withOpened } from './fold';
+import { layoutOf, smallestText } from './layout';
+import { fontSize } from './notes';
 import { pressOn, type TreeMove, treeMove } from './tree-move';
+import { ContinuedRow, TreeRow } from './tree-row';
 import { ZnodeDetails } from './znode-details';
 
 interface LiveTreeProps {
   readonly tree: ZnodeTree;
-  readonly title: string;
+  /** The process whose card is selected. The details begin with its copy. */
+  readonly selected: ProcessId | null;
   readonly wanted: string | null;
 }
 
-/** A click opens only this many more children, so that the page stays fast. */
-const openedAtOnce = 200;
-const unmeasured = { width: 800, height: 240, textSize: sizes.name };
+const unmeasured: Room = { width: 800, height: 240, textSize: fontSize };
 
 /** A tree in which the user opens znodes, and the details of the chosen one. */
-export const LiveTree = memo(function LiveTree({ tree, title, wanted }: LiveTreeProps) {
+export const LiveTree = memo(function LiveTree({ tree, selected, wanted }: LiveTreeProps) {
   const t = useWords();
   const activeId = useId();
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame) ?? unmeasured;
-  const [opened, setOpened] = useState<Wishes['opened']>(new Map());
+  const [wishes, setWishes] = useState(noWishes);
   const [chosenId, choose] = useState(wanted);
-  const scale = room.textSize / sizes.name;
-  const layout = layoutOf(
-    tree,
-    { width: room.width / scale, height: room.height / scale },
-    { opened, wanted: chosenId },
-    t,
-  );
-  const { twigs, width, height } = layout;
-  const chosen = twigs.find(({ id }) => id === chosenId);
+  const [server, chooseServer] = useState<ProcessId | null>(null);
+  const shown = chosenId === null ? wishes.shown : new Set(wishes.shown).add(chosenId);
+  const layout = layoutOf(tree, room, { ...wishes, shown }, t);
+  const { rows } = layout;
+  const chosen = rows.find(({ id }) => id === chosenId);
   useEffect(() => {
-    if (chosenId !== null) document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
-  }, [chosenId, activeId]);
+    // The details take some of the room, which can push the row out of sight.
+    if (chosenId !== null && room !== unmeasured)
+      document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
+  }, [chosenId, activeId, room]);
 
-  const move = ({ type, twig: { id, znode, isRest } }: TreeMove): void => {
-    const count = opened.get(znode.path) ?? 0;
-    if (type !== 'choose') setOpened(new Map(opened).set(znode.path, type === 'open' ? count + openedAtOnce : 0));
-    choose(type === 'open' && isRest ? (tree.childrenOf(znode.path)[count]?.path ?? null) : id);
+  const move = ({ type, row }: TreeMove): void => {
+    if (type === 'open') setWishes(withOpened(wishes, tree, row));
+    if (type === 'close') setWishes({ ...wishes, closed: new Set(wishes.closed).add(row.path) });
+    // A gap is never chosen: the keys step through its znodes, each of which gets a row meanwhile.
+    const isUpwards =
+      type === 'choose' && chosen !== undefined && rows.findIndex(({ id }) => id === row.id) < rows.indexOf(chosen);
+    choose(row.isGap ? (tree.childrenOf(row.path)[row.from + (isUpwards ? row.hidden - 1 : 0)]?.path ?? null) : row.id);
+  };
+  const press = (row: Row, column: TreeServer | undefined): void => {
+    if (column) chooseServer(column.id);
+    move(column ? { type: 'choose', row } : row === chosen && row.isOpen ? { type: 'close', row } : pressOn(row));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     // Until a znode is chosen, the other keys step through the run.
-    const from = chosen ?? (event.key === 'ArrowDown' || event.key === 'Enter' ? twigs[0] : undefined);
-    const next = from && treeMove(twigs, from, event.key);
+    const from = chosen ?? (event.key === 'ArrowDown' || event.key === 'Enter' ? rows[0] : undefined);
+    const next = from && treeMove(rows, from, event.key);
     if (next) move(next);
     else if (chosen && event.key === 'Escape') choose(null);
     else return;
     event.preventDefault();
     event.stopPropagation();
-  };
-  const itemOf = (twig: PlacedTwig): SVGProps<SVGGElement> => {
-    const isOpen = twig.children.length > 0;
-    return {
-      id: twig === chosen ? activeId : undefined,
-      role: 'treeitem',
-      'aria-label': [twig.label.name, ...twig.label.notes.map(({ text }) => text)].join(', '),
-      'aria-level': twig.depth + 1,
-      'aria-expanded': isOpen || twig.hidden > 0 ? isOpen : undefined,
-      'aria-selected': twig === chosen,
-      onClick: () => move(twig === chosen && isOpen ? { type: 'close', twig } : pressOn(twig)),
-    };
   };
   return (
     <>
@@ -75,18 +68,28 @@ export const LiveTree = memo(function LiveTree({ tree, title, wanted }: LiveTree
         className="znodes-tree"
         role="tree"
         tabIndex={0}
-        aria-label={title}
+        aria-label={t('znodes.title')}
         aria-activedescendant={chosen && activeId}
         onKeyDown={onKeyDown}
       >
-        <svg role="presentation" viewBox={`0 0 ${width} ${height}`} width={width * scale} height={height * scale}>
-          <TreeDrawing layout={layout} itemOf={itemOf} />
-        </svg>
+        {rows.map((row) => (
+          <TreeRow
+            key={row.id}
+            row={row}
+            layout={layout}
+            id={row === chosen ? activeId : undefined}
+            press={(column) => press(row, column)}
+          />
+        ))}
+        {layout.continued !== null && <ContinuedRow layout={layout} />}
       </div>
       {chosen && (
         <ZnodeDetails
-          znode={chosen.znode}
-          detail={tree.detailOf(chosen.znode.path)}
+          tree={tree}
+          path={chosen.path}
+          process={server ?? selected}
+          textSize={Math.max(smallestText, 0.85 * room.textSize)}
+          choose={chooseServer}
           close={() => {
             choose(null);
             frame.current?.focus();

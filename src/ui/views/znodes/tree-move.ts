@@ -1,36 +1,36 @@
-import type { PlacedTwig } from './layout';
+import type { Row } from './fold';
 
 export interface TreeMove {
   readonly type: 'choose' | 'open' | 'close';
-  readonly twig: PlacedTwig;
+  readonly row: Row;
 }
 
 /** What a key does in an ARIA tree. Null if it does nothing. */
-export function treeMove(twigs: readonly PlacedTwig[], twig: PlacedTwig, key: string): TreeMove | null {
-  const index = twigs.indexOf(twig);
-  const choose = (other: PlacedTwig | null | undefined): TreeMove => ({ type: 'choose', twig: other ?? twig });
-  const isOpen = twig.children.length > 0;
+export function treeMove(rows: readonly Row[], row: Row, key: string): TreeMove | null {
+  const index = rows.indexOf(row);
+  const choose = (other: Row | null | undefined): TreeMove => ({ type: 'choose', row: other ?? row });
+  const { isOpen } = row;
   switch (key) {
     case 'ArrowDown':
-      return choose(twigs[index + 1]);
+      return choose(rows[index + 1]);
     case 'ArrowUp':
-      return choose(twigs[index - 1]);
+      return choose(rows[index - 1]);
     case 'Home':
-      return choose(twigs[0]);
+      return choose(rows[0]);
     case 'End':
-      return choose(twigs.at(-1));
+      return choose(rows.at(-1));
     case 'ArrowRight':
-      return isOpen ? choose(twigs[index + 1]) : pressOn(twig);
+      return isOpen ? choose(rows[index + 1]) : pressOn(row);
     case 'ArrowLeft':
-      return isOpen ? { type: 'close', twig } : choose(twig.parent);
+      return isOpen ? { type: 'close', row } : choose(rows.find(({ id }) => id === row.parent));
     case 'Enter':
-      return pressOn(twig);
+      return pressOn(row);
     default:
       return null;
   }
 }
 
-export const pressOn = (twig: PlacedTwig): TreeMove => ({
-  type: twig.hidden > 0 && twig.children.length === 0 ? 'open' : 'choose',
-  twig,
+export const pressOn = (row: Row): TreeMove => ({
+  type: row.hidden > 0 ? 'open' : 'choose',
+  row,
 });

@@ -1,0 +1,70 @@
+import type { HTMLAttributes, JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { TreeServer } from '../../../engine/kernel/znodes';
+import type { PlacedRow, TreeLayout } from './layout';
+import { describe } from './notes';
+import { ContinuedHead, RowDrawing } from './row-drawing';
+
+interface TreeRowProps {
+  readonly row: PlacedRow;
+  readonly layout: TreeLayout;
+  /** Only the chosen row has one. */
+  readonly id: string | undefined;
+  /** Gets the server whose column was clicked. */
+  press(server: TreeServer | undefined): void;
+}
+
+export function TreeRow({ row, layout, id, press }: TreeRowProps): JSX.Element {
+  const t = useWords();
+  const { znode, name, suffix, stems, isOpen, hidden } = row;
+  const { scale, servers, cellsLeft, cellWidth } = layout;
+  return (
+    <RowFrame
+      layout={layout}
+      place={row}
+      id={id}
+      role="treeitem"
+      aria-label={znode ? [znode.name + suffix, ...describe(znode, t)].join(', ') : name}
+      aria-level={stems.length + 1}
+      aria-expanded={isOpen || hidden > 0 ? isOpen : undefined}
+      aria-selected={id !== undefined}
+      data-znode={znode?.path}
+      onClick={({ clientX, currentTarget }) => {
+        const x = (clientX - currentTarget.getBoundingClientRect().left) / scale;
+        press(znode ? servers[Math.floor((x - cellsLeft) / cellWidth)] : undefined);
+      }}
+    >
+      <RowDrawing row={row} layout={layout} />
+    </RowFrame>
+  );
+}
+
+export const ContinuedRow = ({ layout }: { readonly layout: TreeLayout }): JSX.Element => (
+  <RowFrame layout={layout} place={{ half: 1, line: 0 }} aria-hidden>
+    <ContinuedHead layout={layout} />
+  </RowFrame>
+);
+
+interface RowFrameProps extends HTMLAttributes<HTMLDivElement> {
+  readonly layout: TreeLayout;
+  readonly place: Pick<PlacedRow, 'half' | 'line'>;
+}
+
+/** Each row is an HTML element around its drawing, so the head can stay in sight while the others scroll. */
+const RowFrame = ({
+  layout: { width, pitch, scale },
+  place: { half, line },
+  children,
+  ...rest
+}: RowFrameProps): JSX.Element => (
+  <div
+    className="znodes-row"
+    style={{ gridRow: line + 1, gridColumn: half + 1 }}
+    data-head={line === 0 || undefined}
+    {...rest}
+  >
+    <svg aria-hidden="true" viewBox={`0 ${-pitch / 2} ${width} ${pitch}`} width={width * scale} height={pitch * scale}>
+      {children}
+    </svg>
+  </div>
+);
