@@ -88,7 +88,7 @@ const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, docum
   logs: (state) => showView(state, 'logs'),
   znodes: (state) => showView(state, 'znodes'),
   time: (state) => showView(state, 'time'),
-  logsOrTime: (state) => showView(state, chosenView() === 'logs' ? 'time' : 'logs'),
+  logsOrTime: (state) => showView(state, chosenView(state.entry) === 'logs' ? 'time' : 'logs'),
   beside: (_, page) => page.getState().openDialog('beside'),
   otherRun: (_, page) => turnToOther(page),
   export: (_, page) => page.getState().openDialog('export'),

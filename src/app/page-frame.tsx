@@ -3,8 +3,10 @@ import { useStore } from 'zustand';
 import { useWordsOf, WordsContext } from '../engine/i18n/use-words';
 import type { PageStore } from '../state/page/contract';
 import { PageProvider } from '../state/page/use-page';
+import { AddOnsContext } from '../ui/panels/add-ons';
 import { useFieldLimits } from '../ui/use-field-limits';
 import { ErrorBoundary } from './error-boundary';
+import { addOnsOf } from './registry';
 
 /** Gives the views their stores and their texts, and shows an error in their place. */
 export function PageFrame({ page, children }: { readonly page: PageStore; readonly children: ReactNode }): JSX.Element {
@@ -13,7 +15,9 @@ export function PageFrame({ page, children }: { readonly page: PageStore; readon
   return (
     <ErrorBoundary page={page}>
       <PageProvider page={page}>
-        <WordsContext value={words}>{children}</WordsContext>
+        <WordsContext value={words}>
+          <AddOnsContext value={addOnsOf}>{children}</AddOnsContext>
+        </WordsContext>
       </PageProvider>
     </ErrorBoundary>
   );

@@ -2,17 +2,18 @@ import * as firstProtocol from 'virtual:first-protocol';
 import type { LanguageTag } from '../engine/i18n/languages';
 import { addTextSource, loadTexts, textSourceOf } from '../engine/i18n/load-texts';
 import type { Algorithm } from '../engine/kernel/algorithm';
+import type { ProtocolEntry } from '../engine/kernel/entry';
 import type { Registry } from '../engine/runs/registry';
 import type { ProtocolFiles, ProtocolPackage } from '../protocols/package';
 import { packages } from '../protocols/packages';
 import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
 import { inCourse } from '../state/player/in-course';
-import { sceneries } from '../ui/stage/scenery';
+import type { AddOns } from '../ui/panels/add-ons';
 import { algorithmLoaders } from '../ui/views/algorithm/algorithms';
 
 /** The parts of each package that have loaded. */
-const loaded = new Map<ProtocolPackage, Registry>();
+const loaded = new Map<ProtocolPackage, Registry & { readonly addOns?: AddOns | undefined }>();
 const withTexts = new Set<ProtocolPackage | Algorithm>();
 const complete = new Set<ProtocolPackage>();
 
@@ -24,6 +25,9 @@ export function loadedRegistry(): Registry {
     scenarios: registries.flatMap(({ scenarios }) => scenarios),
   };
 }
+
+export const addOnsOf = ({ story }: ProtocolEntry): AddOns | undefined =>
+  [...loaded.values()].find(({ entries }) => entries.some((entry) => entry.story === story))?.addOns;
 
 /** What the page starts with: the first protocol, and its first scenario. */
 export function firstRegistry(): Registry {
@@ -60,12 +64,11 @@ async function loadWhole(wanted: ProtocolPackage, language: LanguageTag): Promis
   const [{ scenarios, groups }, { entries }, own] = await Promise.all([
     loadScenarios(),
     wanted.load(),
-    wanted.scenery?.(),
+    wanted.addOns?.(),
   ]);
-  for (const { story } of entries) if (own) sceneries.set(story, own.scenery);
   offerAlgorithms(wanted);
   const sources = Object.entries(scenarios).map(([path, parts]) => ({ id: baseName(path), parts }));
-  loaded.set(wanted, { entries, scenarios: sources.toSorted(inCourse(groups)) });
+  loaded.set(wanted, { entries, scenarios: sources.toSorted(inCourse(groups)), addOns: own?.addOns });
   complete.add(wanted);
 }
 

@@ -12,8 +12,8 @@ import type { Shell } from '../engine/kernel/shell';
 import type { Trace } from '../engine/kernel/trace';
 import type { WriteMeasure } from '../engine/kernel/write-measure';
 import type { Parts } from '../engine/scenario/parts';
+import type { AddOns } from '../ui/panels/add-ons';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
-import type { Scenery } from '../ui/stage/scenery';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value
@@ -52,8 +52,8 @@ export interface ProtocolPackage {
   readonly exams?: () => Promise<{ readonly exams: readonly Exam[] }>;
   /** Views that only this package needs. */
   readonly panels?: () => Promise<ProtocolViews>;
-  /** Its own picture on the stage, instead of a row of cards. */
-  readonly scenery?: () => Promise<{ readonly scenery: Scenery }>;
+  /** The buttons for its tools, and what it adds to the time line. Unlike `panels`, these load with every run. */
+  readonly addOns?: () => Promise<{ readonly addOns: AddOns }>;
   /** The files that it opens besides scenarios and traces. `takeFile` hands the text to one of its tools, and returns that tool. */
   readonly opens?: {
     readonly fits: (name: string, text: string) => boolean;

@@ -1,6 +1,5 @@
 import type { ComponentProps, JSX, PropsWithChildren } from 'react';
 import { usePresenting } from '../state/page/talk/presenting';
-import { usePlayer } from '../state/player/use-player';
 import { HandSwitch } from './actions/by-hand/hand-switch';
 import { Band } from './band/band';
 import { Speed } from './band/speed';
@@ -9,7 +8,7 @@ import { EditStart } from './builder/edit-start';
 import { StoryHead } from './caption/story-head';
 import { StoryTalk } from './caption/story-talk';
 import { useMeasures } from './layout/measures';
-import { sceneryOf } from './stage/scenery';
+import { useAddOns } from './panels/add-ons';
 import { StoryStage } from './stage/story-stage';
 import { useLife } from './use-life';
 import { MeasuresContext } from './use-story';
@@ -22,7 +21,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<ComponentProps
   const isPresenting = usePresenting((now) => now.isOn);
   const measures = useBandMeasures(useMeasures(isPresenting));
   useLife();
-  const Tools = usePlayer(sceneryOf)?.Tools;
+  const Tools = useAddOns()?.Tools;
   return (
     <MeasuresContext value={measures}>
       <div className="story has-band" style={edgesOf(measures)} data-kind={measures.kind} data-testid="story">

@@ -17,6 +17,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly replaces?: { readonly protocol: string; readonly ifKey: string };
   /** Loads the data of the view Znodes, if its servers have a tree. */
   readonly znodes?: () => Promise<Znodes<P>>;
+  /** The view without which its runs make no sense. Every screen that names no view shows it below the cards. */
+  readonly mainView?: 'znodes';
   /** Loads what it can say about its logs: who can win, and why a state cannot occur. */
   readonly answers?: () => Promise<Answers<P>>;
   /** What a question can name in `draw`. */

@@ -1,5 +1,5 @@
 import type { Finding, Question, Sentence, Subject } from './describe';
-import type { ProcessId, StepIndex } from './ids';
+import type { Instant, ProcessId, StepIndex } from './ids';
 import type { Effect, Facts, ProtocolTypes } from './protocol';
 import type { Ring } from './ring';
 import type { Step, Trace } from './trace';
@@ -18,6 +18,8 @@ export interface Story<P extends ProtocolTypes> {
   follows?(process: Running<P>, world: World<P>): ProcessId | null;
   /** What the card of a running process says. Without it, the card has the words of its place. */
   face?(process: Running<P>, world: World<P>, milestones: Past<P>['milestones']): Face;
+  /** The same for a paused or dead process. With null, its card only says that. */
+  stoppedFace?(process: Process<P>, world: World<P>, milestones: Past<P>['milestones']): Face | null;
   /** The timer that a process waits on. It must be running. */
   ring?(process: Process<P>, world: World<P>): Ring | null;
   /** What a message will change. Empty for heartbeats, and for messages that the page does not show. */
@@ -183,6 +185,8 @@ export interface Place {
   readonly kept: readonly (StorySentence | Token)[] | null;
   /** A part of `kept` has an arrow that points at a newer value. */
   readonly hasArrow?: true;
+  /** Its face can have a `newestEntry`, which needs a line above the log. */
+  readonly namesNewestEntry?: true;
   /** What a small card calls its log, if bare labels could be taken for other numbers. */
   readonly logName?: Sentence;
   /** It never writes to a disk, so the page offers no disk faults. */
@@ -202,6 +206,20 @@ export interface Face {
   readonly era?: Sentence;
   /** Replaces the colours of its role. */
   readonly look?: 'elected' | 'blocked' | 'committed' | 'aborted';
+  /** What the newest entry on its disk does: "A sets /x". Where it has room, it replaces the words of the disk. */
+  readonly newestEntry?: Sentence;
+  /** Only for a process without a disk. Its card then has the height of the others, and its words wrap. */
+  readonly footer?: Footer;
+}
+
+/** The last line of a card: what others know about its process, such as the state of a session. */
+export interface Footer {
+  /** The card shows the first that has room. */
+  readonly texts: readonly Sentence[];
+  /** The texts get the time up to this instant as the value `seconds`. From then on, `next` replaces them. */
+  readonly until?: Instant;
+  readonly next?: Footer;
+  readonly isAlarming?: boolean;
 }
 
 /** An entry of a log. A slot that is skipped is a gap. */

@@ -10,5 +10,6 @@ export const serviceEntry: ProtocolEntry<Service> = {
   replaces: { protocol: 'zookeeper', ifKey: 'clients' },
   answers: async () => (await import('./explain/answers')).answers,
   znodes: async () => (await import('./explain/znodes')).znodes,
+  mainView: 'znodes',
 };
 export const entries = [entryOf(serviceEntry)];

@@ -12,7 +12,7 @@ export const zookeeperService: ProtocolPackage = {
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
   panels: () => import('./panels'),
-  scenery: () => import('./panels/stage/scenery'),
+  addOns: () => import('./panels/add-ons'),
   opens: {
     // A zoo.cfg under any name, or a compose file. No line of a scenario or of a trace begins like these.
     fits: (name, text) =>

@@ -5,7 +5,7 @@ import { type Content, cardsEnd, viewBox, withBand } from './layout';
 
 const projector = measure({ width: 1280, height: 720 }, true);
 const phone = measure({ width: 390, height: 844 }, false);
-const fiveLogs: Content = { view: 'logs', hasViews: true, logs: 5, hasScenery: false };
+const fiveLogs: Content = { view: 'logs', hasViews: true, logs: 5 };
 
 it('gives seven logs on a projector the room of the disks', () => {
   expect(withBand(projector, fiveLogs).hidesDisks).toBeUndefined();

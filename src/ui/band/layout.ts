@@ -11,8 +11,6 @@ export interface Content {
   readonly hasViews: boolean;
   /** The number of logs, if the view shows them. */
   readonly logs: number;
-  /** A scenery cannot become lower, as cards can. */
-  readonly hasScenery: boolean;
 }
 
 /** The height of the controls. On a phone they are below the view, and begin at `phoneBar`. */
@@ -27,10 +25,10 @@ export function viewBox({ kind, width, height, margin, band }: BandMeasures): Bo
   return { left: margin, top, width: width - 2 * margin, height: bottom - top };
 }
 
-/** The upper edges of the sky, the cards and the band, and how far a scenery moves up. */
+/** The upper edges of the sky, the cards and the band. */
 const edges = {
-  laptop: { sky: 178, card: 338, band: 560, lift: 42 },
-  projector: { sky: 126, card: 244, band: 456, lift: 70 },
+  laptop: { sky: 178, card: 338, band: 560 },
+  projector: { sky: 126, card: 244, band: 456 },
 } as const;
 
 const logHeight = 32;
@@ -39,15 +37,14 @@ const heightOfLogs = (count: number): number => (count + 1) * logHeight;
 /** Divides a whole page between the stage and the band. */
 export function withBand(page: Measures, content: Content): BandMeasures {
   if (page.kind === 'phone') return withSheet(page, content);
-  const { sky, card, band, lift } = edges[page.kind === 'projector' ? 'projector' : 'laptop'];
+  const { sky, card, band } = edges[page.kind === 'projector' ? 'projector' : 'laptop'];
   const usual: BandMeasures = {
     ...page,
-    lift,
     sky: { ...page.sky, top: sky },
     card: { ...page.card, top: card },
     band: { top: band, view: content.view },
   };
-  return content.hasScenery || heightOfLogs(content.logs) <= viewBox(usual).height ? usual : withoutDisks(usual);
+  return heightOfLogs(content.logs) <= viewBox(usual).height ? usual : withoutDisks(usual);
 }
 
 /** The band takes the room of the disks. */
@@ -64,16 +61,16 @@ const briefTalk = 88;
 const zoomedWidth = 600;
 
 /** The sheet of a phone opens as far as its view needs. */
-function withSheet(page: Measures, { view, hasViews, logs, hasScenery }: Content): BandMeasures {
+function withSheet(page: Measures, { view, hasViews, logs }: Content): BandMeasures {
   const cardsAt = (shift: number): Measures => ({ ...page, card: { ...page.card, top: page.card.top + shift } });
   // In a frame or a zoomed window, a higher sky would push the claim out of sight.
   const gain = hasViews && page.width < zoomedWidth ? skyGain : 0;
-  if (view === null) return { ...cardsAt(gain), spareHeight: gain, band: { top: phoneBar - 10, view } };
+  if (view === null) return { ...cardsAt(gain), band: { top: phoneBar - 10, view } };
   const low: BandMeasures = { ...page, band: { top: page.time.top, view } };
   if (view === 'time') return low;
   const middle = withoutDisks(low);
-  if (view === 'logs' && !hasScenery && heightOfLogs(logs) <= viewBox(middle).height) return middle;
-  const stage = hasScenery ? page : { ...cardsAt(-skyLoss), hidesDisks: true };
+  if (view === 'logs' && heightOfLogs(logs) <= viewBox(middle).height) return middle;
+  const stage = { ...cardsAt(-skyLoss), hidesDisks: true };
   return { ...stage, band: { top: cardsEnd(stage) + briefTalk, view, isHigh: true } };
 }
 

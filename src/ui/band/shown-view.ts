@@ -9,8 +9,8 @@ import { usePlayer } from '../../state/player/use-player';
 import { shownView } from './views';
 
 /** Two runs are compared by their times, and the checker marks its findings on the time line. */
-const usualView = ({ scenario }: PlayerState, isPair: boolean): ViewName =>
-  isPair || scenario.id.startsWith(foundId) ? 'time' : 'states';
+const usualView = ({ entry, scenario }: PlayerState, isPair: boolean): ViewName =>
+  entry.mainView ?? (isPair || scenario.id.startsWith(foundId) ? 'time' : 'states');
 
 /** The view that the band has for the run of this player. */
 export function useShownView(): ViewName {
@@ -22,5 +22,5 @@ export function useShownView(): ViewName {
 /** The view that the band has for the current run of the page. */
 export function viewOn(page: PageStore): ViewName {
   const state = currentState(page);
-  return shownView(state.entry, chosenView() ?? usualView(state, page.getState().where.pair !== null));
+  return shownView(state.entry, chosenView(state.entry) ?? usualView(state, page.getState().where.pair !== null));
 }

@@ -3,7 +3,6 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { useChosenView } from '../../state/page/chosen-view';
 import { usePlayer } from '../../state/player/use-player';
 import type { Measures } from '../layout/measures';
-import { sceneryOf } from '../stage/scenery';
 import { type BandMeasures, cardsEnd, withBand } from './layout';
 import { useShownView } from './shown-view';
 
@@ -11,12 +10,12 @@ import { useShownView } from './shown-view';
 export function useBandMeasures(page: Measures, hasViews = true): BandMeasures {
   const shown = useShownView();
   const isClosed = useChosenView() === null && page.kind === 'phone';
-  const view = hasViews && !isClosed ? shown : null;
+  const mainView = usePlayer(({ entry }) => entry.mainView ?? null);
+  const view = !hasViews ? mainView : isClosed ? null : shown;
   const story = usePlayer(({ entry }) => entry.story);
   const world = usePlayer((state) => (view === 'logs' ? currentTrace(state).head.world : null));
   const logs = useMemo(() => (world && story.logs?.(world).rows.length) ?? 0, [story, world]);
-  const hasScenery = usePlayer(sceneryOf) !== undefined;
-  return useMemo(() => withBand(page, { view, hasViews, logs, hasScenery }), [page, view, hasViews, logs, hasScenery]);
+  return useMemo(() => withBand(page, { view, hasViews, logs }), [page, view, hasViews, logs]);
 }
 
 /** Tells the style sheets where the band leaves room for the texts of the stage. */

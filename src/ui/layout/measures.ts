@@ -17,10 +17,6 @@ export interface Measures {
   readonly isNumbered?: boolean;
   /** Whether the cards have only their upper half. A lesson introduces disks later, or shows the logs below. */
   readonly hidesDisks?: boolean;
-  /** Free height below the stage, which a scenery may take. */
-  readonly spareHeight?: number;
-  /** How much higher a scenery stands, to leave room for the band. */
-  readonly lift?: number;
   /** The band below the stage. A closed sheet has no view, and a high one leaves room only for the claim and its reason. */
   readonly band?: { readonly top: number; readonly view: ViewName | null; readonly isHigh?: true };
   /** Cards leave out words that would be smaller than this. */

@@ -33,7 +33,9 @@ export function Disk(props: CardProps): JSX.Element {
   const height = Math.round(sizes.cell * (hasTwoLines && !isStacked ? 0.88 : scale));
   const room = box.width - (isStacked ? 4 : 2 * sizes.pad);
   const kept = place.kept ?? [];
-  const sentences = kept.flatMap((part) => (isToken(part) ? [] : [words(part.id, part.values)]));
+  const sentences =
+    (hasTwoLines && !isStacked ? newestEntryIn(room, props) : null) ??
+    kept.flatMap((part) => (isToken(part) ? [] : [words(part.id, part.values)]));
   const marksOf = (mark: number): Line | null =>
     firstFitting([kept.filter(isToken)], null, room, { font: sizes.kept, mark }, words);
   const marks = marksOf(height) ?? marksOf(height * 0.75) ?? emptyLine;
@@ -124,6 +126,16 @@ export function Disk(props: CardProps): JSX.Element {
       <Cells {...{ cells, x, y, isPointed }} />
     </>
   );
+}
+
+/** What the newest entry does, with its label if that fits too. Null if the card has no room for it. */
+function newestEntryIn(room: number, { face, place, sizes, words }: CardProps): readonly string[] | null {
+  if (face.newestEntry === undefined) return null;
+  const does = words(face.newestEntry);
+  const text = [`${place.cells.at(-1)?.label} ${does}`, does].find(
+    (each) => textWidth(each, sizes.kept * 0.85) <= room,
+  );
+  return text === undefined ? null : [text];
 }
 
 const pointedBy =

@@ -2,9 +2,12 @@ import { type JSX, memo } from 'react';
 import { shallow } from 'zustand/shallow';
 import { isDown, isInferred, type Place } from '../../engine/kernel/story';
 import type { ScaledRing } from '../../engine/story/rings';
+import { textWidth } from '../layout/text-width';
 import { Disk } from './card-disk';
+import { CardFooter } from './card-footer';
 import { Memory } from './card-memory';
 import type { CardProps } from './card-props';
+import { WrappedWords } from './card-wrapped';
 import { dialOf, memoryOf } from './dial';
 import { eraClass } from './mark';
 import { RingedName } from './ring';
@@ -22,22 +25,27 @@ export function Card({ name, ring, now, ...props }: NamedProps): JSX.Element {
   const { top, bottom } = memoryOf(props);
   const isStale = (place.role === 'stale' && place.life === 'up') || isInferred(place);
   // Processes of different kinds have the same numbers, so the letter stays while it has room.
-  const label = row.form === 'column' && box.width < 56 ? name.replace(/^\D+(?=\d)/, '') : name;
+  const short = row.form === 'column' && box.width < (face.footer ? 36 : 56) ? name.replace(/^\D+(?=\d)/, '') : name;
+  // A long name would be too small inside the ring.
+  const longName = face.footer && textWidth(short, 1, true) > 2 ? name : '';
+  const label = longName === '' ? short : name.replace(/(?<=^.)\D+/u, '');
   return (
     <g className={`${face.look ? `card-${face.look}` : cardClass(place)} ${eraClass(place.era)}`}>
       {place.kept !== null && <path className="card-disk" d={lowerHalf(box, row)} />}
       <rect className="card-memory" x={box.x} y={top} width={box.width} height={bottom - top} rx={cornerOf(box)} />
       {isStale && <path className="card-hatch" d={hatching(box, top, bottom)} />}
       <RingedName name={label} dial={dialOf(props)} ring={ring} era={place.era} now={now} />
-      <Contents {...props} />
+      <Contents {...props} longName={longName} />
+      {face.footer && <CardFooter {...props} footer={face.footer} ring={ring} now={now} />}
     </g>
   );
 }
 
 /** Laying out the words takes the most time, and most steps change only one card. */
 const Contents = memo(
-  function Contents(props: CardProps): JSX.Element {
-    const { box, row, place } = props;
+  function Contents(props: CardProps & { readonly longName: string }): JSX.Element {
+    const { box, row, place, face } = props;
+    if (face.footer) return <WrappedWords {...props} />;
     // Seven cards in half a window need the room for text.
     const sizes = { ...props.sizes, pad: Math.min(props.sizes.pad, box.width * 0.06) };
     return (
@@ -67,7 +75,7 @@ function lowerHalf(box: Box, { line, bottom }: Row): string {
 }
 
 /** Slanted lines. An SVG pattern would need an id that is unique on the page. */
-export function hatching({ x, width }: Box, top: number, line: number): string {
+function hatching({ x, width }: Box, top: number, line: number): string {
   const [left, right, height] = [x + 3, x + width - 3, line - top];
   let path = '';
   for (let foot = left - height + 16; foot < right - 6; foot += 12) {

@@ -14,12 +14,12 @@ import { useReducedMotion } from '../reduced-motion';
 import { voteBefore } from './before';
 import { Card } from './card';
 import { columnsOf } from './card-cells';
+import { useRunningFooters } from './card-footer';
 import { describeCard, withRing } from './describe-card';
 import { facesIn } from './faces-in';
 import { hasInheritedFocus } from './return-focus';
 import { useRings, useRunningRings } from './ring';
 import type { Box, Row } from './row';
-import { sceneryOf } from './scenery';
 import type { Sizes } from './sizes';
 import { shownInstant } from './use-flight';
 import { usePointed } from './use-pointed';
@@ -41,7 +41,6 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   const words = useWords();
   const player = usePlayerStore();
   const step = usePlayer((state) => state.step);
-  const scenery = usePlayer(sceneryOf);
   const picture = useRef<SVGSVGElement>(null);
   useSlide(picture, row);
   const story = usePlayer(({ entry }) => entry.story);
@@ -50,6 +49,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   const faces = facesIn(world, story, trace);
   const rings = useRings(world, story);
   useRunningRings(picture);
+  useRunningFooters(picture);
   const isCalm = useReducedMotion();
   // Where the run stops between two steps, a screen reader must get the time of the rings there.
   const now =
@@ -101,29 +101,29 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
       data-by-hand={isByHand(world) || undefined}
       data-step={step}
     >
-      {scenery ? (
-        <scenery.Picture {...{ world, row, places, sizes, measures, card, trace, rings }} />
-      ) : (
-        row.boxes.map((box, i) => {
-          const place = places[i] as Place;
-          const before = voteBefore(run.telling.lanes[i], place, world.now);
-          return (
-            <g key={box.id} {...card(i)}>
-              <Card
-                {...{ box, row, sizes, place, before, words, columns, now }}
-                face={faces[i] as Face}
-                ring={rings[i] ?? null}
-                pointed={pointed?.[i] ?? null}
-                markedDisk={measures.markedDisk}
-                name={nameIn(world, box.id)}
+      {row.boxes.map((box, i) => {
+        const place = places[i] as Place;
+        const before = voteBefore(run.telling.lanes[i], place, world.now);
+        return (
+          <g key={box.id} {...card(i)}>
+            <Card
+              {...{ box, row, sizes, place, before, words, columns, now }}
+              face={faces[i] as Face}
+              ring={rings[i] ?? null}
+              pointed={pointed?.[i] ?? null}
+              markedDisk={measures.markedDisk}
+              name={nameIn(world, box.id)}
+            />
+            {box.id === chosen?.id && (
+              <Outline
+                box={box}
+                top={row.top}
+                bottom={place.kept === null && !faces[i]?.footer ? row.foot : row.bottom}
               />
-              {box.id === chosen?.id && (
-                <Outline box={box} top={row.top} bottom={place.kept === null ? row.foot : row.bottom} />
-              )}
-            </g>
-          );
-        })
-      )}
+            )}
+          </g>
+        );
+      })}
     </svg>
   );
 }

@@ -8,22 +8,33 @@ export interface Dial {
   readonly radius: number;
 }
 
-type Shape = Pick<CardProps, 'box' | 'row' | 'sizes' | 'place'>;
+type Shape = Pick<CardProps, 'box' | 'row' | 'sizes' | 'place' | 'face'>;
 
 /** A card without room beside its name has its words below it. */
 export const isUpright = ({ box, row }: Shape): boolean =>
   row.form === 'stacked' || row.form === 'column' || box.width < 112;
 
 /** The edges of the upper half. */
-export const memoryOf = ({ row, place }: Shape): { readonly top: number; readonly bottom: number } => ({
+export const memoryOf = ({ row, place, face }: Shape): { readonly top: number; readonly bottom: number } => ({
   top: row.top,
-  bottom: place.kept === null ? row.foot : row.line,
+  bottom: face.footer ? row.bottom : place.kept === null ? row.foot : row.line,
 });
+
+/** A card with a footer has its title next to its name from this width on. */
+export const narrowestHeading = 60;
+
+/** Between the edge of such a card and its words. */
+export const insetOf = ({ box, sizes }: Shape): number => Math.min(sizes.pad, Math.max(2, (box.width - 40) * 0.07));
 
 export function dialOf(shape: Shape): Dial {
   const { box, row, sizes } = shape;
   const { top, bottom } = memoryOf(shape);
   const height = bottom - row.top;
+  if (shape.face.footer) {
+    const radius = Math.min(sizes.name, box.width * 0.45, Math.max(12, Math.min(height * 0.18, box.width * 0.17)));
+    const x = box.width < narrowestHeading ? middleOf(box) : box.x + insetOf(shape) + radius;
+    return { x, y: top + Math.min(insetOf(shape), height * 0.05) + radius, radius };
+  }
   if (isUpright(shape)) {
     const radius = Math.min(box.width * 0.45, Math.max(13, height * 0.23));
     return { x: middleOf(box), y: top + height * 0.04 + radius, radius };

@@ -14,8 +14,9 @@ export function facesIn(world: AnyWorld, story: Story<ProtocolTypes>, trace: Any
   );
   return world.processes.map((process) => {
     const place = story.place(process, world);
-    const own = isRunning(process) ? story.face?.(process, world, reached) : undefined;
-    if (own !== undefined && place.life === 'up') return own;
+    const isUp = isRunning(process) && place.life === 'up';
+    const own = isUp ? story.face?.(process, world, reached) : story.stoppedFace?.(process, world, reached);
+    if (own) return own;
     // In a protocol with logs, a disk begins with its term or epoch.
     const era = story.logs === undefined ? undefined : place.kept?.[0];
     return era === undefined || isToken(era) ? plainFace(place) : { ...plainFace(place), era };

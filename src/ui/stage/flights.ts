@@ -130,7 +130,7 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
   );
   const carried = shownOn(measures, entry.story.tokens(parcel.message, world));
   const isBeat = carried.length === 0;
-  if (isBeat && !((wire !== undefined || hasFreeBeats(sky, from, to)) && isHeartbeat(entry, parcel.message, world)))
+  if (isBeat && !((wire !== undefined || isDrawn(sky, from, to)) && isHeartbeat(entry, parcel.message, world)))
     return null;
   const tokens = isBeat ? [beatOn(wire ?? wires.find(({ leader }) => leader === from))] : carried;
   const text = isBeat ? dot : sky.textOf(id);
@@ -153,10 +153,6 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
     isOnWire: wire !== undefined,
   };
 }
-
-/** Whether heartbeats fly between two processes without a wire. Between the tiny servers of a scenery, they have no room. */
-const hasFreeBeats = (sky: Sky, from: number, to: number): boolean =>
-  sky.row.end === undefined && isDrawn(sky, from, to);
 
 const beatOn = (wire: Wire | undefined): Token => ({
   form: 'notice',

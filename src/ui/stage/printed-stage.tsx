@@ -25,7 +25,6 @@ import { Mark } from './mark';
 import { Messages } from './messages';
 import { placesIn } from './places-in';
 import { RulesOffBanner, useBannerInSky } from './rules-off';
-import { sceneries } from './scenery';
 import { sizes as allSizes } from './sizes';
 import { StillCards } from './still-cards';
 import { useRow } from './use-row';
@@ -67,8 +66,7 @@ export function PrintedStage({
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = placesIn(world, story, measures);
-  const scenery = sceneries.get(story);
-  const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
   const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
   const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
   const wayOf = waysOver(row, below);
@@ -113,11 +111,7 @@ export function PrintedStage({
       <Messages {...{ large, crowd, heartbeats, now }} isStill size={sizes.message} />
       <Queues slots={slots} />
       <Cuts {...{ held, losses, sky }} />
-      <StillCards
-        story={story}
-        {...{ world, row, places, sizes, measures, trace, now, scenery }}
-        lanes={run.telling.lanes}
-      />
+      <StillCards story={story} {...{ world, row, places, sizes, measures, trace, now }} lanes={run.telling.lanes} />
     </svg>
   );
 }

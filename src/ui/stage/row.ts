@@ -33,8 +33,6 @@ export interface Row {
   /** Memory is above this line, the disk below it. */
   readonly line: number;
   readonly bottom: number;
-  /** The lower edge of a scenery, which can reach below the cards. */
-  readonly end?: number;
   /** Where a card without a disk ends. It keeps its height if the others need more room for their disks. */
   readonly foot: number;
   readonly smallestFont?: number | undefined;

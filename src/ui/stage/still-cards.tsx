@@ -1,26 +1,28 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import type { Instant } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Face, Place, Story } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
+import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { Lane } from '../../engine/story/telling';
 import { voteBefore } from './before';
 import { Card } from './card';
 import { columnsOf } from './card-cells';
+import type { CardsProps } from './cards';
 import { facesIn } from './faces-in';
 import { useRings } from './ring';
-import type { PictureProps, Scenery } from './scenery';
 
-interface StillProps extends Omit<PictureProps, 'rings'> {
+interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'sizes' | 'measures'> {
+  readonly trace: AnyTrace;
   readonly story: Story<ProtocolTypes>;
-  readonly now: NonNullable<PictureProps['now']>;
-  readonly scenery: Scenery | undefined;
+  readonly now: Instant;
   /** They tell which vote a process had before. */
   readonly lanes: readonly Lane[];
 }
 
 /** All processes at one instant, without anything to click. */
-export function StillCards({ story, scenery, lanes, ...props }: StillProps): JSX.Element {
+export function StillCards({ story, lanes, ...props }: StillProps): JSX.Element {
   const words = useWords();
   const { world, row, places, sizes, now } = props;
   const faces = facesIn(world, story, props.trace);
@@ -28,8 +30,7 @@ export function StillCards({ story, scenery, lanes, ...props }: StillProps): JSX
   const columns = row.form === 'stacked' ? columnsOf(places, (row.boxes[0]?.width ?? 0) - 4, sizes.cell) : null;
   return (
     <>
-      {scenery && <scenery.Picture {...props} rings={rings} />}
-      {(scenery ? [] : row.boxes).map((box, i) => {
+      {row.boxes.map((box, i) => {
         const place = places[i] as Place;
         const before = voteBefore(lanes[i], place, now);
         return (

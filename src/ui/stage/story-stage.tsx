@@ -8,7 +8,6 @@ import { useStoryMeasures, useToldRun } from '../use-story';
 import { Cards } from './cards';
 import { placesIn } from './places-in';
 import { RulesOffLayer, useBannerInSky, usePlayedRules } from './rules-off';
-import { sceneryOf } from './scenery';
 import { sizes as allSizes } from './sizes';
 import { Sky } from './sky';
 import { useRow } from './use-row';
@@ -44,14 +43,13 @@ export function StoryStage(): JSX.Element {
   );
   const sizes = allSizes[measures.kind];
   const places = placesIn(world, story, measures);
-  const scenery = usePlayer(sceneryOf);
-  const { row, seats } = useRow(world, places, run.telling.lanes, measures, scenery);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
   const rulesOff = useBannerInSky(usePlayedRules(), measures, row.top);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
   const isObserved = usePlayer(({ entry }) => entry.continued !== undefined);
-  const hasGaps = !isObserved && scenery === undefined && row.form !== 'column' && row.boxes.length > 1;
+  const hasGaps = !isObserved && row.form !== 'column' && row.boxes.length > 1;
   const position = chosen === null ? -1 : positionOf(world, chosen);
   const [box, process] = [row.boxes[position], world.processes[position]];
   return (

@@ -6,7 +6,6 @@ import type { AnyWorld } from '../../engine/runs/any-trace';
 import type { Lane } from '../../engine/story/telling';
 import type { Measures } from '../layout/measures';
 import { type Row, rowOf, type Seat } from './row';
-import type { Scenery } from './scenery';
 
 /** Where the cards stand. It returns the same objects until a cut or a group changes. */
 export function useRow(
@@ -14,7 +13,6 @@ export function useRow(
   places: readonly Place[],
   lanes: readonly Lane[],
   measures: Measures,
-  scenery?: Scenery,
 ): { readonly row: Row; readonly seats: readonly Seat[] } {
   // Messages would fly through the line at a cut that stops only one direction.
   const sides = sidesOf(world, 1);
@@ -25,12 +23,13 @@ export function useRow(
   const key = JSON.stringify(present);
   const seats = useMemo((): readonly Seat[] => JSON.parse(key), [key]);
   const isFull = useMemo(() => lanes.some(needsTwoLines), [lanes]);
-  const row = useMemo(() => (scenery?.rowOf ?? rowOf)(seats, measures, isFull), [seats, measures, isFull, scenery]);
+  const row = useMemo(() => rowOf(seats, measures, isFull), [seats, measures, isFull]);
   return { row, seats };
 }
 
 /** Whether the disk of a card ever holds much besides a log or a mark. All cards have the same height for the whole run. */
 const needsTwoLines = ({ spans }: Lane): boolean =>
   [...slice(spans)].some(
-    ({ place: { kept, cells } }) => kept !== null && kept.length > 1 && (cells.length > 0 || kept.some(isToken)),
+    ({ place: { kept, cells, namesNewestEntry } }) =>
+      namesNewestEntry || (kept !== null && kept.length > 1 && (cells.length > 0 || kept.some(isToken))),
   );

@@ -36,7 +36,8 @@ export function wiresIn(cluster: Cluster, story: Story<ProtocolTypes>, places: r
     const [own, other] = [places[follower], places[leader]];
     if (own === undefined || other === undefined || leader === follower || !isDrawn(cluster, follower, leader))
       return [];
-    const isStillLeading = !isDown(other) && leaders[leader] === leader && other.era !== 'vacant';
+    // The server of a client can itself be a follower.
+    const isStillLeading = !isDown(other) && (own.isDiskless || leaders[leader] === leader) && other.era !== 'vacant';
     if (isDown(own) && !isStillLeading) return [];
     const isCut = world.links[follower]?.[leader]?.cut || world.links[leader]?.[follower]?.cut;
     const fault = isCut ? 'cut' : isDown(other) ? 'leader' : isDown(own) ? 'follower' : null;

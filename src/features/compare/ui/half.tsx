@@ -17,7 +17,6 @@ import { protocolNameIn, useProtocolName } from '../../../ui/caption/protocol-na
 import type { AnswerType } from '../../../ui/caption/story-talk';
 import { compactMeasures, type Measures } from '../../../ui/layout/measures';
 import { branchName } from '../../../ui/panels/branch-name';
-import { sceneryOf } from '../../../ui/stage/scenery';
 import { StoryPart } from '../../../ui/story-part';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import { TimeView } from '../../../ui/views/time/time-view';
@@ -85,11 +84,10 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
 function HalfStory({ pair, page, answer, time }: Pick<HalfProps, 'pair' | 'page' | 'answer' | 'time'>): JSX.Element {
   const view = useShownView();
   const hasRule = pair.crux !== undefined;
-  const hasCards = usePlayer(sceneryOf) === undefined;
   const isProjected = page.kind === 'projector';
   const sizes = useMemo(
-    () => (isProjected ? projected(page, hasRule, view, hasCards && view !== 'time') : halfOf(page, hasRule, view)),
-    [isProjected, page, hasRule, view, hasCards],
+    () => (isProjected ? projected(page, hasRule, view, view !== 'time') : halfOf(page, hasRule, view)),
+    [isProjected, page, hasRule, view],
   );
   return (
     <StoryPart {...sizes} answer={answer} talliesIn={pair.crux && toldTallies}>

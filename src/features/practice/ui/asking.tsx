@@ -11,7 +11,6 @@ import { Chevron } from '../../../ui/caption/chevron';
 import { Mark, markWidth } from '../../../ui/stage/mark';
 import { IsAsking } from '../../../ui/stage/ring';
 import { middleOf } from '../../../ui/stage/row';
-import { sceneryOf } from '../../../ui/stage/scenery';
 import { useRow } from '../../../ui/stage/use-row';
 import { MeasuresContext, useStoryMeasures, useToldRun } from '../../../ui/use-story';
 import { StoryTime } from '../../../ui/views/time/story-time';
@@ -63,8 +62,7 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
   // The stage draws a message faintly until it knows that it arrives. A single one is what the question is about.
   const [only, other] = prompt.by === undefined && prompt.input !== 'process' ? flightsIn(entry, prompt.past) : [];
   const isLast = usePlayer(({ step }) => step === prompt.past.steps.length - 1);
-  const hasCards = usePlayer(sceneryOf) === undefined;
-  const flight = other === undefined && isLast && hasCards ? only : undefined;
+  const flight = other === undefined && isLast ? only : undefined;
   const isTapped = prompt.input === 'process';
   useEffect(() => {
     player.setState({
@@ -80,7 +78,7 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
         <IsAsking value>
           <PromptPicture prompt={prompt} isAnswered={false} />
         </IsAsking>
-        {hasCards && !prompt.figure && <Signs prompt={prompt} flight={flight} />}
+        {!prompt.figure && <Signs prompt={prompt} flight={flight} />}
       </div>
       <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
       <div className="study-row">

@@ -1,11 +1,17 @@
-import { type JSX, useMemo } from 'react';
+import { type JSX, use, useMemo } from 'react';
 import { createPortal } from 'react-dom';
+import type { LanguageTag } from '../../../engine/i18n/languages';
 import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import { oncePer } from '../../../engine/kernel/once-per';
 import { madeRunOf } from '../../../engine/runs/made-run';
 import { usePage } from '../../../state/page/use-page';
 import { toldRun } from '../../../state/player/told-run';
+import { loadPrintedView } from '../../../ui/band/load-printed-view';
+import { PrintedBand } from '../../../ui/band/printed-band';
 import { protocolNameIn } from '../../../ui/caption/protocol-name';
 import { JudgedHistory } from '../../../ui/history/judged-history';
+import { lateData } from '../../../ui/late/late';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
 import { IsAsking } from '../../../ui/stage/ring';
 import { usePrint } from '../../../ui/use-print';
@@ -61,6 +67,10 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
   );
 }
 
+const lateMainView = oncePer((entry: ProtocolEntry) =>
+  lateData(async (language) => entry.mainView && loadPrintedView(entry.mainView, entry, language as LanguageTag)),
+);
+
 function Picture({ exercise: { entry, prompts } }: { readonly exercise: Exercise }): JSX.Element {
   const language = usePage((state) => state.language);
   const [{ past }] = prompts;
@@ -70,9 +80,11 @@ function Picture({ exercise: { entry, prompts } }: { readonly exercise: Exercise
   );
   const history = historyIn(prompts[0]);
   if (history !== null) return <JudgedHistory text={history} room={440} isSealed />;
+  const View = entry.mainView && use(lateMainView(entry)(language));
   return (
     <IsAsking value>
       <PrintedStage {...{ run, entry }} trace={past} now={past.head.world.now} title="" />
+      {View && <PrintedBand View={View} run={run} entry={entry} trace={past} now={past.head.world.now} />}
     </IsAsking>
   );
 }

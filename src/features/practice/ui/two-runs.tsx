@@ -8,7 +8,6 @@ import { useRun } from '../../../state/player/use-player';
 import { compactMeasures, type Measures } from '../../../ui/layout/measures';
 import { describeCard } from '../../../ui/stage/describe-card';
 import { RulesOffBanner, useBanner } from '../../../ui/stage/rules-off';
-import { sceneries } from '../../../ui/stage/scenery';
 import { sizes as allSizes } from '../../../ui/stage/sizes';
 import { StillCards } from '../../../ui/stage/still-cards';
 import { useRow } from '../../../ui/stage/use-row';
@@ -33,7 +32,7 @@ export function TwoRuns({ exercise, wrong, isYours }: TwoRunsProps): JSX.Element
   const real = { name: t('study.real'), rule: say(wrong.realRule), result: say(exercise.says) };
   const yours = { name: t(isYours ? 'study.yours' : 'study.needed'), rule: say(wrong.rule), result: say(wrong.lost) };
   return (
-    <div className="study-two" data-testid="study-two" data-tall={sceneries.has(entry.story) || undefined}>
+    <div className="study-two" data-testid="study-two">
       <Run {...real} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />
       <Run {...yours} entry={entry} trace={wrong.trace} steps={wrong.asked + 1} />
     </div>
@@ -52,19 +51,16 @@ interface RunProps {
 const seconds = 4;
 const card = { top: 12, memory: 52, disk: 74 };
 const laptop: Measures = { ...compactMeasures(860, 140), margin: 2, card, fullCard: card };
-/** The picture of a protocol is higher than a row of cards, so it must be smaller. */
-const forScenery: Measures = { ...compactMeasures(1060, 400), margin: 2 };
 
 function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element {
   const study = useStudy();
   const words = useWords();
   const page = useStoryMeasures();
   const world = useRun(usePlayed(entry, trace, steps, seconds).getState().first, worldAtPlayhead);
-  const scenery = sceneries.get(entry.story);
-  const measures = page.kind === 'phone' ? page : scenery ? forScenery : laptop;
+  const measures = page.kind === 'phone' ? page : laptop;
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => entry.story.place(process, world));
-  const { row } = useRow(world, places, noLanes, measures, scenery);
+  const { row } = useRow(world, places, noLanes, measures);
   const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, measures);
   const top = row.top - 12 - banner.height;
   const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
@@ -78,14 +74,14 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
       </header>
       <svg
         className="story-stage"
-        viewBox={`0 ${top} ${measures.width} ${(row.end ?? row.bottom) - top + 2}`}
+        viewBox={`0 ${top} ${measures.width} ${row.bottom - top + 2}`}
         role="img"
         aria-label={`${banner.text} ${label}`.trim()}
       >
         <RulesOffBanner banner={banner} top={top} />
         <StillCards
           story={entry.story}
-          {...{ world, row, places, sizes, measures, trace, scenery }}
+          {...{ world, row, places, sizes, measures, trace }}
           now={world.now}
           lanes={noLanes}
         />

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { loadStoryStyles } from './story-styles';
+import { storyStyles } from './story-styles';
 
 /** Renders React and provides the style sheets. The browser and Node do this differently. */
 export interface Easel {
@@ -10,8 +10,7 @@ export interface Easel {
 }
 
 /** Renders into an element that is not on the page. */
-export async function openEasel(document: Document): Promise<Easel & { close(): void }> {
-  const storyStyles = await loadStoryStyles();
+export function openEasel(document: Document): Easel & { close(): void } {
   const place = document.createElement('div');
   const root = createRoot(place);
   return {

@@ -1,5 +1,3 @@
-import { sceneries } from '../../../ui/stage/scenery';
-
 const storySheets = import.meta.glob<string>(
   [
     '../../../ui/story.css',
@@ -13,7 +11,4 @@ const storySheets = import.meta.glob<string>(
 );
 
 /** The style sheets of all that a picture can have, as one text. */
-export async function loadStoryStyles(): Promise<string> {
-  const ofSceneries = await Promise.all([...sceneries.values()].map((scenery) => scenery.loadStyles()));
-  return [...Object.values(storySheets), ...ofSceneries].join('\n');
-}
+export const storyStyles: string = Object.values(storySheets).join('\n');

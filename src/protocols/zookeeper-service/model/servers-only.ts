@@ -16,14 +16,15 @@ const serversOf = oncePer((setup: World<Service>['setup']) => ({
   processes: setup.processes.slice(0, serverCount({ setup })),
 }));
 
-export function serversIn(world: World<Service>): World<ZooKeeper> {
+/** Always the same object for one world, because ZooKeeper's story caches by world. */
+export const serversIn = oncePer((world: World<Service>): World<ZooKeeper> => {
   const setup = serversOf(world.setup);
   return {
     ...world,
     setup,
     processes: world.processes.slice(0, setup.processes.length),
   } as unknown as World<ZooKeeper>;
-}
+});
 
 /** Only its last world is without clients. Earlier ones are replayed, which needs all processes. */
 export const withServersOnly = (trace: Trace<Service>): Trace<ZooKeeper> =>

@@ -4,7 +4,7 @@ import { secondAt } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
 import type { ToldRun } from '../../../state/player/told-run';
 import { usePlayer } from '../../../state/player/use-player';
-import { sceneryOf } from '../../stage/scenery';
+import { useAddOns } from '../../panels/add-ons';
 import { useScene, useStoryMeasures, useToldRun } from '../../use-story';
 import { DecidedMarks } from './decided-marks';
 import { LaneWords } from './lane-words';
@@ -35,8 +35,8 @@ export function StoryTime({ shared, firstLabel }: StoryTimeProps): JSX.Element {
   const measures = useStoryMeasures();
   const run = useToldRun();
   const scene = useScene();
-  const scenery = usePlayer(sceneryOf);
-  const layout = useTimeLayout(measures, scenery);
+  const addOns = useAddOns();
+  const layout = useTimeLayout(measures, addOns);
   const { reading, ...told } = shared ?? { ...run, scene, hasAlarm: hasAlarm(run) };
   const second = secondAt(reading, told.scene?.at ?? 0);
   const fresh = readablePart({ reading, ...told }, second, layout);
@@ -54,7 +54,7 @@ export function StoryTime({ shared, firstLabel }: StoryTimeProps): JSX.Element {
     shared || !entrance ? '' : entrance === '1' ? t('story.time.hint') : isEarly ? t('story.time.scale') : '';
   return (
     <>
-      <PastTime {...lanes} Overlay={scenery?.Lanes ?? LaneWords} />
+      <PastTime {...lanes} Overlay={addOns?.Lanes ?? LaneWords} />
       <PresentTime {...lanes} chapters={run.chapters} hint={hint} hold={(isHeld) => hold(isHeld ? [from, to] : null)}>
         <PeriodLabels
           periods={run.telling.periods}

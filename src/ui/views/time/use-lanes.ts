@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePlayer } from '../../../state/player/use-player';
 import type { Measures } from '../../layout/measures';
-import type { Scenery } from '../../stage/scenery';
+import type { AddOns } from '../../panels/add-ons';
 import { useToldRun } from '../../use-story';
 import { shownFlights } from './arrows';
 import { placeMarks } from './marks';
@@ -11,13 +11,13 @@ import { type TimeLayout, timeLayout } from './time-layout';
 import type { TimeScale } from './time-scale';
 
 /** The places of the lanes of the current run. `measures` must not be a new object each time. */
-export function useTimeLayout(measures: Measures, scenery?: Scenery): TimeLayout {
+export function useTimeLayout(measures: Measures, addOns?: AddOns): TimeLayout {
   const { processes } = usePlayer(currentTrace).setup;
   return useMemo(() => {
     const names = processes.map(({ name }) => name);
     const even = timeLayout(measures, names);
-    return scenery?.spaced(even, processes) ?? even;
-  }, [measures, processes, scenery]);
+    return addOns?.spaced(even, processes) ?? even;
+  }, [measures, processes, addOns]);
 }
 
 /** What the lanes of the current run show. */

@@ -22,7 +22,7 @@ import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
 import { usePrint } from '../../../../ui/use-print';
 import { shownTrace, stretchPlayer } from '../picture/stretch-player';
-import { pictureFor, quotesIn, viewOf } from '../picture/view-of';
+import { pictureFor, quotesIn, viewBelow } from '../picture/view-of';
 import { useCourse } from '../use-course';
 import { loadFormulas } from './formula';
 import { KeyPointList } from './key-points';
@@ -65,7 +65,7 @@ type StopViews = readonly (PrintedView | undefined)[];
 function loadViews(stop: PerformedStop, manner: Pick<Shown, 'language' | 'clock'>): Promise<StopViews> {
   const load = (isTurned: boolean): Promise<PrintedView> | undefined => {
     const stretch = stretchOf(stop, isTurned);
-    const view = stop.picture === 'time' ? 'time' : viewOf(pictureFor(stretch.entry, stop.picture));
+    const view = stop.picture === 'time' ? 'time' : viewBelow(stretch.entry, pictureFor(stretch.entry, stop.picture));
     const onScreen = () => stretchPlayer(stretch, isAsking(stop, isTurned), manner).getState();
     return view === null ? undefined : loadPrintedView(view, stretch.entry, manner.language, onScreen);
   };

@@ -1,9 +1,8 @@
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import type { Picture, Stretch } from '../../../../engine/lessons/staging';
 import { compactMeasures, type Kind, type Measures, measure } from '../../../../ui/layout/measures';
-import { type Scenery, sceneryOf } from '../../../../ui/stage/scenery';
 import { inFlightAfter } from './in-flight';
-import { viewOf } from './view-of';
+import { viewBelow, viewOf } from './view-of';
 
 /** The part of the page's stage that a stop shows: from `top` to the height of the measures. */
 export interface Frame {
@@ -26,21 +25,13 @@ const lanes: Readonly<Record<Kind, Omit<Measures['time'], 'top'>>> = {
   phone: { head: 36, pitch: 17, bar: 12 },
 };
 
-const spareHeights: Readonly<Record<Kind, number>> = { laptop: 60, compact: 60, projector: 0, phone: 52 };
-
 /** The stage of a stop, on a page of this kind. `sealed` is its stretch, if the run ends there. */
-export function frameOf(
-  kind: Kind,
-  picture: Picture,
-  scenery: Scenery | undefined,
-  sealed: Stretch | null = null,
-): Frame {
-  const isRoomy = picture === 'cards' || picture === 'disks';
-  const design = { ...designs[kind], spareHeight: isRoomy ? spareHeights[kind] : 0 };
+export function frameOf(kind: Kind, picture: Picture, sealed: Stretch | null = null): Frame {
+  const design = designs[kind];
   const { card, fullCard, sky, gap } = design;
   const hidesDisks = picture === 'cards' || viewOf(picture) !== null || (picture === 'time' && kind === 'phone');
   const cards = hidesDisks ? card.memory : Math.max(card.memory + card.disk, fullCard.memory + fullCard.disk);
-  const end = scenery?.rowOf([], design).end ?? card.top + cards;
+  const end = card.top + cards;
   const time = { ...lanes[kind], top: end + gap };
   const height = picture === 'time' ? time.top + time.head + 5 * time.pitch + gap / 2 : end + 4;
   const inFlight = sealed === null ? [] : inFlightAfter(sealed);
@@ -52,7 +43,7 @@ const aroundStage = 113;
 
 /** The height of a stop's picture on a phone, in design units. A view or a history has no height until it is drawn. */
 export function heightOnPhone({ picture, stretch, history }: PerformedStop): number | undefined {
-  if (history !== undefined || viewOf(picture) !== null) return undefined;
-  const { measures, top } = frameOf('phone', picture, sceneryOf(stretch));
+  if (history !== undefined || viewBelow(stretch.entry, picture) !== null) return undefined;
+  const { measures, top } = frameOf('phone', picture);
   return measures.height - top + aroundStage;
 }

@@ -15,7 +15,6 @@ import { late } from '../../../../ui/late/late';
 import type { Kind } from '../../../../ui/layout/measures';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
-import { sceneryOf } from '../../../../ui/stage/scenery';
 import { StoryStage } from '../../../../ui/stage/story-stage';
 import { useDeselect } from '../../../../ui/use-deselect';
 import { useLife } from '../../../../ui/use-life';
@@ -26,7 +25,7 @@ import { frameOf } from './frame';
 import { StopHeadline } from './stop-headline';
 import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
-import { pictureFor, quotesIn, viewOf } from './view-of';
+import { pictureFor, quotesIn, viewBelow, viewOf } from './view-of';
 import './picture.css';
 
 export interface StopPictureProps {
@@ -49,17 +48,16 @@ export function StopPicture(props: StopPictureProps): JSX.Element {
 
 function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPictureProps): JSX.Element {
   const stretch = stretchOf(stop, isTurned);
-  const scenery = usePlayer(sceneryOf);
   const picture = pictureOf(stop, isTurned, kind);
   const isSealed = isAsking(stop, isTurned);
   const sealed = isSealed ? stretch : null;
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
   const { measures, top } = useMemo(() => {
-    const frame = frameOf(kind, picture, scenery, sealed);
+    const frame = frameOf(kind, picture, sealed);
     return { ...frame, measures: { ...frame.measures, settingsOff } };
-  }, [kind, picture, scenery, sealed, settingsOff]);
-  const view = viewOf(picture);
-  const hidesStage = view !== null && isCrowded(stop, kind, scenery !== undefined);
+  }, [kind, picture, sealed, settingsOff]);
+  const view = viewBelow(stretch.entry, picture);
+  const hidesStage = viewOf(picture) !== null && isCrowded(stop, kind);
   const text = textOf(
     stop,
     usePage((page) => page.language),
@@ -107,7 +105,7 @@ function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPicture
             )}
           </div>
         )}
-        {(picture === 'cards' || picture === 'disks') && kind !== 'phone' && <Count />}
+        {view === null && picture !== 'time' && kind !== 'phone' && <Count />}
         <StretchControls {...{ stretch, reset }} takesActs={!isSealed && !hidesStage} isOpen={stop.kind === 'try'} />
         {useDialogId() === 'partition' && <PartitionDialog />}
       </div>
@@ -117,8 +115,6 @@ function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPicture
 
 function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture {
   const stretch = stretchOf(stop, isTurned);
-  // A scenery fills the picture of a phone. The time line cannot replace it, and an act needs its cards.
-  if (kind === 'phone' && sceneryOf(stretch) && (stop.picture === 'time' || stop.kind === 'try')) return 'cards';
   // On a projector, the options stand in the place of the time line.
   return stop.picture === 'time' && kind === 'projector' && stop.kind === 'predict'
     ? 'disks'
@@ -126,11 +122,11 @@ function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture 
 }
 
 /** Whether a view, or the options of a question, need the room of the stage. */
-function isCrowded(stop: PerformedStop, kind: Kind, hasScenery: boolean): boolean {
+function isCrowded(stop: PerformedStop, kind: Kind): boolean {
   if (kind === 'projector' && stop.kind === 'predict') return true;
-  if (stop.picture === 'logs') return kind === 'phone' && hasScenery;
+  if (stop.picture === 'logs') return false;
   // The other views are taller. But a stop that asks for an act needs its cards.
-  return stop.kind !== 'try' && (kind === 'phone' || (kind === 'projector' && hasScenery));
+  return stop.kind !== 'try' && kind === 'phone';
 }
 
 /** The settings that only the second run of a comparison has on. Its headline may describe that run. */

@@ -9,6 +9,10 @@ import { offeredViews } from '../../../../ui/band/views';
 export const viewOf = (picture: Picture): ViewName | null =>
   picture === 'cards' || picture === 'disks' || picture === 'time' ? null : picture;
 
+/** The view below the cards. A picture that names none includes the main view of its protocol. */
+export const viewBelow = ({ mainView }: ProtocolEntry, picture: Picture): ViewName | null =>
+  picture === 'cards' || picture === 'disks' ? (mainView ?? null) : viewOf(picture);
+
 /** A picture stays from stop to stop, also into the run of a protocol that lacks its view. That run shows its disks. */
 export function pictureFor(entry: ProtocolEntry, picture: Picture): Picture {
   const view = viewOf(picture);

@@ -35,14 +35,13 @@ export async function makePicture(kind: PictureKind, wish: PictureWish, work: Wo
   const { settings, source, range, base, stem } = wish;
   const { state, t } = source;
   const pictures = await import('../../pictures');
-  const { view } = settings;
   const isStill = kind === 'stage-svg' || kind === 'stage-png';
-  const viewFor = async ({ entry }: Pick<StagePart, 'entry'>) =>
-    view !== 'none' && offeredViews(entry).includes(view)
-      ? pictures.loadPrintedView(view, entry, state.language, isStill ? () => state : undefined)
-      : undefined;
+  const viewFor = async ({ entry }: Pick<StagePart, 'entry'>): Promise<PrintedView | undefined> => {
+    const view = offeredViews(entry).find((name) => name === settings.view) ?? entry.mainView;
+    return view && pictures.loadPrintedView(view, entry, state.language, isStill ? () => state : undefined);
+  };
   const look = { theme: settings.theme, width: settings.width, t, font: await fontText(), View: await viewFor(state) };
-  const easel = await pictures.openEasel(document);
+  const easel = pictures.openEasel(document);
   const drawn = async (name: string, svg: string, scale: number): Promise<Made> =>
     kind.endsWith('svg')
       ? fileOf(`${name}.svg`, [svg], 'image/svg+xml')

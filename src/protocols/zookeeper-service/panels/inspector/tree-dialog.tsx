@@ -1,7 +1,6 @@
 import type { JSX } from 'react';
 import { Dialog } from '../../../../ui/controls/dialog';
 import { late } from '../../../../ui/late/late';
-import { clickedZnode } from '../clicked-znode';
 import { usePanelWords } from '../use-panel-words';
 
 const ZnodeBrowser = late(async () => (await import('../../../../ui/views/znodes/znodes-view')).ZnodeBrowser);
@@ -11,7 +10,7 @@ export function TreeDialog(): JSX.Element {
   return (
     <Dialog id="tree" title={usePanelWords()('tree')}>
       <div className="service-tree">
-        <ZnodeBrowser isWide={false} wanted={clickedZnode.path} />
+        <ZnodeBrowser isWide={false} wanted="/" />
       </div>
     </Dialog>
   );

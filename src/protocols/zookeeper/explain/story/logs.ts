@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../engine/kernel/describe';
 import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
@@ -12,15 +13,18 @@ import { hasWrite, isKnownTo } from './overview';
 import { receivedAfter } from './place';
 import { say } from './say';
 
+/** Words that replace the command of a transaction. */
+type Naming = (txn: Transaction) => Sentence;
+
 /** A slot is a position in the history, so that two zxids that compete for it stand one above the other. */
-export const logs = (world: World<ZooKeeper>): Logs => ({
+export const logs = (world: World<ZooKeeper>, nameOf?: Naming): Logs => ({
   slotName: say('logs.slot'),
   committedName: say('logs.committed'),
   labelId: 'zookeeper.story.logs.label',
-  rows: world.processes.map((server) => rowOf(server, world)),
+  rows: world.processes.map((server) => rowOf(server, world, nameOf)),
 });
 
-function rowOf(server: Server, world: World<ZooKeeper>): LogRow {
+function rowOf(server: Server, world: World<ZooKeeper>, nameOf?: Naming): LogRow {
   const context = contextOf(server);
   const saved = savedPart(server.disk.stable, world.setup.rulesOff);
   const stable = context?.stable ?? saved;
@@ -30,9 +34,10 @@ function rowOf(server: Server, world: World<ZooKeeper>): LogRow {
   const txnAt = (slot: number): Transaction => at(history, slot) ?? (received[slot - history.length] as Transaction);
   let known = length;
   while (known > 0 && !isKnownTo(server, known - 1, txnAt(known - 1).zxid, world)) known--;
-  return cachedRow(stable, [server.id, saved, known, length, received.at(-1)], () => {
+  return cachedRow(stable, [server.id, saved, known, length, received.at(-1), nameOf === undefined], () => {
     // After a truncation, the disk has the end of the log until it has written the change.
-    const entries = [...toArray(history), ...received, ...toArray(saved.history, length)].map(
+    const txns = [...toArray(history), ...received, ...toArray(saved.history, length)];
+    const entries = txns.map(
       ({ zxid, body }, slot): LogEntry => ({
         command: commandOf(body),
         label: shortZxid(zxid),
@@ -40,6 +45,7 @@ function rowOf(server: Server, world: World<ZooKeeper>): LogRow {
         where: slot >= length ? 'missing' : slot < history.length && hasWrite(saved.history, zxid) ? 'disk' : 'memory',
         committed: slot < known,
         ...('path' in body && { writes: body.path }),
+        ...(nameOf && { called: nameOf(txns[slot] as Transaction) }),
       }),
     );
     // A snapshot hides only the transactions that no log file has.
@@ -49,7 +55,7 @@ function rowOf(server: Server, world: World<ZooKeeper>): LogRow {
   });
 }
 
-function commandOf(body: TxnBody): string {
+export function commandOf(body: TxnBody): string {
   if (body.type === 'setData') return `set ${body.path} ${body.data ?? ''}`.trim();
   if (body.type === 'error') return body.error;
   if (body.type === 'multi') return body.parts.map(commandOf).join(', ') || body.type;

@@ -1,17 +1,16 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
-import { at, lowerBound } from '../../../../engine/kernel/vector';
-import type { World } from '../../../../engine/kernel/world';
-import { verbOf } from '../../explain/call-text';
-import { clipped, shortPath, withoutZeros } from '../../explain/overview';
+import { at } from '../../../../engine/kernel/vector';
 import type { Service } from '../../model/state';
+import { verbOf } from '../call-text';
+import { clipped, shortPath, withoutZeros } from '../overview';
 
 /** How many milestones it looks back. */
 const reach = 200;
 
 /** The last thing that a client has learnt, in the words of zkCli: a reply, or the event of a watch. */
-export function latestOf({ milestones }: Trace<Service>, world: World<Service>, client: ProcessId): string {
-  const end = lowerBound(milestones, (each) => each.at > world.now);
+export function latestOf(milestones: Trace<Service>['milestones'], client: ProcessId): string {
+  const end = milestones.length;
   for (let i = end - 1; i >= Math.max(0, end - reach); i--) {
     const { process, milestone, facts } = at(milestones, i) ?? {};
     if (process !== client || facts === undefined) continue;

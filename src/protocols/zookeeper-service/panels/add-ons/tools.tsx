@@ -1,14 +1,12 @@
-import { type JSX, type KeyboardEvent, useMemo } from 'react';
+import { type JSX, useMemo } from 'react';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { useOpenDialog, usePair } from '../../../../state/page/use-page';
+import { useOpenDialog } from '../../../../state/page/use-page';
 import { usePlayer } from '../../../../state/player/use-player';
 import { staleReads } from '../../explain/history/consistency';
 import { operationsIn } from '../../explain/history/operations';
 import type { Service } from '../../model/state';
-import { clickedZnode } from '../clicked-znode';
 import { usePanelWords } from '../use-panel-words';
-import type { Area } from './layout';
 
 /** Looking for stale reads takes time, so the stage does it only in runs of at most this many steps. */
 const longestRun = 5000;
@@ -23,7 +21,6 @@ export function Tools(): JSX.Element | null {
     [trace],
   );
   const count = usePlayer(({ playhead }) => stale.filter(({ to }) => to !== null && to <= playhead).length);
-  // Without clients, the tree takes this place.
   if (trace.setup.config.clients.length === 0) return null;
   return (
     <div className="service-tools">
@@ -45,38 +42,5 @@ export function Tools(): JSX.Element | null {
         );
       })}
     </div>
-  );
-}
-
-/** Turns this area into a button for a znode, or for the whole tree. A dialog could not say which of two runs it shows. */
-export function TreeButton({ area, path }: { readonly area: Area; readonly path?: string }): JSX.Element | null {
-  const say = usePanelWords();
-  const openDialog = useOpenDialog();
-  const isAlone = usePair((pair) => pair === null);
-  const open = (): void => {
-    clickedZnode.path = path ?? '/';
-    openDialog('overview-tree');
-  };
-  const openByKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
-    event.preventDefault();
-    open();
-  };
-  if (!isAlone) return null;
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: SVG has no buttons.
-    <rect
-      {...area}
-      className={path ? 'service-more is-znode' : 'service-more'}
-      rx={6}
-      role="button"
-      tabIndex={0}
-      aria-haspopup="dialog"
-      aria-label={path ?? say('tree.open')}
-      onClick={open}
-      onKeyDown={openByKey}
-    >
-      <title>{path}</title>
-    </rect>
   );
 }

@@ -1,0 +1,49 @@
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { instant, milliseconds } from '../../../../engine/kernel/ids';
+import { type Face, type Footer, isDown, type Past } from '../../../../engine/kernel/story';
+import { nameIn, type Process, type World } from '../../../../engine/kernel/world';
+import { clientOf, clientsIn } from '../../model/servers-only';
+import type { Service } from '../../model/state';
+import { type Session, sessionOf } from '../overview';
+import { latestOf } from './latest';
+import { place } from './place';
+import { say } from './say';
+
+/** What a client believes or has last learnt, and below it its session as the servers see it. */
+export function clientFace(
+  client: Process<Service>,
+  world: World<Service>,
+  milestones: Past<Service>['milestones'],
+): Face {
+  const own = place(client, world);
+  const footer = sessionFooter(sessionOf(world, client));
+  if (isDown(own)) return { title: say('stage.down'), lines: [], footer };
+  const title = own.life === 'paused' ? say('stage.silent') : own.called;
+  const callers = callersOf(client, world);
+  if (callers.length > 0) return { title, lines: [[say('stage.directCall', { callers })], own.stance], footer };
+  if (own.stance.length > 0) return { title, lines: [own.stance], footer };
+  const text = latestOf(milestones, client.id);
+  return { title, lines: text === '' ? [] : [[{ id: 'story.plain', values: { text } }]], footer };
+}
+
+/** The consumers whose last call went to this provider. ZooKeeper does not carry such a call, so no message shows it. */
+const callersOf = ({ id }: Process<Service>, world: World<Service>): readonly string[] =>
+  clientsIn(world).flatMap((other) => {
+    const shows = clientOf(other)?.program?.shows;
+    return other.id !== id && shows?.key === 'calls' && shows.value === nameIn(world, id)
+      ? nameIn(world, other.id)
+      : [];
+  });
+
+/** One number at a time: the rest of the timeout, and after it the time until the leader checks. */
+function sessionFooter(session: Session): Footer {
+  const texts = (...keys: readonly string[]): readonly Sentence[] => keys.map((key) => say(`stage.session.${key}`));
+  const { state } = session;
+  if (state !== 'open') return { texts: texts(`${state}.long`, state), isAlarming: state === 'expired' };
+  const { heardAt, timeout, expiresAt } = session.tracked;
+  return {
+    texts: texts('open.long', 'open', 'short'),
+    until: instant(milliseconds(heardAt + timeout)),
+    next: { texts: texts('overdue', 'overdue.check', 'overdue.short'), until: instant(milliseconds(expiresAt)) },
+  };
+}

@@ -1,0 +1,47 @@
+import { milliseconds } from '../../../../engine/kernel/ids';
+import type { Face, Past, Place } from '../../../../engine/kernel/story';
+import { at, last } from '../../../../engine/kernel/vector';
+import type { Running, World } from '../../../../engine/kernel/world';
+import { face as ensembleFace } from '../../../zookeeper/explain/story/face';
+import type { ZooKeeper } from '../../../zookeeper/model/state';
+import { serversIn } from '../../model/servers-only';
+import type { Service } from '../../model/state';
+import { askedBy } from '../call-text';
+import { clipped, serves, shortPath } from '../overview';
+import { isReadOnly, place } from './place';
+import { txnInShort } from './txn-words';
+
+/** The face that the server has without clients, and what it does for them. */
+export function serverFace(
+  server: Running<Service>,
+  world: World<Service>,
+  milestones: Past<Service>['milestones'],
+): Face {
+  const usual = ensembleFace(
+    server as unknown as Running<ZooKeeper>,
+    serversIn(world),
+    milestones as unknown as Past<ZooKeeper>['milestones'],
+  );
+  const { stance, cells, era } = place(server, world);
+  const lines = isReadOnly(server) ? [stance] : [...callWithoutSession(server, world), ...(usual.lines ?? [stance])];
+  const newest = cells.at(-1);
+  // These words replace the epoch, so the zxid of the entry must tell it.
+  const txn = newest?.where === 'disk' && newest.era === era ? at(server.disk.stable.history, newest.slot) : undefined;
+  return { ...usual, lines, ...(txn && { newestEntry: txnInShort(world, txn) }) };
+}
+
+/** After this time, the card goes back to what the server waits for. */
+const callShownFor = milliseconds(1000);
+
+/** The newest request, if the user has sent it straight to this server. No client's card has it. */
+function callWithoutSession(server: Running<Service>, world: World<Service>): readonly Place['stance'][] {
+  const newest = last(world.requests);
+  if (newest?.target !== server.id || !serves(server)) return [];
+  const { request, outcome } = newest;
+  if (outcome?.type === 'lost' || world.now - (outcome ?? newest).at > callShownFor) return [];
+  const { path, effect } = askedBy(request.words);
+  const call = `${request.words[0]} ${shortPath(path)}`.trim();
+  const answer =
+    outcome && clipped(outcome.result.error ?? (effect === 'reads' ? outcome.result.value : null) ?? 'OK', 24);
+  return [...(answer ? [`${call}: ${answer}`] : []), call].map((text) => [{ id: 'story.plain', values: { text } }]);
+}

@@ -1,0 +1,7 @@
+import type { AddOns } from '../../../../ui/panels/add-ons';
+import { ClientLanes } from './client-lanes';
+import { spaced } from './spaced';
+import { Tools } from './tools';
+import './add-ons.css';
+
+export const addOns: AddOns = { Tools, Lanes: ClientLanes, spaced };
