@@ -85,7 +85,7 @@ test('a clicker gives a lecture to three phones @quick', async ({ browser }) => 
     await ann.setViewportSize({ width: 390, height: 500 });
     await ann.evaluate(() => window.scrollTo(0, 0));
     const verdict = await ann.getByTestId('class-standing').boundingBox();
-    expect(verdict.y + verdict.height).toBeLessThan((await ann.locator('.story-sections').boundingBox()).y + 1);
+    expect(verdict.y + verdict.height).toBeLessThan((await ann.locator('.header-sections').boundingBox()).y + 1);
 
     const leader = cat.locator('.card[data-process="S5"]');
     await press('k');

@@ -29,7 +29,7 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
   }
   for (const name of ['Course', 'Practise', 'Teach', 'Check', 'Play']) {
     await page.getByRole('link', { name, exact: true }).last().click();
-    const present = page.locator('.story-sections [aria-current]').last();
+    const present = page.locator('.header-sections [aria-current]').last();
     await expect(present).toHaveText(name, loaded);
     await expect(page.getByTestId('waiting')).toHaveCount(0, loaded);
     await expect(present).toBeInViewport({ ratio: 0.9 });

@@ -80,7 +80,7 @@ export async function command(page: Page, line: string): Promise<void> {
 
 /** Opens the settings of "Edit the start" in the Workbench. */
 export async function openBuilder(page: Page): Promise<Locator> {
-  await page.getByTestId('open-builder').click();
+  await page.getByTestId('edit-start').click();
   const dialog = page.getByTestId('dialog-builder');
   await dialog.getByTestId('start-settings').click();
   return dialog;

@@ -73,7 +73,7 @@ test('the page replaces its first picture without moving any text', async ({ bro
     const places = async () => {
       await page.evaluate(() => document.fonts.ready.then(() => undefined));
       return page.evaluate(() =>
-        ['.story-claim', '.story-reason', '.card-memory', '.story-caption', '.story-head', '.story-switch'].map(
+        ['.story-claim', '.story-reason', '.card-memory', '.story-caption', '.header', '.story-switch'].map(
           (selector) => {
             const found = [...document.querySelectorAll(selector)].find((element) => element.checkVisibility());
             const { x, y, width, height } = found?.getBoundingClientRect() ?? new DOMRect();
@@ -104,7 +104,7 @@ test('a click on the first picture opens the search once the page lives', async 
     await route.continue();
   });
   await page.goto('/', { waitUntil: 'commit' });
-  const button = page.locator('.shell .story-head button:visible', { hasText: 'Ask or find' });
+  const button = page.locator('.shell .header button:visible', { hasText: 'Ask or find' });
   await expect(button).toHaveCount(1);
   const { x, y, width, height } = (await button.boundingBox()) ?? new DOMRect();
   await page.mouse.click(x + width / 2, y + height / 2);

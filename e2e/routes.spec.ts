@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { openPage, stage } from './ensemble-page';
 
 const slowly = expect.configure({ timeout: 30_000 });
-const marked = (page: Page) => page.locator('.story-sections [aria-current]').last();
+const marked = (page: Page) => page.locator('.header-sections [aria-current]').last();
 
 async function expectScreen(page: Page, hash: string, title: string, section: string): Promise<void> {
   await slowly(page).toHaveURL(`/${hash}`);

@@ -52,7 +52,7 @@ function repeatClick(): void {
   window.onclick = null;
   if (click === undefined) return;
   const [x = 0, y = 0] = click.split(' ').map(Number);
-  document.elementFromPoint(x, y)?.closest<HTMLElement>('.story-head :is(a, button)')?.click();
+  document.elementFromPoint(x, y)?.closest<HTMLElement>('.header :is(a, button)')?.click();
 }
 
 function OpenDialog(): JSX.Element | null {

@@ -39,7 +39,7 @@ import './theme.css';
 import '../ui/controls/type.css';
 import '../ui/controls/controls.css';
 import './shell/shell.css';
-import './cover.css';
+import '../ui/modal/cover.css';
 
 const memory = memoryOver(() => window.localStorage);
 

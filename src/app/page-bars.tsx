@@ -4,21 +4,18 @@ import { startJob } from '../features/check/client';
 import { RunLine } from '../features/check/ui/run-line';
 import { usePresenting } from '../state/page/talk/presenting';
 import { useNavigate, usePage } from '../state/page/use-page';
-import { usePlayer } from '../state/player/use-player';
-import { isNoticed } from '../ui/caption/notice-line';
 import { useMeasures } from '../ui/layout/measures';
-import { useWayBack } from '../ui/use-way-back';
 import { BackToClass } from './back-to-class';
 import { ImpossibleBar } from './impossible-bar';
 import { MendedBar } from './mended-bar';
 import { UpdateBar } from './offline/update-bar';
+import './page-bars.css';
 
 /** What the page can add to any run. The first picture needs none of it. */
 export function PageBars(): JSX.Element {
   const isPresenting = usePresenting(({ isOn }) => isOn);
   return (
     <>
-      {!isPresenting && <BackToOverview />}
       {!isPresenting && <AskMe />}
       {!isPresenting && <BackToClass />}
       <RunLine start={startJob} isPresenting={isPresenting} />
@@ -26,22 +23,6 @@ export function PageBars(): JSX.Element {
       {!isPresenting && <MendedBar />}
       {!isPresenting && <UpdateBar />}
     </>
-  );
-}
-
-/** Returns to the overview that opened the run. It takes the place of the title, unless a notice or the Workbench needs that. */
-function BackToOverview(): JSX.Element | null {
-  const t = useWords();
-  const { kind } = useMeasures(false);
-  const back = useWayBack();
-  const hasRoom = usePlayer((state) => !state.isWorkbench && !isNoticed(state));
-  if (back === null || !hasRoom) return null;
-  return (
-    <nav className="story way-back" data-kind={kind}>
-      <button type="button" onClick={back.go}>
-        {t(back.labelId)}
-      </button>
-    </nav>
   );
 }
 

@@ -7,7 +7,7 @@ import { Tools } from '../features/workbench/ui/tools';
 import { Band } from '../ui/band/band';
 import { useShownView } from '../ui/band/shown-view';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
-import { ShowToOthers, StoryHead } from '../ui/caption/story-head';
+import { RunHeader } from '../ui/controls/header/run-header';
 import { compactMeasures, useMeasures } from '../ui/layout/measures';
 import { StoryPage } from '../ui/story-page';
 import { StoryPart } from '../ui/story-part';
@@ -42,15 +42,13 @@ export function Workbench(): JSX.Element {
           <InvariantsLine />
           <Details />
           <CommandLine />
-          <Tools>
-            <ShowToOthers />
-          </Tools>
+          <Tools />
         </div>
       </>
     );
   return (
     <div className="story bench" data-kind="laptop" data-testid="workbench-page">
-      <StoryHead />
+      <RunHeader />
       <main className="bench-stage">
         <StoryPart
           measures={{ ...stage, card: { ...stage.card, top: cardTop }, fullCard, band: { top: stageHeight, view } }}

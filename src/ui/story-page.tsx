@@ -5,8 +5,8 @@ import { Band } from './band/band';
 import { Speed } from './band/speed';
 import { edgesOf, useBandMeasures } from './band/use-band';
 import { EditStart } from './builder/edit-start';
-import { StoryHead } from './caption/story-head';
 import { StoryTalk } from './caption/story-talk';
+import { RunHeader } from './controls/header/run-header';
 import { useMeasures } from './layout/measures';
 import { useAddOns } from './panels/add-ons';
 import { StoryStage } from './stage/story-stage';
@@ -25,7 +25,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<ComponentProps
   return (
     <MeasuresContext value={measures}>
       <div className="story has-band" style={edgesOf(measures)} data-kind={measures.kind} data-testid="story">
-        <StoryHead />
+        <RunHeader />
         <main>
           <StoryTalk answer={answer} />
           <StoryStage />
@@ -38,9 +38,8 @@ export function StoryPage({ answer, children }: PropsWithChildren<ComponentProps
                 <BranchChip />
               </>
             )}
-            {measures.kind !== 'phone' && <EditStart isShort={measures.kind === 'projector'} />}
+            {measures.kind === 'projector' && <EditStart />}
           </Band>
-          {measures.kind === 'phone' && <EditStart />}
           {Tools && <Tools />}
           {children}
         </main>

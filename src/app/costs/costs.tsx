@@ -11,6 +11,7 @@ import { isStartByHand } from '../../state/page/open-and-play';
 import { showAlone } from '../../state/page/show-alone';
 import { usePageStore } from '../../state/page/use-page';
 import { titlesOf } from '../../ui/builder/titles-of';
+import { Tabs } from '../../ui/controls';
 import { useMeasures } from '../../ui/layout/measures';
 import { Cover } from '../../ui/modal/cover';
 import { ownName } from '../../ui/own-name';
@@ -63,13 +64,13 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
       label={t('costs.show')}
       title={t('costs.show')}
       choices={
-        <nav aria-label={t('costs.size')}>
-          {sizes.map((each) => (
-            <button key={each} type="button" aria-pressed={each === size} onClick={() => choose(each)}>
-              {t('costs.servers', { size: each })}
-            </button>
-          ))}
-        </nav>
+        <Tabs
+          label={t('costs.size')}
+          value={size}
+          values={sizes}
+          say={(each) => t('costs.servers', { size: each })}
+          choose={choose}
+        />
       }
       first="tbody button"
     >

@@ -127,10 +127,13 @@ export const beginSentence = (scope: Pick<Scope, 'start' | 'isSettled' | 'hasOpe
     acts: 'none',
   });
 
+/** A command within a sentence. One with quotes of its own gets no second pair. */
+export const quoted = (command: string): string => (command.includes('"') ? command : `“${command}”`);
+
 export function requestsSentence({ entry, requests, start }: Scope, say: Say): Sentence {
   const phrases = requests.map(({ to, request, isDuringWrite = false }) =>
     said('request', {
-      request: entry.dialect.writeRequest(request),
+      request: quoted(entry.dialect.writeRequest(request)),
       isDuringWrite,
       name: to === null || start === undefined ? 'none' : nameIn(start, to),
     }),

@@ -4,10 +4,10 @@ import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { currentState } from '../../state/page/current-run';
 import { playerOf } from '../../state/player/player-fixture';
+import { RunHeader } from '../controls/header/run-header';
 import { late } from '../late/late';
 import { markupIn } from '../page-fixture';
 import { ask, askedNow, stopAsking } from './asking';
-import { StoryHead } from './story-head';
 import { StoryTalk } from './story-talk';
 
 let page: PageStore;
@@ -65,7 +65,7 @@ describe('the first picture', () => {
     const markup = markupIn(
       page,
       <>
-        <StoryHead />
+        <RunHeader />
         <StoryTalk answer={() => null} />
       </>,
     );

@@ -2,19 +2,23 @@ import type { JSX, PropsWithChildren } from 'react';
 import { useStoryMeasures } from '../use-story';
 import { NoticeLine, useIsNoticed } from './notice-line';
 import { ProtocolName } from './protocol-name';
+import type { RunHeading } from './run-heading';
 import './caption.css';
 
 /** The line above the claim: the protocol, and either the name of the run or a question. */
-export function Caption({ children }: PropsWithChildren): JSX.Element {
+export function Caption({
+  heading,
+  children,
+}: PropsWithChildren<{ readonly heading?: RunHeading | undefined }>): JSX.Element {
   // A projector has no head, so notices stand here.
   const { kind } = useStoryMeasures();
   const isNoticed = useIsNoticed() && kind === 'projector';
   return (
     <div className="story-caption">
       <strong className="story-protocol">
-        <ProtocolName />
+        <ProtocolName heading={heading} />
       </strong>
-      {isNoticed ? <NoticeLine /> : children}
+      {isNoticed ? <NoticeLine /> : heading?.title ? <span className="story-run">{heading.title}</span> : children}
     </div>
   );
 }

@@ -5,10 +5,18 @@ import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import { usePlayer } from '../../state/player/use-player';
+import { type RunHeading, withoutRepeats } from './run-heading';
+
+/** The protocol, its variant and the title of the run. */
+export function useRunHeading(): RunHeading {
+  const title = usePlayer((state) => state.title);
+  return withoutRepeats({ ...useProtocolName(), title });
+}
 
 /** The name of the protocol. Both commit protocols also name their variant. */
-export function ProtocolName(): JSX.Element {
-  const { name, variant } = useProtocolName();
+export function ProtocolName({ heading }: { readonly heading?: RunHeading | undefined }): JSX.Element {
+  const own = useProtocolName();
+  const { name, variant } = heading ?? own;
   return (
     <>
       {name}

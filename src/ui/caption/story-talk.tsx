@@ -19,6 +19,7 @@ import { termsAt } from './first-uses';
 import { MarksKey } from './marks-key';
 import { Onward } from './onward';
 import { shownTally } from './places-of';
+import { useRunHeading } from './protocol-name';
 import { QuorumRow } from './quorum-row';
 import { RingNote } from './ring-note';
 import { RunEnd, useSummary } from './run-end';
@@ -74,15 +75,15 @@ function Told({ scene, isOver, talliesIn }: ToldProps): JSX.Element {
     [getState, talliesIn, world],
   );
   const summary = useSummary();
-  const title = usePlayer((state) => state.title);
-  // The head of a phone and the halves of a pair have the title already.
-  const isNamed = usePair((pair) => pair !== null) || measures.kind === 'phone';
+  const heading = useRunHeading();
+  // The header names a single run, but a projector has none. The halves of a pair have their titles already.
+  const isPair = usePair((pair) => pair !== null);
   const { claim, reason } = useInvitation(scene);
   const onward = <Onward isOver={isOver} />;
   const isSummed = isOver && summary !== '';
   return (
     <>
-      <Caption>{isNamed ? null : <span className="story-run">{title}</span>}</Caption>
+      {isPair ? <Caption /> : measures.kind === 'projector' && <Caption heading={heading} />}
       <Says saying={sayingOf(claim, reason, measures)} isBroken={tone === 'broken'} />
       {/* The messages that wait at a cut or in queues need the room of the table. */}
       {contest === null || hasCutLink(world) || isByHand(world) || measures.band?.isHigh ? null : (

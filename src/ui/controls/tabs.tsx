@@ -10,7 +10,7 @@ interface TabsProps<Value> {
   readonly panelId?: string;
   readonly className?: string;
   say(value: Value): ReactNode;
-  choose(value: Value): void;
+  choose(value: NoInfer<Value>): void;
   /** More attributes for the button of one tab. */
   propsOf?(value: Value): ComponentProps<'button'> & { readonly 'data-testid'?: string };
 }

@@ -1,10 +1,14 @@
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import type { OverviewId, PageStore } from '../../state/page/contract';
+import type { OverviewId, PageStore, Whereabouts } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
+import { factsOf, sections } from '../../state/page/routes';
 import { presenting, usePresenting } from '../../state/page/talk/presenting';
-import { useDialogId, usePageStore } from '../../state/page/use-page';
+import { useDialogId, usePage, usePageStore } from '../../state/page/use-page';
 import { isFindingTold, leaveCover, restoreFinding } from '../../state/page/way-back';
+import { Button } from '../controls';
+import { Header } from '../controls/header/header';
+import type { HeaderTool } from '../controls/header/tools';
 import { textFields } from '../keys/text-fields';
 import { useKeys } from '../keys/use-keys';
 import { inEnglish } from '../keys-sheet/key-press';
@@ -14,10 +18,10 @@ import { showModal } from './show-modal';
 interface CoverProps {
   readonly id: OverviewId;
   readonly label: string;
-  readonly title: string;
-  /** It takes the place of the title, except in a talk. */
-  readonly head?: ReactNode;
-  /** The choices next to the title. */
+  /** It stands before the choices. */
+  readonly title?: string;
+  readonly tools?: readonly HeaderTool[];
+  /** The tabs in the second row of the header. */
   readonly choices: ReactNode;
   /** A selector for what gets the focus at first. */
   readonly first: string;
@@ -27,11 +31,12 @@ interface CoverProps {
 }
 
 /** A screen that lies over the run. The run pauses behind it and continues if the user returns to it. */
-export function Cover({ id, label, title, head, choices, first, main, children }: CoverProps): JSX.Element {
+export function Cover({ id, label, title, tools = [], choices, first, main, children }: CoverProps): JSX.Element {
   const t = useWords();
   const page = usePageStore();
-  const { kind } = useMeasures(false);
   const isPresenting = usePresenting(({ isOn }) => isOn);
+  const { kind } = useMeasures(isPresenting);
+  const backId = usePage(({ where }) => backIdOf(where));
   const element = useRef<HTMLDialogElement>(null);
   const [wasPlaying] = useState(() => currentState(page).isPlaying);
   const isInFront = useDialogId() === null;
@@ -59,27 +64,52 @@ export function Cover({ id, label, title, head, choices, first, main, children }
     leaveCover(page);
     if (wasPlaying) currentState(page).play();
   };
+  const close = (): void => element.current?.close();
+  const row = (
+    <>
+      {title && <strong className="cover-title header-name">{title}</strong>}
+      {choices}
+    </>
+  );
+  const back = backId && (
+    <button type="button" className="text-link" data-testid="leave-cover" onClick={close}>
+      {t(backId)}
+    </button>
+  );
   return (
     <dialog
       ref={element}
       className="story cover"
-      // The page has little text, so it is as large as for a projector.
-      data-kind={kind === 'phone' ? kind : 'projector'}
+      data-kind={kind}
       data-presenting={isPresenting || undefined}
       data-testid={`dialog-${id}`}
       aria-label={label}
       onClose={leave}
     >
-      <header>
-        {head && !isPresenting ? head : <strong>{title}</strong>}
-        {choices}
-        <button type="button" aria-label={t('app.close')} onClick={() => element.current?.close()}>
-          <kbd>{kind === 'phone' ? '✕' : 'Esc'}</kbd>
-        </button>
-      </header>
+      {isPresenting ? (
+        <header className="cover-bar">
+          {row}
+          <span>{main && kind !== 'phone' && t('check.clicker')}</span>
+          <Button kind="quiet" aria-label={t('app.close')} onClick={close}>
+            <kbd>{kind === 'phone' ? '✕' : 'Esc'}</kbd>
+          </Button>
+        </header>
+      ) : (
+        <Header tools={tools} link={back}>
+          {row}
+        </Header>
+      )}
       {children}
     </dialog>
   );
+}
+
+/** The text of the way out. Null if the sections of the header are enough. */
+function backIdOf({ back, route }: Whereabouts): string | null {
+  const goal = back ?? sections.play;
+  const isInHeader = Object.values(sections).some(({ screen }) => screen === goal.screen);
+  // A table has no tabs that lead away from it.
+  return isInHeader && route.screen !== 'table' ? null : factsOf(goal).backId;
 }
 
 /** A clicker chooses like the arrow keys. If there is nothing to choose, it returns to the story. */

@@ -2,7 +2,9 @@ import { type JSX, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
-import { LanguageButton, Logo } from '../caption/story-head';
+import { Button } from '../controls';
+import { Logo } from '../controls/header/logo';
+import { ToolButtons, usePreferenceTools } from '../controls/header/tools';
 import { useMeasures } from '../layout/measures';
 import { showModal } from './show-modal';
 import './find-field.css';
@@ -19,6 +21,7 @@ export function FindDialog({ id, title, children, onClose }: FindDialogProps): J
   const t = useWords();
   const closeDialog = usePage((page) => page.closeDialog);
   const { kind } = useMeasures(usePresenting((now) => now.isOn));
+  const [language] = usePreferenceTools();
   const element = useRef<HTMLDialogElement>(null);
   // The field needs the focus before the next key.
   useLayoutEffect(() => {
@@ -48,16 +51,15 @@ export function FindDialog({ id, title, children, onClose }: FindDialogProps): J
     >
       <header className="find-head">
         <Logo />
-        <strong>Ensemble</strong>
-        <LanguageButton />
-        <button
-          type="button"
+        <ToolButtons tools={[language]} />
+        <Button
+          kind="quiet"
           className="find-leave"
           aria-label={t('story.back')}
           onClick={() => element.current?.close()}
         >
           <kbd>{kind === 'phone' ? '✕' : 'Esc'}</kbd>
-        </button>
+        </Button>
       </header>
       {children}
     </dialog>

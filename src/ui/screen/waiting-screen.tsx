@@ -2,7 +2,7 @@ import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { factsOf } from '../../state/page/routes';
 import { usePage } from '../../state/page/use-page';
-import { StoryHead } from '../caption/story-head';
+import { Header } from '../controls/header/header';
 import { useMeasures } from '../layout/measures';
 import { MeasuresContext } from '../use-story';
 import './waiting-screen.css';
@@ -10,11 +10,10 @@ import './waiting-screen.css';
 /** The head and the title of a screen that has not loaded. `children` say why, if it has failed. */
 export function WaitingScreen({ children }: { readonly children?: ReactNode }): JSX.Element {
   const measures = useMeasures(false);
-  const section = usePage(({ where }) => factsOf(where.route).section);
   return (
     <MeasuresContext value={measures}>
       <div className="story waiting-screen" data-kind={measures.kind}>
-        <StoryHead section={section} />
+        <Header />
         <main>
           <WaitingTitle>{children}</WaitingTitle>
         </main>

@@ -33,8 +33,8 @@ import type { Row } from '../../../engine/findings/written-run';
 import { useWords } from '../../../engine/i18n/use-words';
 import { failedCall, failureSentence } from '../../../engine/kernel/code';
 import type { Bounds } from '../../../engine/kernel/model';
+import { Action, Link } from './actions';
 import { BatchNote } from './batch-note';
-import { Link } from './bounds-text';
 import type { Checker } from './checker-ports';
 import { RunList } from './run-list';
 import { knownFinding, useSearch } from './use-search';
@@ -70,7 +70,7 @@ export function Answer({ plan, checker, ask, bound, children }: PropsWithChildre
   const rows = useMemo(() => linesOf(plan, replay, t), [plan, replay, t]);
   const toggle = (id: string): JSX.Element => (
     <footer>
-      <Link id={`check.${id}`} act={() => choose({ question, isOn: !isOn })} isMain={!isOn} />
+      <Action id={`check.${id}`} act={() => choose({ question, isOn: !isOn })} isMain={!isOn} />
     </footer>
   );
   const shown = (): readonly [state: string, headline: string, rest: ReactNode] => {

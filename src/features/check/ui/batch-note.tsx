@@ -4,7 +4,7 @@ import type { Planned } from '../../../engine/findings/plan';
 import { useWords } from '../../../engine/i18n/use-words';
 import { checkDialogs } from '../../../state/page/checking';
 import { usePageStore } from '../../../state/page/use-page';
-import { Link } from './bounds-text';
+import { Link } from './actions';
 
 /** Says how many entries a message carries if a No depends on that, and offers the search with one. */
 export function BatchNote({ plan }: { readonly plan: Planned }): ReactNode {

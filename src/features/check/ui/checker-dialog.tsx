@@ -9,9 +9,7 @@ import { isAsScripted } from '../../../state/page/compare/lock-step';
 import type { OverviewId } from '../../../state/page/contract';
 import { usePage } from '../../../state/page/use-page';
 import { usePlayerStore } from '../../../state/player/use-player';
-import { HeadStart } from '../../../ui/caption/story-head';
-import { Cover } from '../../../ui/modal/cover';
-import { type CheckerTab, CheckTabs, checkerTabs } from './check-tabs';
+import { CheckScreen, type CheckTab } from './check-screen';
 import type { Checker } from './checker-ports';
 import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
 import { DecidedView, obstacleIn, useExample } from './decided-view';
@@ -21,8 +19,10 @@ import { ReachView } from './reach-view';
 import { RulesTable } from './rules-table';
 import './checker.css';
 
+const checkerTabs = ['cluster', 'rules', 'reach', 'decided'] as const;
+
 /** A goal is a property of a cluster. */
-const tabOf = (id: OverviewId): CheckerTab =>
+const tabOf = (id: OverviewId): CheckTab =>
   checkerTabs.find((tab) => checkDialogs[tab] === id) ?? (id === checkDialogs.rule ? 'rules' : 'cluster');
 
 /** All views of the checker. Each has a route of its own, so that the search and the Back button can open it. */
@@ -33,13 +33,13 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
   const isMissing = route.screen === 'check' && !isKnown(route, checker);
   useKeptProtocol();
   const openExample = useExample(checker);
-  const offerExample = (next: OverviewId): void => {
+  const offerExample = (next: CheckTab): void => {
     const state = player.getState();
     // A counterexample has no single outcome, and the first run is too large. Neither is the user's work.
     const { id, parts } = state.scenario;
     const isUntouched = (id === foundId || parts.fields.entrance === '1') && isAsScripted(state);
     const subject = subjectOf(checker, state.entry.protocol.id);
-    if (next === checkDialogs.decided && isUntouched && obstacleIn(currentTrace(state), subject))
+    if (next === 'decided' && isUntouched && obstacleIn(currentTrace(state), subject))
       openExample(chosenProtocol(state));
   };
   // A famous bug is a question of its own.
@@ -51,19 +51,17 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
     [checkDialogs.decided]: <DecidedView checker={checker} />,
   };
   return (
-    <Cover
+    <CheckScreen
       id={id}
       label={t('story.checker')}
-      title={t('story.checker')}
-      head={<HeadStart section="check" />}
-      first="h1"
-      main=":not([data-end]) > .checker-primary"
-      choices={<CheckTabs current={tabOf(view)} isBelow={view !== checkDialogs[tabOf(view)]} onShow={offerExample} />}
+      tab={tabOf(view)}
+      onShow={offerExample}
+      main=".checker-answer :not([data-end]) > .primary"
     >
       <div className="checker">
-        {isMissing ? <Missing /> : (views[view] ?? <InquiryView key={id} dialog={id} checker={checker} />)}
+        {isMissing ? <Missing /> : (views[view] ?? <InquiryView dialog={id} checker={checker} />)}
       </div>
-    </Cover>
+    </CheckScreen>
   );
 }
 

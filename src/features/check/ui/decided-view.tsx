@@ -3,7 +3,7 @@ import type { Decided } from '../../../engine/checker/decided';
 import { usualRun } from '../../../engine/checker/question';
 import { whyRefused } from '../../../engine/checker/why-refused';
 import { canBeDecided } from '../../../engine/findings/can-be-decided';
-import { limitsSentence } from '../../../engine/findings/check-words';
+import { limitsSentence, quoted } from '../../../engine/findings/check-words';
 import { decidedRows } from '../../../engine/findings/decided-rows';
 import { assumptionsOf, type Decision, onlySentence, said } from '../../../engine/findings/decision';
 import { loneWrite, lostWrite } from '../../../engine/findings/disk-change';
@@ -32,7 +32,7 @@ import { sharedSteps } from '../../../state/player/branches';
 import type { PlayerStore } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { useProtocolName } from '../../../ui/caption/protocol-name';
-import { Link } from './bounds-text';
+import { Action } from './actions';
 import type { Checker } from './checker-ports';
 import { ProtocolChoice } from './protocol-choice';
 import { RunList } from './run-list';
@@ -53,8 +53,8 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
     <>
       <div className="checker-head">
         <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
-        <ProtocolChoice entries={entries} chosen={own} choose={openExample} isList />
         <span>{variant && t('check.decided.variant', { variant })}</span>
+        <ProtocolChoice entries={entries} chosen={own} choose={openExample} isInline />
       </div>
       <p className="checker-reason" hidden={isPresenting}>
         {t('check.about.decided')}
@@ -106,7 +106,7 @@ function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
         </p>
         {state !== 'running' && subject?.model.stake && (
           <p className="checker-example">
-            <Link id="check.decided.example" act={() => openExample(trace.setup.protocol)} isMain />
+            <Action id="check.decided.example" act={() => openExample(trace.setup.protocol)} isMain />
           </p>
         )}
         {state === 'running' && seen > 0 && <p>{t('check.decided.soFar', { count: seen })}</p>}
@@ -161,7 +161,7 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
     play({ found: otherRun(entry, decision, run, t), title: t(id), origin });
     stopWithNote(first, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })), true);
   };
-  return <Link id={isMain ? 'check.decided.next' : id} {...{ act, isMain }} />;
+  return <Action id={isMain ? 'check.decided.next' : id} {...{ act, isMain }} />;
 }
 
 /** The run that ends otherwise, with notes that say where it parts, what it loses and why that is safe. */
@@ -255,7 +255,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     <>
       <h2>{t(onlySentence(decision, trace))}</h2>
       {decision.outcome === 'kept' && <strong>{ownCheckText(entry, 'safe', t)}</strong>}
-      {asked && <p>{t('check.decided.request', { request: entry.dialect.writeRequest(asked.request) })}</p>}
+      {asked && <p>{t('check.decided.request', { request: quoted(entry.dialect.writeRequest(asked.request)) })}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} isWhole />
       <small>
         {cardsText(entry, rows, t)} {signsText(entry, rows, t)}
@@ -274,9 +274,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
       <footer data-next={!isOver || undefined} data-end={isOver ? t('check.end') : undefined}>
         <Otherwise {...{ entry, checker, other, decision }} isMain={wasThere} />
         {offers.map((offer) => (
-          <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
+          <Action key={offer} id={`find.${offer}`} act={() => save(offer)} />
         ))}
-        <Link id="check.decided.go" act={goThere} isMain={!wasThere} />
+        <Action id="check.decided.go" act={goThere} isMain={!wasThere} />
       </footer>
     </>
   );

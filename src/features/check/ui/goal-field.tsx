@@ -2,6 +2,7 @@ import { type FormEvent, type JSX, useState } from 'react';
 import { type GoalContext, goalForms, readWanted } from '../../../engine/findings/read-wanted';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Wanted } from '../../../engine/kernel/reach';
+import { Button, Field, Input } from '../../../ui/controls';
 import './goal-field.css';
 
 interface GoalFieldProps {
@@ -29,9 +30,8 @@ export function GoalField({ context, wanted, seek }: GoalFieldProps): JSX.Elemen
   };
   return (
     <form className="checker-goal" onSubmit={submit}>
-      <label>
-        {t('check.reach.field')}
-        <input
+      <Field label={t('check.reach.field')}>
+        <Input
           value={text}
           placeholder={forms[0]?.example}
           aria-invalid={mistake !== null}
@@ -40,10 +40,10 @@ export function GoalField({ context, wanted, seek }: GoalFieldProps): JSX.Elemen
           autoCorrect="off"
           onChange={({ target }) => setText(target.value)}
         />
-      </label>
-      <button type="submit" className="button" disabled={goalsIn(text).length === 0}>
+      </Field>
+      <Button type="submit" kind="primary" disabled={goalsIn(text).length === 0}>
         {t('check.reach.search')}
-      </button>
+      </Button>
       {mistake !== null && <p role="alert">{mistake}</p>}
       {(mistake !== null || wanted.length === 0) && (
         <>
@@ -53,7 +53,7 @@ export function GoalField({ context, wanted, seek }: GoalFieldProps): JSX.Elemen
               <li key={form}>
                 <button
                   type="button"
-                  className="checker-link"
+                  className="text-link"
                   onClick={() => setText([...goalsIn(text).map((goal) => goal.trim()), example].join(', '))}
                 >
                   {example}

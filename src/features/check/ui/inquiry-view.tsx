@@ -1,21 +1,12 @@
-import { type JSX, useEffect, useMemo, useState } from 'react';
+import { type JSX, useEffect, useMemo } from 'react';
 import { whyRefused } from '../../../engine/checker/why-refused';
 import { askSentence, rulesText } from '../../../engine/findings/check-words';
 import { foundId } from '../../../engine/findings/found-id';
 import type { Inquiry } from '../../../engine/findings/inquiry';
-import {
-  inquiryAbout,
-  modelsWith,
-  planned,
-  type Subject,
-  subjectOf,
-  suitsRule,
-  whyNot,
-} from '../../../engine/findings/plan';
+import { inquiryAbout, modelsWith, planned, subjectOf, suitsRule, whyNot } from '../../../engine/findings/plan';
 import { ruleRows } from '../../../engine/findings/rule-rows';
-import { bugsText, ruleText, variantText } from '../../../engine/findings/words';
+import { bugsText } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { RuleId } from '../../../engine/kernel/protocol';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { checkDialogs, checkRoute, goalDialog, openInquiry } from '../../../state/page/checking';
 import type { OverviewId } from '../../../state/page/contract';
@@ -23,12 +14,15 @@ import { presenting } from '../../../state/page/talk/presenting';
 import { usePage, usePageStore } from '../../../state/page/use-page';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayerStore } from '../../../state/player/use-player';
+import { Link } from './actions';
 import { Answer } from './answer';
-import { BoundsText, commonBounds, Link, LinkChoice } from './bounds-text';
+import { BoundsFields, commonBounds } from './bounds-fields';
 import type { Checker } from './checker-ports';
 import { chosenProtocol, keepProtocol, useKeptProtocol, withChosenVariant } from './chosen-protocol';
+import { FormAndAnswer } from './form-and-answer';
 import { NoModel } from './no-model';
 import { ProtocolChoice } from './protocol-choice';
+import { GoalChoice, RuleChoice } from './question-fields';
 
 interface InquiryViewProps {
   readonly dialog: OverviewId;
@@ -69,19 +63,27 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
       return (off.length === 1 && entry && bugsText(entry, off, t)) || t('check.show.rule');
     return t(isAboutRule && sought === null ? 'check.show.rulesOn' : askSentence(sought));
   };
+  const isRefused = Boolean(refusal && plan?.isOwn);
+  const fields = (
+    <>
+      <ProtocolChoice
+        entries={entries.filter(
+          (each) => each === entry || having.some((model) => model.protocol.id === each.protocol.id),
+        )}
+        chosen={protocol}
+        choose={isAboutRule && dialog !== checkDialogs.cluster ? showRules : choose}
+      />
+      {plan && <GoalChoice subject={plan} inquiry={inquiry} />}
+      {plan && <RuleChoice subject={plan} inquiry={inquiry} off={off} change={change} />}
+      {plan && !isRefused && <BoundsFields plan={plan} inquiry={inquiry} change={change} />}
+    </>
+  );
   return (
     <>
-      <div className="checker-head">
-        <h1 tabIndex={-1}>{headline()}</h1>
-        <ProtocolChoice
-          entries={having.flatMap((model) => subjectOf(checker, model.protocol.id)?.entry ?? [])}
-          chosen={protocol}
-          isList={isAboutRule}
-          choose={isAboutRule ? showRules : choose}
-        />
-      </div>
+      <h1 tabIndex={-1}>{headline()}</h1>
       {entry && (plan !== null || asked.length > 0) && (
         <p className="checker-reason" data-testid="rules-off">
+          {asked.length === 0 && `${t('check.about.goal')} `}
           {code ? t('own-rule.banner', { rule: code.rule }) : t('check.ruleOff', { count: off.length })}{' '}
           <strong>{rulesText(entry, off, t)}</strong> {isSuited && `${t('check.ownBounds')} `}
           {plan !== null && asked.length > 0 && (
@@ -89,21 +91,7 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
               id={{ id: off.length > 0 ? 'check.to.rulesOn' : 'check.to.rulesOff', values: { count: asked.length } }}
               act={() => change({ hasAllRules: off.length > 0 })}
             />
-          )}{' '}
-          {plan !== null && (
-            <RuleChoice
-              {...{ own, asked }}
-              subject={plan}
-              choose={(next) => change({ rule: next, variant: undefined, hasAllRules: false, isOwn: false })}
-            />
           )}
-        </p>
-      )}
-      {plan !== null && dialog === checkDialogs.cluster && (
-        <p className="checker-reason checker-goals" data-testid="goals">
-          {plan.model.goals.map(({ id }) => (
-            <Link key={id} id={askSentence(id).id} act={() => page.getState().navigate(checkRoute(goalDialog(id)))} />
-          ))}
         </p>
       )}
       {reason !== null && <p className="checker-reason">{t(reason)}</p>}
@@ -112,20 +100,19 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           <strong>{t(refusal)}</strong>
         </p>
       )}
-      {plan === null ? (
-        entry && (
-          <NoModel
-            {...{ entry, checker, rule }}
-            choose={(plain) => setInquiry({ protocol: plain, own: null, goal, rule: null })}
-          />
-        )
-      ) : refusal && plan.isOwn ? (
-        <p className="checker-reason">
-          <Link id="check.to.small" act={() => change({ isOwn: false })} />
-        </p>
-      ) : (
-        <>
-          <BoundsText {...{ plan, inquiry, change }} />
+      <FormAndAnswer fields={fields}>
+        {plan === null ? (
+          entry && (
+            <NoModel
+              {...{ entry, checker, rule }}
+              choose={(plain) => setInquiry({ protocol: plain, own: null, goal, rule: null })}
+            />
+          )
+        ) : isRefused ? (
+          <p className="checker-reason">
+            <Link id="check.to.small" act={() => change({ isOwn: false })} />
+          </p>
+        ) : (
           <Answer
             {...{ plan, checker }}
             ask={(next) => openInquiry(page, { ...inquiry, goal: next })}
@@ -133,37 +120,9 @@ export function InquiryView({ dialog, checker }: InquiryViewProps): JSX.Element 
           >
             <Link id="check.to.rule" act={() => setInquiry({ protocol, goal: null, own, rule: off[0] ?? null })} />
           </Answer>
-        </>
-      )}
+        )}
+      </FormAndAnswer>
     </>
-  );
-}
-
-interface RuleChoiceProps extends Pick<Inquiry, 'own'> {
-  readonly subject: Subject;
-  readonly asked: readonly RuleId[];
-  choose(rule: RuleId): void;
-}
-
-/** The rules that are off in the user's cluster come first. */
-function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Element {
-  const t = useWords();
-  const { entry, model } = subject;
-  // Another variant may not have this rule. An engineer knows a bug by its number.
-  const nameOf = (id: RuleId): string => {
-    const [name, trial = {}] = [t(ruleText(entry, id)), model.trials[id]];
-    const variant =
-      model.variants && !('whyNot' in trial) ? variantText(subject, trial.fields, t) : bugsText(entry, [id], t);
-    return name.includes(variant) ? name : t('check.variant', { name, variant });
-  };
-  const switches = entry.protocol.rules.filter(({ isSwitch }) => isSwitch).map(({ id }) => id);
-  const rules = [...new Set([...(own?.rulesOff ?? []), ...switches])];
-  return (
-    <LinkChoice
-      label={t('check.to.rules', { count: asked.length })}
-      names={rules.map(nameOf)}
-      choose={(position) => choose(rules[position] ?? '')}
-    />
   );
 }
 
@@ -171,7 +130,8 @@ function RuleChoice({ subject, own, asked, choose }: RuleChoiceProps): JSX.Eleme
 function useInquiry(id: OverviewId, usual: () => Inquiry): readonly [Inquiry, (inquiry: Inquiry) => void] {
   const page = usePageStore();
   const asked = usePage(({ where: { route } }) => (route.screen === 'check' && route.id === id ? route.inquiry : null));
-  const [first] = useState(() => asked ?? usual());
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each view keeps the question with which it has opened
+  const first = useMemo(() => asked ?? usual(), [id]);
   useEffect(() => {
     const { where, navigate } = page.getState();
     const { route, dialog } = where;

@@ -7,6 +7,7 @@ import type { RuleId } from '../../../engine/kernel/protocol';
 import { openWithPartner } from '../../../state/page/compare/put-beside';
 import { usePage, usePageStore } from '../../../state/page/use-page';
 import { headingIn } from '../../../state/player/heading';
+import { Button } from '../../../ui/controls';
 import type { Checker } from './checker-ports';
 
 interface NoModelProps {
@@ -37,7 +38,7 @@ export function NoModel({ entry, checker, rule, choose }: NoModelProps): JSX.Ele
       <ul className="checker-small">
         {runs.map((source) => (
           <li key={source.id}>
-            <button type="button" className="checker-link" onClick={() => openWithPartner(page, source, checker)}>
+            <button type="button" className="text-link" onClick={() => openWithPartner(page, source, checker)}>
               {headingIn(source, language).title}
             </button>
           </li>
@@ -45,9 +46,9 @@ export function NoModel({ entry, checker, rule, choose }: NoModelProps): JSX.Ele
       </ul>
       {plain && (
         <footer>
-          <button type="button" className="checker-primary" onClick={() => choose(plain.entry.protocol.id)}>
+          <Button kind="primary" onClick={() => choose(plain.entry.protocol.id)}>
             {t('check.noModel.plain', { name: t(protocolName(plain.entry)) })}
-          </button>
+          </Button>
         </footer>
       )}
     </section>

@@ -11,8 +11,9 @@ import { checkDialogs, openInquiry } from '../../../state/page/checking';
 import { usePage, usePageStore } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
 import { Answer } from './answer';
-import { BoundsText } from './bounds-text';
+import { BoundsFields } from './bounds-fields';
 import type { Checker } from './checker-ports';
+import { FormAndAnswer } from './form-and-answer';
 import { GoalField } from './goal-field';
 
 /** “Can this happen?” The route keeps the question with its start, so that it is still there after the user has watched the answer. */
@@ -47,15 +48,22 @@ export function ReachView({ checker }: { readonly checker: Checker }): JSX.Eleme
         <GoalField context={{ ...subject, setup: own }} wanted={plan?.wanted ?? []} seek={seek} />
       )}
       {plan && !refusal && (
-        <>
-          <BoundsText plan={plan} inquiry={plan.inquiry} change={(changes) => show({ ...plan.inquiry, ...changes })} />
+        <FormAndAnswer
+          fields={
+            <BoundsFields
+              plan={plan}
+              inquiry={plan.inquiry}
+              change={(changes) => show({ ...plan.inquiry, ...changes })}
+            />
+          }
+        >
           <Answer
             plan={plan}
             checker={checker}
             ask={(goal) => openInquiry(page, { ...usual, goal })}
             bound={(changes) => show({ ...plan.inquiry, bounds: { ...plan.inquiry.bounds, ...changes } })}
           />
-        </>
+        </FormAndAnswer>
       )}
     </>
   );

@@ -42,8 +42,10 @@ export function RulesTable({ checker, sought }: TableProps): JSX.Element {
   const subject = useMemo(() => subjectOf(checker, chosen), [checker, chosen]);
   return (
     <>
-      <h1 tabIndex={-1}>{t('check.show.rules')}</h1>
-      <ProtocolChoice {...{ entries, chosen, choose }} />
+      <div className="checker-head">
+        <h1 tabIndex={-1}>{t('check.show.rules')}</h1>
+        <ProtocolChoice entries={entries} chosen={chosen} choose={choose} isInline />
+      </div>
       {subject === null ? (
         entry && <NoModel {...{ entry, checker, choose }} rule={null} />
       ) : (

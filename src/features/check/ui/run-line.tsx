@@ -1,4 +1,6 @@
 import { type JSX, useEffect } from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { canBeDecided } from '../../../engine/findings/can-be-decided';
 import { foundId } from '../../../engine/findings/found-id';
 import { glance, patience, type StartJob } from '../../../engine/findings/job';
@@ -10,7 +12,8 @@ import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
 import { decisionAsOrigin } from '../../../state/page/way-back';
 import { hasEnded } from '../../../state/player/transport';
 import { usePlayer } from '../../../state/player/use-player';
-import { Chevron } from '../../../ui/caption/chevron';
+import { Button } from '../../../ui/controls';
+import { runLinksSlot } from '../../../ui/controls/header/run-header';
 import { useMeasures } from '../../../ui/layout/measures';
 import { useClicker } from './use-clicker';
 import { useDeciding, useDecision } from './use-decision';
@@ -30,6 +33,7 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const t = useWords();
   const page = usePageStore();
   const { kind } = useMeasures(false);
+  const slot = useStore(runLinksSlot);
   const isAlone = usePair((pair) => pair === null);
   const isInFront = usePage(({ where, isWorkbench }) => isRunInFront(where) && !isWorkbench);
   const isShown = isInFront && isAlone && !isPresenting;
@@ -58,27 +62,34 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const isOffered =
     usePlayer((state) => state.entry.replaces === undefined && !state.isPlaying && hasEnded(state)) && !isAsking;
   if (!isShown || (rule === undefined && !isPast && !isOffered)) return null;
-  return (
-    <aside className="story run-line" data-kind={kind} aria-label={t('story.checker')}>
+  const buttons = (
+    <>
       {isPast && decided?.type === 'decided' && (
-        <button
-          type="button"
+        <Button
+          kind="quiet"
           data-testid="decided-line"
           onClick={() => page.getState().navigate(checkRoute(checkDialogs.decided))}
         >
-          {t('check.show.decided')} <Chevron />
-        </button>
+          {t('check.show.decided')} <span aria-hidden="true">›</span>
+        </Button>
       )}
       {rule === undefined && !isPast && (
-        <button type="button" onClick={() => page.getState().navigate(checkRoute(checkDialogs.cluster))}>
-          {t('check.show.cluster')} <Chevron />
-        </button>
+        <Button kind="quiet" onClick={() => page.getState().navigate(checkRoute(checkDialogs.cluster))}>
+          {t('check.show.cluster')} <span aria-hidden="true">›</span>
+        </Button>
       )}
       {rule !== undefined && (
-        <button type="button" data-testid="what-breaks" onClick={() => openCheck(page, trace.setup, rule)}>
-          <span>{t('check.rulesOff', { count: trace.setup.rulesOff.length })}</span> {t('check.show.rule')} <Chevron />
-        </button>
+        <Button kind="quiet" data-testid="what-breaks" onClick={() => openCheck(page, trace.setup, rule)}>
+          <span className="run-line-note">{t('check.rulesOff', { count: trace.setup.rulesOff.length })}</span>{' '}
+          {t('check.show.rule')} <span aria-hidden="true">›</span>
+        </Button>
       )}
+    </>
+  );
+  if (kind !== 'phone') return slot && createPortal(buttons, slot);
+  return (
+    <aside className="story run-line" data-kind={kind} aria-label={t('story.checker')}>
+      {buttons}
     </aside>
   );
 }

@@ -10,7 +10,8 @@ import { presenting } from '../../../state/page/talk/presenting';
 import { usePageStore } from '../../../state/page/use-page';
 import { type Offer, offerAndReturn, offers } from '../../../state/page/way-back';
 import { usePlayerStore } from '../../../state/player/use-player';
-import { Link } from './bounds-text';
+import { Button } from '../../../ui/controls';
+import { Action } from './actions';
 import type { Checker } from './checker-ports';
 import { useOpenFinding } from './use-open-finding';
 
@@ -56,24 +57,19 @@ export function WaysToPlay({ plan, checker, played, count }: WaysProps): JSX.Ele
       {isAlikeNext && <h2>{t('check.alike', { isNext: true })}</h2>}
       <footer data-next={isAlikeNext || !wasShown || undefined} data-end={isOver ? t('check.end') : undefined}>
         {offers.map((offer) => (
-          <Link key={offer} id={`find.${offer}`} act={() => save(offer)} />
+          <Action key={offer} id={`find.${offer}`} act={() => save(offer)} />
         ))}
-        {count > 0 && <Link id="check.playAlone" act={() => play({ ...played, isAlone: true })} />}
+        {count > 0 && <Action id="check.playAlone" act={() => play({ ...played, isAlone: true })} />}
         {alike && (
-          <Link
+          <Action
             id={{ id: 'check.alike', values: { isNext: isAlikeNext } }}
             act={() => show(alike)}
             isMain={isAlikeNext}
           />
         )}
-        <button
-          type="button"
-          className={isAlikeNext ? 'checker-link' : 'checker-primary'}
-          data-testid="play-found"
-          onClick={() => show()}
-        >
+        <Button kind={isAlikeNext ? 'plain' : 'primary'} data-testid="play-found" onClick={() => show()}>
           {t('check.play', { count })}
-        </button>
+        </Button>
       </footer>
     </>
   );

@@ -4,8 +4,8 @@ import type { Side } from '../../../engine/runs/two-runs';
 import { usePresenting } from '../../../state/page/talk/presenting';
 import { usePair } from '../../../state/page/use-page';
 import { useRun } from '../../../state/player/use-player';
-import { StoryHead } from '../../../ui/caption/story-head';
 import type { AnswerType } from '../../../ui/caption/story-talk';
+import { RunHeader } from '../../../ui/controls/header/run-header';
 import { useMeasures } from '../../../ui/layout/measures';
 import { MeasuresContext } from '../../../ui/use-story';
 import { Half } from './half';
@@ -36,7 +36,7 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
   return (
     <MeasuresContext value={page}>
       <div className="story pair" data-kind={page.kind} data-short={isShort || undefined} data-testid="pair">
-        {isEmbedded ? null : <StoryHead />}
+        {isEmbedded ? null : <RunHeader />}
         {pair.crux && <RuleLine runs={pair.runs} />}
         <main className="pair-runs" aria-label={t('lock-step.title')}>
           <Halves {...{ pair, page, answer, isShort }} />

@@ -1,9 +1,11 @@
 import { type JSX, type ReactNode, useEffect, useLayoutEffect } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
 import type { LessonHead } from '../../../engine/lessons/lesson';
 import { factsOf } from '../../../state/page/routes';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
-import { usePage, usePageStore } from '../../../state/page/use-page';
-import { StoryHead } from '../../../ui/caption/story-head';
+import { useOpenDialog, usePage, usePageStore } from '../../../state/page/use-page';
+import { Header } from '../../../ui/controls/header/header';
+import { ScreenTabs } from '../../../ui/controls/header/section-tabs';
 import { Awaited } from '../../../ui/late/awaited';
 import { useMeasures } from '../../../ui/layout/measures';
 import { useHeading } from '../../../ui/screen/use-heading';
@@ -42,12 +44,23 @@ export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
       <CourseStyles />
       <MeasuresContext value={measures}>
         <div className="story course" data-kind={measures.kind} data-testid="course">
-          <StoryHead section={factsOf(route).section} />
+          <CourseHeader />
           <Awaited fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Awaited>
         </div>
       </MeasuresContext>
     </CourseContext>
   );
+}
+
+/** A pinned picture and the ballot of a class need the height of the second row. */
+function CourseHeader(): JSX.Element {
+  const t = useWords();
+  const openDialog = useOpenDialog();
+  const route = usePage(({ where }) => where.route);
+  const section = factsOf(route).section === 'teach' ? 'teach' : 'course';
+  const share = { id: 'open-share', label: t('story.share'), act: () => openDialog('share') };
+  const hasTabs = !('stop' in route) && route.screen !== 'join';
+  return <Header tools={section === 'course' ? [share] : []}>{hasTabs && <ScreenTabs section={section} />}</Header>;
 }
 
 function WaitingLesson({ lesson }: { readonly lesson: LessonHead }): JSX.Element {

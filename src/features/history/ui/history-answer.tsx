@@ -20,7 +20,7 @@ export function HistoryAnswer({ judging, problem, isEmpty, onChoose }: HistoryAn
     return (
       <Answer headline={t('history.show')}>
         <p className="is-bad">
-          <button type="button" className="checker-link" onClick={() => onChoose(problem)}>
+          <button type="button" className="text-link" onClick={() => onChoose(problem)}>
             {t('history.at', { line: problem.line, column: problem.column })}
           </button>{' '}
           {problemText(problem, t)}
@@ -33,7 +33,7 @@ export function HistoryAnswer({ judging, problem, isEmpty, onChoose }: HistoryAn
       <Answer headline={t('history.show')}>
         <p>
           {t(`history.search.${outcome}`)}{' '}
-          <button type="button" className="checker-link" onClick={outcome === 'searching' ? cancel : retry}>
+          <button type="button" className="text-link" onClick={outcome === 'searching' ? cancel : retry}>
             {t(outcome === 'searching' ? 'history.cancel' : 'history.retry')}
           </button>
         </p>

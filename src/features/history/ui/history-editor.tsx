@@ -3,6 +3,7 @@ import { historyLimits, nil, type Operation } from '../../../engine/histories/op
 import { linesOf, readHistory } from '../../../engine/histories/read-history';
 import { lineText, withChanged } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Button } from '../../../ui/controls';
 import { HistoryPicture } from '../../../ui/history/history-picture';
 import { useMeasures } from '../../../ui/layout/measures';
 import { HistoryAnswer } from './history-answer';
@@ -65,14 +66,9 @@ export function HistoryEditor({ text, onChange, children }: HistoryEditorProps):
         <div>
           <div className="history-buttons">
             {(['write', 'read'] as const).map((type) => (
-              <button
-                key={type}
-                type="button"
-                className="checker-link"
-                onClick={() => add(type, operations.at(-1), end)}
-              >
+              <Button key={type} onClick={() => add(type, operations.at(-1), end)}>
                 {t(`history.add.${type}`)}
-              </button>
+              </Button>
             ))}
             {children}
           </div>

@@ -3,10 +3,9 @@ import { sampleHistory } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
 import { addressOf, longestLinkedHistory } from '../../../state/page/routes';
 import { useNavigate, usePage } from '../../../state/page/use-page';
-import { HeadStart } from '../../../ui/caption/story-head';
+import { Button } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
-import { Cover } from '../../../ui/modal/cover';
-import { CheckTabs } from '../../check/ui/check-tabs';
+import { CheckScreen } from '../../check/ui/check-screen';
 import { HistoryEditor } from './history-editor';
 import styles from './history-screen.css?url';
 
@@ -37,30 +36,14 @@ export function HistoryScreen({ text: linked, ofRun }: HistoryScreenProps): JSX.
   };
   const link = (): string => new URL(addressOf({ screen: 'history', text }), location.href).href;
   return (
-    <Cover
-      id="overview-history"
-      label={t('history.show')}
-      title={t('story.checker')}
-      head={<HeadStart section="check" />}
-      first="h1"
-      choices={<CheckTabs current="history" />}
-    >
+    <CheckScreen id="overview-history" label={t('history.show')} tab="history">
       <div className="checker history-screen">
         <link rel="stylesheet" href={styles} precedence="late" />
         <HistoryEditor text={text} onChange={change}>
-          {ofRun !== '' && (
-            <button type="button" className="checker-link" onClick={swap}>
-              {t(replaced === null ? 'history.ofRun' : 'history.own')}
-            </button>
-          )}
-          <button
-            type="button"
-            className="checker-link"
-            aria-expanded={isSharing}
-            onClick={() => setSharing(!isSharing)}
-          >
+          {ofRun !== '' && <Button onClick={swap}>{t(replaced === null ? 'history.ofRun' : 'history.own')}</Button>}
+          <Button aria-expanded={isSharing} onClick={() => setSharing(!isSharing)}>
             {t('history.link')}
-          </button>
+          </Button>
           {isSharing &&
             (text.length > longestLinkedHistory ? (
               <p role="status">{t('history.link.long', { most: longestLinkedHistory })}</p>
@@ -69,6 +52,6 @@ export function HistoryScreen({ text: linked, ofRun }: HistoryScreenProps): JSX.
             ))}
         </HistoryEditor>
       </div>
-    </Cover>
+    </CheckScreen>
   );
 }

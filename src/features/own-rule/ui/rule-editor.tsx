@@ -5,6 +5,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import type { Workshop } from '../../../state/page/compare/second-run';
 import { usePage } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
+import { Button } from '../../../ui/controls';
 import type { Result } from '../order';
 import { CodeField } from './code-field';
 import { Problem, Progress } from './exam-status';
@@ -52,9 +53,9 @@ export function RuleEditor({ task, workshop }: { readonly task: Task; readonly w
           />
           {!isSaved && <p role="alert">{t('own-rule.unsaved')}</p>}
           <div className="rule-buttons">
-            <button type="button" className="checker-primary" onClick={running ? cancel : examine}>
+            <Button kind="primary" onClick={running ? cancel : examine}>
               {t(running ? 'own-rule.cancel' : 'own-rule.try')}
-            </button>
+            </Button>
             <Beginnings beginnings={beginnings} source={source} write={write} />
           </div>
         </div>
@@ -106,9 +107,9 @@ function Beginnings({ beginnings, source, write }: BeginningsProps): readonly JS
   return Object.entries({ ...beginnings, undo: replaced ?? source })
     .filter(([, text]) => text !== source)
     .map(([name, text]) => (
-      <button key={name} type="button" className="checker-link" onClick={() => begin(text)}>
+      <Button key={name} onClick={() => begin(text)}>
         {t(`own-rule.begin.${name}`)}
-      </button>
+      </Button>
     ));
 }
 

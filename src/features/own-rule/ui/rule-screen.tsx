@@ -3,8 +3,8 @@ import { protocolName } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Workshop } from '../../../state/page/compare/second-run';
 import { useNavigate, usePage } from '../../../state/page/use-page';
-import { HeadStart } from '../../../ui/caption/story-head';
-import { Cover } from '../../../ui/modal/cover';
+import { Select } from '../../../ui/controls';
+import { CheckScreen } from '../../check/ui/check-screen';
 import styles from './own-rule.css?url';
 import { RuleEditor } from './rule-editor';
 import type { Task } from './task';
@@ -24,47 +24,48 @@ export function RuleScreen({ name, tasks, workshop }: RuleScreenProps): JSX.Elem
   const choose = (id: string): void => navigate({ screen: 'rule', id }, { back });
   const questionOf = ({ exam, rule }: Task): string | undefined => exam.texts[language]?.[rule.name]?.question;
   const labelOf = ({ entry, rule }: Task): string => `${t(protocolName(entry))} · ${rule.name}`;
-  const choices = (
-    <div className="rule-choice">
-      {task && (
-        <select aria-label={t('own-rule.choice')} value={name} onChange={({ target }) => choose(target.value)}>
-          {tasks.map((each) => (
-            <option key={each.rule.name} value={each.rule.name}>
-              {labelOf(each)}
-            </option>
-          ))}
-        </select>
-      )}
-    </div>
-  );
+  const labels = new Map(tasks.map((each) => [each.rule.name, labelOf(each)]));
   return (
-    <Cover
-      id="overview-write"
-      label={t('app.screen.rule')}
-      title={t('app.screen.rule')}
-      head={<HeadStart section="check" />}
-      first="h1"
-      choices={choices}
-    >
+    <CheckScreen id="overview-write" label={t('app.screen.rule')} tab="write">
       <div className="checker rule-screen">
         <link rel="stylesheet" href={styles} precedence="late" />
-        <h1 tabIndex={-1}>{task ? questionOf(task) : t(name === '' ? 'own-rule.list' : 'own-rule.unknown')}</h1>
+        <div className="checker-head">
+          <h1 tabIndex={-1}>{task ? questionOf(task) : t(name === '' ? 'own-rule.list' : 'own-rule.unknown')}</h1>
+          {task && (
+            <Select
+              aria-label={t('own-rule.choice')}
+              value={name}
+              values={[...labels.keys()]}
+              say={(id) => labels.get(id) ?? id}
+              choose={choose}
+            />
+          )}
+        </div>
         <p className="checker-reason">{t('own-rule.about')}</p>
         {task ? (
           <RuleEditor key={name} task={task} workshop={workshop} />
         ) : (
-          <ul>
-            {tasks.map((each) => (
-              <li key={each.rule.name}>
-                <button type="button" className="checker-link" onClick={() => choose(each.rule.name)}>
-                  {questionOf(each)}
-                </button>{' '}
-                <small>{labelOf(each)}</small>
-              </li>
+          <div className="rule-list">
+            {[...new Set(tasks.map(({ entry }) => entry))].map((entry) => (
+              <section key={entry.protocol.id}>
+                <h2>{t(protocolName(entry))}</h2>
+                <ul>
+                  {tasks
+                    .filter((each) => each.entry === entry)
+                    .map((each) => (
+                      <li key={each.rule.name}>
+                        <button type="button" className="text-link" onClick={() => choose(each.rule.name)}>
+                          {questionOf(each)}
+                        </button>
+                        <small>{each.rule.name}</small>
+                      </li>
+                    ))}
+                </ul>
+              </section>
             ))}
-          </ul>
+          </div>
         )}
       </div>
-    </Cover>
+    </CheckScreen>
   );
 }

@@ -5,6 +5,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { type Call, failureSentence } from '../../../engine/kernel/code';
 import { valueText } from '../../../engine/story/call-text';
 import type { Workshop } from '../../../state/page/compare/second-run';
+import { Button } from '../../../ui/controls';
 import { useOpenFinding } from '../../check/ui/use-open-finding';
 import { findingOf, missedText } from './finding';
 import type { Task } from './task';
@@ -36,13 +37,11 @@ export function VerdictView({ verdict, task, workshop }: VerdictProps): JSX.Elem
         )}
         {finding && (
           <div className="rule-buttons">
-            <button type="button" className="checker-primary" onClick={() => open(finding.opening)}>
+            <Button kind="primary" onClick={() => open(finding.opening)}>
               {t('own-rule.play')}
-            </button>
+            </Button>
             {beside && (
-              <button type="button" className="checker-link" onClick={() => open({ ...finding.opening, beside })}>
-                {t('own-rule.play.beside')}
-              </button>
+              <Button onClick={() => open({ ...finding.opening, beside })}>{t('own-rule.play.beside')}</Button>
             )}
           </div>
         )}

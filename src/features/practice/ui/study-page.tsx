@@ -2,8 +2,9 @@ import { type JSX, type ReactNode, Suspense, useLayoutEffect, useMemo } from 're
 import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { usePage } from '../../../state/page/use-page';
-import { Chevron } from '../../../ui/caption/chevron';
-import { StoryHead } from '../../../ui/caption/story-head';
+import { Button } from '../../../ui/controls';
+import { Header } from '../../../ui/controls/header/header';
+import { ScreenTabs, SectionTabs } from '../../../ui/controls/header/section-tabs';
 import { useKeys } from '../../../ui/keys/use-keys';
 import { useMeasures } from '../../../ui/layout/measures';
 import { WaitingTitle } from '../../../ui/screen/waiting-screen';
@@ -37,8 +38,13 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
         <link rel="stylesheet" href={styles} precedence="study" />
         <UnsavedBar store={study.store} />
         <div className="story study" data-kind={measures.kind} data-testid="study">
-          <StoryHead section={section} />
-          {section === 'practise' && <Tabs />}
+          {section === 'practise' ? (
+            <PractiseHeader />
+          ) : (
+            <Header hidesNotices>
+              <ScreenTabs section="teach" />
+            </Header>
+          )}
           <main>
             <Suspense fallback={<WaitingTitle />}>{children}</Suspense>
           </main>
@@ -49,45 +55,40 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
   );
 }
 
-const tabs = ['first', 'all'] as const;
+const lists = ['first', 'all'] as const;
 
-/** The lists of questions. An exercise hides them, and a phone then shows the way back to the list instead. */
-function Tabs(): JSX.Element {
+/** The lists of questions. An exercise has its own line in their place, and a phone then shows only the way back to the list. */
+function PractiseHeader(): JSX.Element {
   const t = useWords();
   const study = useStudy();
   const { main, store } = study;
+  const { navigate } = main.getState();
   const present = usePage(({ where: { route } }) => (route.screen === 'questions' ? route.list : null));
+  const tabs = lists.map((type) => ({
+    id: `study-tab-${type}`,
+    label: t(`study.tab.${type}`),
+    isCurrent: type === present,
+    open: () => show(store, { type }),
+  }));
+  const tools = [
+    {
+      id: 'study-revise',
+      label: t('course.revise.title'),
+      act: () => navigate({ screen: 'revise', filter: 'frequent', lesson: null }),
+    },
+    { id: 'study-live', label: t('study.live.ask'), act: () => askAboutRun(study) && navigate({ screen: 'quiz' }) },
+  ];
   return (
-    <nav className="study-tabs" aria-label={t('story.section.practise')}>
-      {tabs.map((type) => (
-        <button
-          key={type}
-          type="button"
-          data-testid={`study-tab-${type}`}
-          aria-current={type === present ? 'page' : undefined}
-          onClick={() => show(store, { type })}
-        >
-          {t(`study.tab.${type}`)}
-        </button>
-      ))}
-      <button
-        type="button"
-        onClick={() => main.getState().navigate({ screen: 'revise', filter: 'frequent', lesson: null })}
-      >
-        {t('course.revise.title')} <Chevron />
-      </button>
-      <button
-        type="button"
-        className="study-live"
-        data-testid="study-live"
-        onClick={() => askAboutRun(study) && main.getState().navigate({ screen: 'quiz' })}
-      >
-        {t('study.live.ask')} <Chevron />
-      </button>
-      <button type="button" className="study-back" aria-label={t('study.end.sheet')} onClick={() => showList(store)}>
-        ✕
-      </button>
-    </nav>
+    <>
+      <Header tools={tools} hidesNotices>
+        <SectionTabs tabs={tabs} />
+      </Header>
+      <nav className="study-back" aria-label={t('study.end.sheet')}>
+        <Button kind="quiet" aria-label={t('study.end.sheet')} onClick={() => showList(store)}>
+          ✕
+        </Button>
+      </nav>
+    </>
   );
 }
 

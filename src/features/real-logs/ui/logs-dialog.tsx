@@ -3,8 +3,7 @@ import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Registry } from '../../../engine/runs/registry';
 import { usePageStore } from '../../../state/page/use-page';
-import { HeadStart } from '../../../ui/caption/story-head';
-import { Cover } from '../../../ui/modal/cover';
+import { CheckScreen } from '../../check/ui/check-screen';
 import type { Report } from '../model/report';
 import { realLogsDialog } from '../tool';
 import { Alarms } from './alarms';
@@ -25,26 +24,13 @@ export function LogsDialog({ registry }: { readonly registry: Registry }): JSX.E
     waiting.setState({ logs: null });
   }, [logs]);
   const isShown = report !== null && percent === null;
+  const other = {
+    id: 'other-logs',
+    label: t('real-logs.other'),
+    act: () => stopReading({ report: null, problem: null }),
+  };
   return (
-    <Cover
-      id={realLogsDialog}
-      label={t('real-logs.title')}
-      title={t('real-logs.title')}
-      head={<HeadStart section="check" />}
-      first="button[aria-pressed]"
-      choices={
-        <nav aria-label={t('real-logs.title')}>
-          <button type="button" aria-pressed="true">
-            {t('real-logs.title')}
-          </button>
-          {isShown && (
-            <button type="button" onClick={() => stopReading({ report: null, problem: null })}>
-              {t('real-logs.other')}
-            </button>
-          )}
-        </nav>
-      }
-    >
+    <CheckScreen id={realLogsDialog} label={t('real-logs.title')} tab="logs" tools={isShown ? [other] : []}>
       {/* The first load of the page has no room for it. React waits until it has arrived. */}
       <link rel="stylesheet" href={styles} precedence="late" />
       {problem && (
@@ -56,7 +42,7 @@ export function LogsDialog({ registry }: { readonly registry: Registry }): JSX.E
         {percent !== null ? <Progress percent={percent} /> : report ? <Diagnosis report={report} /> : <Invitation />}
         {isShown && report.servers.length > 0 && <History {...{ report, registry }} />}
       </div>
-    </Cover>
+    </CheckScreen>
   );
 }
 
@@ -65,7 +51,7 @@ function Invitation(): JSX.Element {
   const chooser = useRef<HTMLInputElement>(null);
   return (
     <section>
-      <h1>{t('real-logs.question')}</h1>
+      <h1 tabIndex={-1}>{t('real-logs.question')}</h1>
       <p>{t('real-logs.invitation')}</p>
       <p className="field-row">
         <button type="button" className="button primary" onClick={() => chooser.current?.click()}>

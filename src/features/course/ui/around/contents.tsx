@@ -38,14 +38,6 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
         <PartList key={each.part} {...each} strip={isPhone ? null : each.strip} />
       ))}
       <footer className="course-row">
-        <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: null }} data-testid="course-revise">
-          <strong>{t('course.revise.all')}</strong> <Chevron />
-        </PlaceLink>
-        {(['runs', 'systems'] as const).map((view) => (
-          <PlaceLink key={view} to={{ screen: view }} data-testid={`course-${view}`}>
-            {t(`course.${view}.title`)} <Chevron />
-          </PlaceLink>
-        ))}
         <Lead onClick={() => main.getState().openDialog('builder')}>{t('course.build')}</Lead>
       </footer>
     </main>

@@ -6,6 +6,7 @@ import { currentState } from '../../../../state/page/current-run';
 import { isStartByHand } from '../../../../state/page/open-and-play';
 import { showAlone } from '../../../../state/page/show-alone';
 import { usePageStore } from '../../../../state/page/use-page';
+import { Tabs } from '../../../../ui/controls';
 import { textWidth } from '../../../../ui/layout/text-width';
 import { Cover } from '../../../../ui/modal/cover';
 import { type FaultName, faultNames, type VariantName } from '../../explain/faults/fault-run';
@@ -109,13 +110,13 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
       label={t('atomic-commit.panel.compare.show')}
       title={t('atomic-commit.panel.compare.protocols')}
       choices={
-        <nav aria-label={t('atomic-commit.panel.compare.choose')}>
-          {faultNames.map((name) => (
-            <button key={name} type="button" aria-pressed={name === fault} onClick={() => show(viewOf(name, variants))}>
-              {t(`atomic-commit.panel.compare.${name}`)}
-            </button>
-          ))}
-        </nav>
+        <Tabs
+          label={t('atomic-commit.panel.compare.choose')}
+          value={fault}
+          values={faultNames}
+          say={(name) => t(`atomic-commit.panel.compare.${name}`)}
+          choose={(name) => show(viewOf(name, variants))}
+        />
       }
       first=".compare-field input:checked"
     >

@@ -1,9 +1,9 @@
 import type { JSX, MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { useWords } from '../../engine/i18n/use-words';
-import { dueCount } from '../../state/page/due-count';
-import { addressOf, type Section, sections } from '../../state/page/routes';
-import { usePageStore } from '../../state/page/use-page';
+import { useWords } from '../../../engine/i18n/use-words';
+import { dueCount } from '../../../state/page/due-count';
+import { addressOf, type Section, sections } from '../../../state/page/routes';
+import { usePageStore } from '../../../state/page/use-page';
 
 const testIds: Readonly<Record<Section, string>> = {
   play: 'open-play',
@@ -44,18 +44,19 @@ export function Sections({ present }: { readonly present: Section }): JSX.Elemen
     page.getState().navigate(isToList ? { screen: 'resume', last: 'list' } : sections[section]);
   };
   return (
-    <nav className="story-sections" aria-label="Ensemble" ref={passFocus}>
+    <nav className="header-sections" aria-label="Ensemble" ref={passFocus}>
       {(Object.keys(sections) as Section[]).map((section) => (
         <a
           key={section}
           href={addressOf(sections[section]) || './'}
           aria-current={section === present ? 'page' : undefined}
           title={reminds(section) ? t('story.due', { count: due }) : undefined}
+          data-label={t(`story.section.${section}`)}
           data-testid={testIds[section]}
           onClick={(event) => open(event, section)}
         >
           {t(`story.section.${section}`)}
-          {reminds(section) && <i className="story-due" data-count={due} aria-hidden="true" />}
+          {reminds(section) && <i className="header-due" data-count={due} aria-hidden="true" />}
         </a>
       ))}
     </nav>

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import type { PageStore } from '../../state/page/contract';
-import { createPage } from '../../state/page/create-page';
-import { currentState } from '../../state/page/current-run';
-import { playerOf } from '../../state/player/player-fixture';
-import { measure } from '../layout/measures';
-import { markupIn } from '../page-fixture';
-import { MeasuresContext } from '../use-story';
-import { StoryHead } from './story-head';
-import { StoryTalk } from './story-talk';
+import type { PageStore } from '../../../state/page/contract';
+import { createPage } from '../../../state/page/create-page';
+import { currentState } from '../../../state/page/current-run';
+import { playerOf } from '../../../state/player/player-fixture';
+import { StoryTalk } from '../../caption/story-talk';
+import { measure } from '../../layout/measures';
+import { markupIn } from '../../page-fixture';
+import { MeasuresContext } from '../../use-story';
+import { RunHeader } from './run-header';
 
 let page: PageStore;
 
@@ -15,7 +15,7 @@ const headAt = (width: number, height: number): string =>
   markupIn(
     page,
     <MeasuresContext value={measure({ width, height }, false)}>
-      <StoryHead />
+      <RunHeader />
       <StoryTalk answer={() => null} />
     </MeasuresContext>,
   );
