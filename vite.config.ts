@@ -81,5 +81,14 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: 'es', rolldownOptions: { checks: { bundlerTimings: false } } },
+  worker: {
+    format: 'es',
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      // WebKit evaluates the entry of a worker again if a chunk imports it. So the entry must share no module with them.
+      output: {
+        codeSplitting: { groups: [{ name: 'shared', tags: ['$initial'], test: (id) => !id.endsWith('worker.ts') }] },
+      },
+    },
+  },
 });

@@ -6,6 +6,7 @@ import type { Readable } from 'node:stream';
 import { expect, test } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { findFirefox } from '../scripts/find-browser.mjs';
+import { askEachWorker } from './ask-each-worker';
 
 const firefox = findFirefox() ?? '';
 // Playwright lists a skipped test, but not the reason.
@@ -30,7 +31,33 @@ test.afterEach(() => quit());
 
 test('in Firefox, the leader crashes and another one leads in a newer epoch', async ({ baseURL }, info) => {
   info.skip(firefox === '', 'Firefox is not installed');
-  const profile = info.outputPath('profile');
+  const { click, until } = await openPage(await startFirefox(info.outputPath('profile')), baseURL);
+
+  const said = `document.querySelector('[data-testid=claim]')?.textContent`;
+  /** Watches the run play to its next sentence. The rest would take a minute, so it then clicks through the sentences. */
+  const readToEnd = async (): Promise<void> => {
+    const value = await until(said);
+    const isOver = `document.querySelector('[data-testid=over]') !== null`;
+    await until(`${said} !== ${JSON.stringify(value)} || ${isOver}`);
+    while ((await until(`String(${isOver})`)) === 'false') await click('[data-testid=nextScene]');
+  };
+  await readToEnd();
+  await until(`document.querySelector('[data-process=S5][data-role=leads]')`);
+  await click('[data-process=S5]');
+  await click('[data-verb=crash]');
+  await until(`${said}.includes('S5 dies')`);
+  // The story goes on until the new leader has committed a write.
+  await readToEnd();
+  await until(`${said}.includes('2.1 is committed')`);
+});
+
+test('in Firefox, each worker gives the right result', async ({ baseURL }, info) => {
+  info.skip(firefox === '', 'Firefox is not installed');
+  await askEachWorker(await openPage(await startFirefox(info.outputPath('profile')), `${baseURL}#history`));
+});
+
+/** Starts the browser, and returns its address. */
+function startFirefox(profile: string): Promise<string> {
   mkdirSync(profile, { recursive: true });
   const lines = Object.entries(preferences).map(([name, value]) => `user_pref('${name}', ${value});\n`);
   writeFileSync(`${profile}/user.js`, lines.join(''));
@@ -43,25 +70,8 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
     await closed;
     rmSync(profile, { recursive: true, force: true });
   };
-  const { click, until } = await openPage(await addressIn(browser.stderr), baseURL);
-
-  const said = `document.querySelector('[data-testid=claim]')?.textContent`;
-  /** Watches the run play to its next sentence. The rest would take a minute, so it then clicks through the sentences. */
-  const readToEnd = async (): Promise<void> => {
-    const { value } = await until(said);
-    const isOver = `document.querySelector('[data-testid=over]') !== null`;
-    await until(`${said} !== ${JSON.stringify(value)} || ${isOver}`);
-    while ((await until(`String(${isOver})`)).value === 'false') await click('[data-testid=nextScene]');
-  };
-  await readToEnd();
-  await until(`document.querySelector('[data-process=S5][data-role=leads]')`);
-  await click('[data-process=S5]');
-  await click('[data-verb=crash]');
-  await until(`${said}.includes('S5 dies')`);
-  // The story goes on until the new leader has committed a write.
-  await readToEnd();
-  await until(`${said}.includes('2.1 is committed')`);
-});
+  return addressIn(browser.stderr);
+}
 
 /** Firefox chooses a free port and prints its address. */
 function addressIn(output: Readable): Promise<string> {
@@ -91,7 +101,7 @@ async function openPage(address: string, url: string | undefined) {
   await send('browsingContext.navigate', { context, url, wait: 'complete' });
 
   /** Evaluates the expression before each frame until it is true. */
-  const until = async (expression: string) => {
+  const evaluate = async (expression: string) => {
     const look = `new Promise((resolve, reject) => {
       const end = performance.now() + 120_000;
       const look = () => {
@@ -106,8 +116,9 @@ async function openPage(address: string, url: string | undefined) {
     expect(answer.exceptionDetails?.text, expression).toBeUndefined();
     return answer.result;
   };
+  const until = async (expression: string) => (await evaluate(expression)).value;
   const click = async (selector: string) => {
-    const { sharedId } = await until(`document.querySelector('${selector}')`);
+    const { sharedId } = await evaluate(`document.querySelector('${selector}')`);
     const move = { type: 'pointerMove', x: 0, y: 0, origin: { type: 'element', element: { sharedId } } };
     const buttons = ['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 }));
     await send('input.performActions', {

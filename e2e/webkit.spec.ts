@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { findWebKit } from '../scripts/find-browser.mjs';
+import { askEachWorker } from './ask-each-worker';
 
 const webKit = findWebKit();
 // Playwright lists a skipped test, but not the reason.
@@ -31,6 +32,11 @@ test('in WebKit, another server leads after a crash, and the state chart has its
   await click('[data-process=S4]');
   await click('[data-testid=view-states]');
   expect(await until(`document.querySelector('[data-token=S4]')?.dataset.in`)).toBe('leading.broadcast');
+});
+
+test('in WebKit, each worker gives the right result', async ({ baseURL }, info) => {
+  info.skip(webKit === null, 'WebKit is not installed');
+  await askEachWorker(await openPage(await startDriver(info.outputPath()), `${baseURL}#history`));
 });
 
 /** The key End in WebDriver. */

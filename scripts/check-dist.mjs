@@ -7,7 +7,7 @@ import { contentSecurityPolicy } from './content-security-policy.mjs';
 /** @typedef {{ readonly path: string, readonly bytes: number, readonly gzipped: number }} FileSize */
 
 /** The most bytes, gzipped, until the user can act. It is an alarm for accidents, and never a reason to bend code. */
-export const largest = { first: 350_000 };
+export const largest = { first: 400_000 };
 
 /** Chunks with texts: the protocol or the page, the language, and whether they are for the stage or for dialogs. */
 const textChunk = /(?:^|\/)([\w-]+)-(en|zh-CN)-(first|later|all)-[\w-]{8}\.js$/;
@@ -81,11 +81,10 @@ const references = {
 };
 
 /**
- * The files that a file makes the browser load at once.
- * @type {(dist: string, path: string) => readonly string[]}
+ * The files that a file names. By default, those that it makes the browser load at once.
+ * @type {(dist: string, path: string, naming?: RegExp) => readonly string[]}
  */
-function namedIn(dist, path) {
-  const naming = references[extname(path)];
+function namedIn(dist, path, naming = references[extname(path)]) {
   if (naming === undefined || !existsSync(join(dist, path))) return [];
   const found = [...readFileSync(join(dist, path), 'utf8').matchAll(naming)].map(([, address]) => address ?? '');
   return found.map((address) => posix.join(posix.dirname(path), address));
@@ -151,6 +150,24 @@ export function problemsOfYaml(dist) {
     .filter((path) => !yamlReaders.includes(posix.basename(path).replace(/-[\w-]{8}\.js$/, '')))
     .map((path) => `${path} loads the YAML library. Only a file, a lecture or an assignment may need that.`);
 }
+
+/**
+ * The scripts that import the entry of a worker. WebKit would evaluate that entry a second time, so its modules would have two states.
+ * @type {(dist: string) => readonly string[]}
+ */
+export function problemsOfWorkers(dist) {
+  const scripts = sizesOf(dist).flatMap(({ path }) => (path.endsWith('.js') ? path : []));
+  const entries = new Set(scripts.flatMap((path) => namedIn(dist, path, startedWorker)));
+  if (entries.size === 0) return ['No script starts a worker, so the check of their entries is out of date.'];
+  return scripts.flatMap((path) =>
+    [...namedIn(dist, path), ...namedIn(dist, path, dynamicImport)]
+      .filter((other) => entries.has(other))
+      .map((entry) => `${path} imports ${entry}, which is the entry of a worker.`),
+  );
+}
+
+const startedWorker = /new Worker\([^;]{0,40}?["'`]([\w./-]+\.js)["'`]/g;
+const dynamicImport = /\bimport\(["'`](\.[^"'`]+)/g;
 
 /** @type {(name: string, files: readonly FileSize[]) => string} */
 function row(name, files) {

@@ -9,6 +9,7 @@ import {
   largest,
   problemsOfPage,
   problemsOfSize,
+  problemsOfWorkers,
   problemsOfYaml,
   sizesOf,
   sizeTable,
@@ -35,6 +36,25 @@ describe('problemsOfPage', () => {
     ['a style sheet from elsewhere', `<head>${policy}<link rel="stylesheet" href="//example.org/a.css"></head>`],
   ])('refuses %s', (_case, html) => {
     expect(problemsOfPage(html)).toHaveLength(1);
+  });
+});
+
+describe('problemsOfWorkers', () => {
+  const files = {
+    'assets/page.js': 'new Worker(new URL(new URL(`entry.js`,import.meta.url).href))',
+    'assets/entry.js': 'import"./code.js"',
+  };
+
+  it.each([
+    ['import{a}from"./code.js"', 0],
+    ['import{a}from"./entry.js"', 1],
+    ['await import(`./entry.js`)', 1],
+  ])('in a chunk with %s, finds %i', (text, count) => {
+    expect(withFiles({ ...files, 'assets/chunk.js': text }, problemsOfWorkers)).toHaveLength(count);
+  });
+
+  it('does not pass if it recognizes no worker', () => {
+    expect(withFiles({ 'assets/page.js': '' }, problemsOfWorkers)).toHaveLength(1);
   });
 });
 

@@ -2,7 +2,15 @@
 // dependencies and a browser.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { firstOf, problemsOfPage, problemsOfSize, problemsOfYaml, sizeTable, totalOf } from './check-dist.mjs';
+import {
+  firstOf,
+  problemsOfPage,
+  problemsOfSize,
+  problemsOfWorkers,
+  problemsOfYaml,
+  sizeTable,
+  totalOf,
+} from './check-dist.mjs';
 import { problemsOfOffline } from './check-offline.mjs';
 import { countPlaywright, countVitest } from './count-tests.mjs';
 import { ensureDependencies, projectRoot } from './dependencies.mjs';
@@ -62,6 +70,7 @@ async function runBuild() {
     ...problemsOfOffline(dist),
     ...problemsOfSize(dist),
     ...problemsOfYaml(dist),
+    ...problemsOfWorkers(dist),
   ];
   writeFileSync(join(results, 'sizes.txt'), sizeTable(dist));
   say([`the first download has ${(totalOf(firstOf(dist)) / 1000).toFixed(1)} kB`, ...problems].join('\n'));
