@@ -143,8 +143,40 @@ test('each tab takes a new version when its user agrees, and returns to its run 
   expect(await versionOf(page)).toBe('2');
 });
 
+for (const link of ['#future=1', '#study=9.AAAA'])
+  test(`the link ${link} makes the page look for a new version, which gets that link`, async ({ page }) => {
+    await visit(page);
+    site.version = 2;
+    await page.goto(site.address + link);
+    await page.getByTestId('update').getByText('try your link').waitFor();
+    await page.addInitScript(() => Object.assign(window, { firstHash: location.hash }));
+    await Promise.all([page.waitForEvent('load'), page.getByTestId('update-take').click()]);
+    expect(await page.evaluate(() => [window.firstHash, document.head.innerHTML.includes('assets-2')])).toEqual([
+      link,
+      true,
+    ]);
+  });
+
 test.describe('without a service worker', () => {
   test.use({ serviceWorkers: 'block' });
+
+  test('an unreadable link stays in the address until the user acts, and does not hide the saved run', async ({
+    page,
+  }) => {
+    await openPage(page);
+    await toEnd(page);
+    await page.keyboard.press('k');
+    await toEnd(page);
+    await page.goto('/#scenario=main-job&view=future');
+    await expect(page.getByTestId('notice')).toContainText('future');
+    await page.reload();
+    await page.locator('html[data-kept]').waitFor();
+    await expect(page.getByTestId('notice')).toContainText('future');
+    await expect(server(page, 'S5')).toHaveAttribute('data-life', 'down');
+    await expect(page).toHaveURL(/view=future/);
+    await page.keyboard.press('k');
+    await expect(page).toHaveURL('/');
+  });
 
   test('an assignment opens after a new version has removed the files of the page', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -66,7 +66,7 @@ test('a link that was cut off shows an error, and a typed link to a moment opens
   await expect(page.getByTestId('notice')).toContainText(/incomplete/);
   await expect(page.locator('[data-process]').first()).toBeVisible();
   // From then on, the page follows the address.
-  await expect.poll(() => new URL(page.url()).hash).toBe('');
+  await page.locator('html[data-kept]').waitFor();
   await page.goto('/#scenario=main-leader-dies&step=40');
   await expect(stage(page)).toHaveAttribute('data-step', '39');
 });

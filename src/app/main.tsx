@@ -152,11 +152,20 @@ async function startVisit(page: PageStore, opened: Address, hasFailed: boolean):
   const stopTrying = followCurrentRun(page, ({ undoable, tell }, before) => {
     if (undoable !== before.undoable) loadVisit().catch(() => tell(missingNotice));
   });
-  const { arriveAgain, attachFileDrop, attachLogPaste, followHistory, forgetLink, keepRun, openFile } =
-    await loadedVisit;
+  const {
+    arriveAgain,
+    attachFileDrop,
+    attachLogPaste,
+    followHistory,
+    followUnreadLink,
+    forgetLink,
+    keepRun,
+    openFile,
+  } = await loadedVisit;
   stopTrying();
   const entered = presentAddress();
   followHistory(page, window);
+  followUnreadLink(window);
   keepRun(page, memory, window, { isStandIn: hasFailed, onFirstSave: () => forgetLink(window) });
   attachFileDrop(document, (...files) => void openFile(page, ...files));
   attachLogPaste(document, page);

@@ -1,4 +1,5 @@
 import type { PageStore } from '../../state/page/contract';
+import { unreadLink } from '../../state/page/unread-link';
 import { reloadPage } from '../../ui/late/reload-page';
 import { whenWhere } from '../when-where';
 import { keepLessons } from './keep-lessons';
@@ -11,10 +12,14 @@ export function startOffline(page: PageStore, window: Window): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
   const place = {
     container: navigator.serviceWorker,
-    onReturn: (callback: () => void) =>
+    onCheck: (check: () => void) => {
       document.addEventListener('visibilitychange', () => {
-        if (document.visibilityState === 'visible') callback();
-      }),
+        if (document.visibilityState === 'visible') check();
+      });
+      // An entered address can name a lesson or a run that only a newer version has.
+      window.addEventListener('hashchange', check);
+      if (unreadLink.getState() !== null) check();
+    },
     reload: () => reloadPage(page),
   };
   const offer = (update: Update): void => updates.setState({ update });

@@ -43,7 +43,7 @@ async function page({ isControlled = true, waiting = null as Worker | null } = {
       controller: isControlled ? new Worker() : null,
       register: async () => registration,
     }),
-    onReturn: (callback: () => void) => {
+    onCheck: (callback: () => void) => {
       comeBack = callback;
     },
     reload: () => {

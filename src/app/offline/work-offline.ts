@@ -3,8 +3,8 @@ import type { Update } from './updates';
 /** The browser features that this needs. Tests replace them. */
 export interface WorkerPlace {
   readonly container: Pick<ServiceWorkerContainer, 'register' | 'controller' | 'addEventListener'>;
-  /** Calls back whenever the user returns to the page. */
-  onReturn(callback: () => void): void;
+  /** Calls back whenever the page should look for a new version. */
+  onCheck(callback: () => void): void;
   reload(): void;
 }
 
@@ -37,5 +37,5 @@ export async function workOffline(place: WorkerPlace, address: URL, tell: (updat
   follow(registration.installing);
   registration.addEventListener('updatefound', () => follow(registration.installing));
   // Browsers only check for a new version when a page opens, but a lesson can stay open for days.
-  place.onReturn(() => void registration.update().catch(() => undefined));
+  place.onCheck(() => void registration.update().catch(() => undefined));
 }

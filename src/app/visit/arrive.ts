@@ -9,6 +9,7 @@ import type { PageStore, Whereabouts } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import { playRoute } from '../../state/page/route';
 import { addressOf, routeAt } from '../../state/page/routes';
+import { keepUnreadLink, unreadLink } from '../../state/page/unread-link';
 import { browserClock } from '../../ui/browser-clock';
 import { loadedRegistry } from '../registry';
 import type { Address } from './expected';
@@ -23,8 +24,19 @@ export type Arrival = 'link' | 'kept' | 'nothing';
  * Opens the run that the address names, or else the saved run. “Play” leads to that one from the screen that an address names. If that
  * fails, the page reports it and changes nothing.
  */
-export const arrive = (page: PageStore, address: Address): Promise<Arrival> =>
-  routeAt(address.hash) === null ? arriveAtRun(page, address) : arriveByStorage(page);
+export async function arrive(page: PageStore, address: Address): Promise<Arrival> {
+  if (routeAt(address.hash) !== null) return arriveByStorage(page);
+  const arrival = await arriveAtRun(page, address);
+  if (arrival !== 'unread') return arrival;
+  // The link stays in the address, and must not hide the saved run after a reload.
+  const { notice } = currentState(page);
+  const saved = await arriveByStorage(page);
+  if (notice !== null) currentState(page).tell(notice);
+  keepUnreadLink(page, linkIn(address));
+  return saved;
+}
+
+const linkIn = ({ search, hash }: Address): string => search + hash;
 
 /** Follows an address that changes while the page is open. */
 export async function arriveAgain(page: PageStore, address: Address): Promise<void> {
@@ -32,20 +44,22 @@ export async function arriveAgain(page: PageStore, address: Address): Promise<vo
   // Back and Forward have already restored the route.
   if (addressOf(where.route) === address.hash) return;
   const route = address.hash === '' ? playRoute : routeAt(address.hash);
-  if (route !== null) navigate(route);
+  if (route !== null) return navigate(route);
+  if ((await arriveAtRun(page, address)) === 'link') return;
   // Another screen could hide why the run did not open.
-  else if ((await arriveAtRun(page, address)) !== 'link') navigate(playRoute);
+  navigate(playRoute);
+  keepUnreadLink(page, linkIn(address));
 }
 
-async function arriveAtRun(page: PageStore, address: Address): Promise<Arrival> {
+async function arriveAtRun(page: PageStore, address: Address): Promise<Arrival | 'unread'> {
   const arrival = await openRunAt(page, address);
   if (arrival === 'link') chooseLinkedView(viewIn(address));
   return arrival;
 }
 
-async function openRunAt(page: PageStore, address: Address): Promise<Arrival> {
+async function openRunAt(page: PageStore, address: Address): Promise<Arrival | 'unread'> {
   const trace = tracePath(address.hash);
-  if (trace !== null) return (await openFetched(page, trace)) ? 'link' : 'nothing';
+  if (trace !== null) return (await openFetched(page, trace)) ? 'link' : 'unread';
   const linked = await readLink(address);
   if (linked.type !== 'nothing') return arriveByLink(page, linked);
   return arriveByStorage(page);
@@ -79,9 +93,9 @@ function tracePath(hash: string): string | null {
 }
 const traceKey = '#trace=';
 
-async function arriveByLink(page: PageStore, linked: Linked): Promise<Arrival> {
+async function arriveByLink(page: PageStore, linked: Linked): Promise<Arrival | 'unread'> {
   const opened = await openFound(page, linked);
-  return opened !== null && shown(page, opened) ? 'link' : 'nothing';
+  return opened !== null && shown(page, opened) ? 'link' : 'unread';
 }
 
 /** Shows a run that replayed correctly. Otherwise reports the reason. */
@@ -115,12 +129,20 @@ function told(page: PageStore, id: string, values: Notice['values']): 'nothing' 
   return 'nothing';
 }
 
-/** Removes the run from the address. The page saves the run from now on, and a reload must not start it again. The address of a screen stays. */
+/** Removes the run from the address. The page saves the run from now on, and a reload must not start it again. The address of a screen stays, and so does an unread link. */
 export function forgetLink({ history, location }: Pick<Window, 'history' | 'location'>): void {
+  if (unreadLink.getState() === linkIn(location)) return;
   const query = new URLSearchParams(location.search);
   if (query.has('embed') || (location.hash === '' && !query.has('scenario'))) return;
   for (const name of [...placeWords, 'view']) query.delete(name);
   const rest = query.toString();
   const kept = routeAt(location.hash) === null ? '' : location.hash;
   history.replaceState(history.state, '', `${location.pathname}${rest === '' ? '' : `?${rest}`}${kept}`);
+}
+
+/** Removes an unread link from the address once the user has moved on. */
+export function followUnreadLink(window: Pick<Window, 'history' | 'location'>): void {
+  unreadLink.subscribe((_, before) => {
+    if (before === linkIn(window.location)) forgetLink(window);
+  });
 }

@@ -1,6 +1,6 @@
 /** What saves a run, and opens links and files. The page loads it just after the stage. */
 export { attachLogPaste } from '../../features/real-logs/ui/log-files';
-export { arrive, arriveAgain, forgetLink } from './arrive';
+export { arrive, arriveAgain, followUnreadLink, forgetLink } from './arrive';
 export { followHistory } from './browser-history';
 export { earlierRuns } from './earlier-runs';
 export { attachFileDrop } from './file-drop';

@@ -1,14 +1,16 @@
 import { createTranslator } from '../../engine/i18n/translator';
 import type { PageStore } from '../../state/page/contract';
+import { unreadLink } from '../../state/page/unread-link';
 import { isAnyUnsaved, unsaved } from '../../state/player/unsaved';
 
 /**
- * Reloads the page, which then shows the same screen, run and dialog. If the browser has refused to save some work, the user must agree first.
+ * Reloads the page, which then shows the same screen, run and dialog, or tries an unread link again.
+ * If the browser has refused to save some work, the user must agree first.
  */
 export function reloadPage(page: PageStore): void {
   const { where, language } = page.getState();
   if (isAnyUnsaved(unsaved.getState()) && !window.confirm(createTranslator(language)('app.late.unsaved'))) return;
-  history.replaceState({ ...history.state, reopen: where.dialog?.id }, '');
+  history.replaceState({ ...history.state, reopen: where.dialog?.id }, '', unreadLink.getState());
   location.reload();
 }
 

@@ -1,3 +1,4 @@
+import { keepUnreadLink } from '../../../state/page/unread-link';
 import { assignmentInLink } from '../model/assignment-link';
 import { openAssignment } from './files';
 import { resume } from './study-store';
@@ -12,4 +13,5 @@ export async function openLinkedAssignment(study: Study, link: string): Promise<
   const notice = read.ok ? store.getState().notice : { ...read.problem, isError: true };
   resume(store, 'list');
   store.setState({ notice });
+  keepUnreadLink(main, link);
 }
