@@ -66,13 +66,17 @@ export async function ensureBrowser(print) {
   // As a stage, an installation that hangs is stopped.
   /** @param {Command} command */
   const run = ([command = '', ...args]) => runStage(args, { command, print });
-  const installed = await firstInstalled(installCommands(aptCommand()), run, findBrowser);
-  if (installed === null) print(adviceWithoutBrowser);
+  const hasApt = succeeds('apt-get', ['--version']);
+  const installed = await firstInstalled(installCommands(aptCommand(hasApt, process.getuid?.())), run, findBrowser);
+  if (installed === null) print(adviceWithoutBrowser(hasApt));
   return installed;
 }
 
-const adviceWithoutBrowser =
-  'There is no Chromium, and it could not be installed. Install Chromium or Chrome, or set CHROME_PATH to its path.\n';
+/** @type {(hasApt: boolean) => string} */
+function adviceWithoutBrowser(hasApt) {
+  const command = hasApt ? 'sudo apt-get install chromium' : 'npx playwright install --with-deps chromium';
+  return `There is no Chromium, and it could not be installed. Set CHROME_PATH to Chromium or Chrome, or type:\n\n    ${command}\n\n`;
+}
 
 /**
  * The commands that may install a browser, best first.
@@ -171,13 +175,11 @@ function starts(path) {
 }
 
 /**
- * How to call apt-get without a password. Null if that is impossible.
- * @returns {Command | null}
+ * How to call apt-get. Null unless the user is root, because a test must not raise its own rights.
+ * @type {(hasApt: boolean, userId: number | undefined) => Command | null}
  */
-function aptCommand() {
-  if (!succeeds('apt-get', ['--version'])) return null;
-  if (process.getuid?.() === 0) return ['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get'];
-  return succeeds('sudo', ['-n', 'true']) ? ['sudo', '-n', 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get'] : null;
+export function aptCommand(hasApt, userId) {
+  return hasApt && userId === 0 ? ['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get'] : null;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { candidates, firstInstalled, firstThatStarts, installCommands } from './find-browser.mjs';
+import { aptCommand, candidates, firstInstalled, firstThatStarts, installCommands } from './find-browser.mjs';
 
 describe('candidates', () => {
   it("puts what the environment names first, then Playwright's own, then the system's", () => {
@@ -44,6 +44,11 @@ describe('firstInstalled', () => {
     expect(await triedUntil('chromium-headless-shell', ['apt-get'])).toEqual(all.slice(0, 2));
     expect(await triedUntil('chromium', ['apt-get'])).toEqual(all.slice(0, 3));
     expect(await triedUntil(null, ['apt-get'])).toEqual(all);
+  });
+
+  it('uses apt-get only for root', async () => {
+    expect(await triedUntil(null, aptCommand(true, 0))).toContain('update');
+    expect(await triedUntil(null, aptCommand(true, 1000))).toEqual(['chromium']);
   });
 
   it("downloads Playwright's Chromium if there is no apt-get", async () => {

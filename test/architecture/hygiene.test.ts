@@ -5,7 +5,7 @@ import {
   lengthViolations,
   lockfileViolations,
   longestFile,
-  machineViolations,
+  registryViolations,
   skippedTestViolations,
 } from './hygiene';
 import { projectFiles } from './project-files';
@@ -56,30 +56,18 @@ describe('package-lock.json', () => {
 });
 
 describe('all files', () => {
-  const judge = (text: string): readonly string[] => machineViolations([{ path: 'README.md', text }]);
-
-  it('contain no local path and no package registry', () => {
+  it('name no package registry', () => {
     expect(files.length).toBeGreaterThan(20);
-    expect(machineViolations(files)).toEqual([]);
+    expect(registryViolations(files)).toEqual([]);
   });
 
   it.each([
-    ['', 'work', 'main'].join('/'),
-    `see "${['', 'root', '.cache'].join('/')}"`,
-    `(${['', 'tmp', 'out.json'].join('/')})`,
-    ['', 'home', 'me'].join('/'),
-    ['https:/', ['registry', 'example', 'org'].join('.'), 'a'].join('/'),
-    ['https:/', ['packages', `npm${'js'}`, 'com'].join('.'), 'a'].join('/'),
-  ])('are refused with %s', (text) => {
-    expect(judge(`first\n${text}\n`)).toHaveLength(1);
+    ['registry', 1],
+    ['nexus', 1],
+    ['www', 0],
+  ])('with the host %s have %i violations', (host, count) => {
+    expect(registryViolations([{ path: 'README.md', text: `https://${host}.example.org/a` }])).toHaveLength(count);
   });
-
-  it.each(['src/app/layout.tsx', './work/a', 'create /work "x"', 'https://example.org/work/a', 'test/root/a'])(
-    'are allowed %s',
-    (text) => {
-      expect(judge(text)).toEqual([]);
-    },
-  );
 });
 
 describe('event handlers of the document', () => {

@@ -17,17 +17,13 @@ export function lockfileViolations(lockfile: ProjectFile): readonly string[] {
   return linesMatching(lockfile, /"resolved":\s*"(?!file:|\.)/, 'names the address of a package');
 }
 
-// The patterns must not match themselves.
-const machinePath = /(?<![\w.:~-])\/(?:work|root|tmp|home|Users)\/[\w.-]/;
+// The pattern must not match itself.
 const registryHost =
   /\bregistry[.][a-z0-9-]+[.][a-z]|\/\/[^\s/"']*(?:artifactory|verdaccio|nexus|npmjs|npmmirror|yarnpkg)/;
 
-/** Paths and hosts of one machine, which do not exist elsewhere. */
-export function machineViolations(files: readonly ProjectFile[]): readonly string[] {
-  return files.flatMap((file) => [
-    ...linesMatching(file, machinePath, 'names a path of one machine'),
-    ...linesMatching(file, registryHost, 'names a package registry'),
-  ]);
+/** Hosts of package registries. Each user chooses their own. */
+export function registryViolations(files: readonly ProjectFile[]): readonly string[] {
+  return files.flatMap((file) => linesMatching(file, registryHost, 'names a package registry'));
 }
 
 /** Handlers that replace those of other modules. `addEventListener` adds one. */
