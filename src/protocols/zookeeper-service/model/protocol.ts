@@ -1,12 +1,12 @@
 import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
 import { type Chart, chartEvent, start, step } from '../../shared/machine';
-import { votesWhileWriting } from '../../zookeeper/model/earlier-behaviours';
+import { countsAfterEveryEvent, votesWhileWriting } from '../../zookeeper/model/earlier-behaviours';
 import { zookeeper } from '../../zookeeper/model/protocol';
 import { clientChart } from './client/machine';
 import { auditor } from './invariants';
 import { serviceRules } from './rules';
-import { actions, chartWith, serverChart } from './server/machine';
+import { chartWith, functions, serverChart } from './server/machine';
 import { type Service, type ServiceEffect, serviceMilestones } from './state';
 import { firstStable } from './tree/first-tree';
 
@@ -40,7 +40,7 @@ export const service: Protocol<Service> = {
   ...machinesOf(serverChart),
   emptyStable: firstStable,
   // Revision 1 had no service, so its behaviours do not apply.
-  earlier: earlierOf<Service, typeof actions>([votesWhileWriting], (changed) =>
-    machinesOf(chartWith(changed(actions))),
+  earlier: earlierOf<Service, typeof functions>([votesWhileWriting, countsAfterEveryEvent], (changed) =>
+    machinesOf(chartWith(changed(functions))),
   ),
 };

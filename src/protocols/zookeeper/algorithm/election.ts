@@ -33,6 +33,8 @@ const source = 'FastLeaderElection.lookForLeader';
 const voteOf = (step: ServerStep): Notification => arrival(step, 'NOTIFICATION');
 const isFromVoter = (step: ServerStep): boolean => isVoter(contextBefore(step).config, senderOf(step));
 const isRecorded = (step: ServerStep): boolean => fired(step, 'round-newer', 'vote-better', 'vote-kept');
+const getsOwnVote = (step: ServerStep): boolean =>
+  factsOf(step, 'election-resend')?.reconnects === false && isVoter(contextBefore(step).config, step.self);
 const rounds = (step: ServerStep, sign: string): string =>
   `${voteOf(step).electionEpoch} ${sign} ${contextBefore(step).election.round}`;
 
@@ -192,8 +194,7 @@ export const election: readonly ServerHandler[] = [
         body: [
           {
             id: 'settled.join',
-            // The same ballot can complete a quorum in `recvset`. The server joins at once all the same.
-            rules: ['leader-exists', 'settled-ballot', 'votes-quorum'],
+            rules: ['leader-exists', 'settled-ballot'],
             uses: ['leader'],
             ends: true,
             ran: (step) =>
@@ -206,8 +207,6 @@ export const election: readonly ServerHandler[] = [
           },
         ],
       },
-      // ZooKeeper counts again only after the next vote of a LOOKING server.
-      { ...countVotes, id: 'settled.quorum' },
     ],
   },
   {
@@ -257,6 +256,7 @@ export const election: readonly ServerHandler[] = [
       },
       { id: 'quiet.connect', ran: (step) => deciding(factsOf(step, 'election-resend')?.reconnects === true) },
       { id: 'quiet.double', ran: (step) => ({ value: `${contextAfter(step).election.wait} ms` }) },
+      { ...countVotes, id: 'quiet.quorum', ran: (step) => getsOwnVote(step) && countVotes.ran(step) },
     ],
   },
   {

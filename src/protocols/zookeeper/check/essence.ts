@@ -41,7 +41,16 @@ const ofLooking = ({ election, currentVote, config }: ServerContext): Partial<Se
 
 /** `lookForLeader` sets everything but the round again. */
 const ofDecided = ({ election: { round } }: ServerContext): Partial<ServerContext> => ({
-  election: { round, proposal: nullVote, initial: nullVote, received: {}, outOfElection: {}, wait: 0, decided: null },
+  election: {
+    round,
+    proposal: nullVote,
+    initial: nullVote,
+    received: {},
+    outOfElection: {},
+    hasCountedQuorum: false,
+    wait: 0,
+    decided: null,
+  },
 });
 
 /** A new connection gets the queued message, and then that is the last one. */

@@ -17,6 +17,7 @@ import { acceptEpoch, joinLeader, register, retry, retryLater } from './discover
 import {
   answerNotification,
   decide,
+  endFinalizeWait,
   keepWaiting,
   lookForLeader,
   resend,
@@ -39,7 +40,7 @@ import {
   collectProposal,
   startServing,
 } from './synchronization/learner';
-import { isInForce, own, stopTimer, type Turn } from './turn';
+import { isInForce, own, type Turn } from './turn';
 
 type On<T extends string> = Extract<ChartEvent<ZooKeeper>, { readonly type: T }>;
 
@@ -69,7 +70,7 @@ export const actions = {
   weighNotification,
   resend,
   startFinalizeWait,
-  endFinalizeWait: (turn: Turn) => stopTimer(turn, 'finalize'),
+  endFinalizeWait,
   keepWaiting,
   decide,
   electionConnected,

@@ -5,6 +5,7 @@ import { stillHasQuorum } from './broadcast/heartbeat';
 import { applyTxn, emptyTree } from './data/data-tree';
 import { fastForward, load, snapshotNow } from './data/database';
 import { logged } from './data/log-files';
+import { hasQuorumOfVotes } from './election/election';
 import {
   changeHandler,
   closeHandler,
@@ -16,6 +17,7 @@ import {
   resign,
 } from './leader-role';
 import { changeRole, hearLeader, impossible, learnerOf, leave, send } from './learner-role';
+import type { functions } from './machine';
 import { quorumSize } from './quorum-verifier';
 import type { LearnerHandler, Stable } from './state';
 import { because, isInForce, know, persist, persistEpoch, reach, sendPacket, startTimer, type Turn } from './turn';
@@ -33,14 +35,22 @@ export const votesWhileWriting = {
   }),
 };
 
+/** The guard itself counted the ballots, so any event could start the final wait. The service has this behaviour too. */
+export const countsAfterEveryEvent = {
+  id: 'counts-after-every-event',
+  lastRevision: 3,
+  functions: () => ({ hasQuorumOfVotes }),
+};
+
 /** What servers did in earlier revisions of the engine. Old runs depend on every detail here, so never change it. */
-export const earlierBehaviours: readonly EarlierFunctions<Actions>[] = [
+export const earlierBehaviours: readonly EarlierFunctions<typeof functions>[] = [
   { id: 'timeouts-by-tick', lastRevision: 1, functions: timeoutsByTick },
   { id: 'leaves-while-writing', lastRevision: 1, functions: leavesWhileWriting },
   { id: 'resigns-while-writing', lastRevision: 1, functions: () => ({ giveUpWaiting: resignAtOnce }) },
   { id: 'exact-truncation', lastRevision: 1, functions: exactTruncation },
   { id: 'acks-before-epoch', lastRevision: 1, functions: acksBeforeEpoch },
   votesWhileWriting,
+  countsAfterEveryEvent,
 ];
 
 /** A leader had no read timeouts. It counted whole ticks, and looked for silent learners when it sent its pings. */

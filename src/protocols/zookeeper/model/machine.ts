@@ -5,7 +5,7 @@ import { actions } from './actions';
 import { load } from './data/database';
 import { savedPart } from './data/log-files';
 import { mustAwaitDisk } from './departure';
-import { beats, hasQuorumOfVotes } from './election/election';
+import { beats } from './election/election';
 import { hasEpochQuorum, leaderOf } from './leader-role';
 import { learnerOf } from './learner-role';
 import type { ServerContext, Shutdown, ZooKeeper } from './state';
@@ -59,7 +59,7 @@ export const guards = {
   isQuorumChannel: (_, event) => event.kind === 'connection' && event.channel === 'quorum',
   isOwnLeader: (knows, event) =>
     event.kind === 'connection' && event.channel === 'quorum' && event.peer === learnerOf(knows).leader,
-  hasQuorumOfVotes: (knows) => hasQuorumOfVotes(knows),
+  hasQuorumOfVotes: (knows) => knows.election.hasCountedQuorum,
   bringsBetterVote: (knows, event) => event.type === 'NOTIFICATION' && beats(knows, event),
   isElected: (knows) => knows.election.decided?.leader === knows.self,
   othersElected: (knows) => knows.election.decided !== null && !knows.isObserver,
@@ -108,7 +108,7 @@ export const serverFigure: ChartState<keyof typeof actions, keyof typeof guards>
         gathering: {
           meta: { source: 'FastLeaderElection.lookForLeader: receive, compare, tell' },
           on: { NOTIFICATION: { actions: 'weighNotification' }, notification: { actions: 'resend' } },
-          // Count after every action: when the server adopts a better vote, its own ballot can complete the quorum.
+          // Only a LOOKING ballot makes the server count (`countVotes`).
           always: { guard: 'hasQuorumOfVotes', target: 'finalizing' },
         },
         finalizing: {
@@ -250,14 +250,22 @@ export const serverFigure: ChartState<keyof typeof actions, keyof typeof guards>
   },
 };
 
-/** The chart with these functions behind the names of its actions. */
-export const chartWith = (acts: typeof actions): Chart<ServerContext, ZooKeeperEffect> =>
+/** What an earlier behaviour can replace: all actions, and one guard. */
+export const functions = { ...actions, hasQuorumOfVotes: guards.hasQuorumOfVotes };
+
+/** The chart with these functions behind their names. */
+export const chartWith = ({ hasQuorumOfVotes, ...acts }: typeof functions): Chart<ServerContext, ZooKeeperEffect> =>
   chartOfTurns<ZooKeeper, ServerContext, Turn>(
-    { definition: { id: 'server', ...serverFigure }, acts, guards, first: firstContext },
+    {
+      definition: { id: 'server', ...serverFigure },
+      acts,
+      guards: { ...guards, hasQuorumOfVotes },
+      first: firstContext,
+    },
     turnOf,
   );
 
-export const serverChart = chartWith(actions);
+export const serverChart = chartWith(functions);
 
 /** What a server knows when it starts: its configuration and its disk (QuorumPeer.start, loadDataBase). */
 export function firstContext({ self, kind, config, rulesOff, stable: disk }: BootInput<ZooKeeper>): ServerContext {
@@ -284,7 +292,16 @@ export function firstContext({ self, kind, config, rulesOff, stable: disk }: Boo
     opensFile: true,
     currentVote: vote,
     // The round is not on disk. A restarted server learns the current one from the notifications of the others.
-    election: { round: 0, proposal: vote, initial: vote, received: {}, outOfElection: {}, wait: 0, decided: null },
+    election: {
+      round: 0,
+      proposal: vote,
+      initial: vote,
+      received: {},
+      outOfElection: {},
+      hasCountedQuorum: false,
+      wait: 0,
+      decided: null,
+    },
     peers: {},
     role: null,
     pending: [],

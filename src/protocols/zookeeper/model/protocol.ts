@@ -1,11 +1,10 @@
 import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
 import { chartEvent, start, step } from '../../shared/machine';
-import { actions } from './actions';
 import { emptyStable } from './data/database';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
-import { chartWith, serverChart } from './machine';
+import { chartWith, functions, serverChart } from './machine';
 import { withVoters } from './quorum-verifier';
 import { rules } from './rules';
 import type { ServerSnapshot, ZooKeeper, ZooKeeperMilestone } from './state';
@@ -39,5 +38,5 @@ export const zookeeper: Protocol<ZooKeeper> = {
   ...machinesOf(serverChart),
   withVoters,
   emptyStable: () => emptyStable,
-  earlier: earlierOf(earlierBehaviours, (changed) => machinesOf(chartWith(changed(actions)))),
+  earlier: earlierOf(earlierBehaviours, (changed) => machinesOf(chartWith(changed(functions)))),
 };

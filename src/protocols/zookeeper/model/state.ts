@@ -85,6 +85,8 @@ export interface Election {
   readonly received: Readonly<Record<number, Ballot>>;
   /** Ballots of servers that are not looking, by sender (outofelection). */
   readonly outOfElection: Readonly<Record<number, Ballot>>;
+  /** Whether the last count has found a quorum for the proposal. Not every ballot causes a count. */
+  readonly hasCountedQuorum: boolean;
   /** The current wait for a message in milliseconds. It doubles up to 60 s. */
   readonly wait: number;
   /** The vote that won. Null until then. */

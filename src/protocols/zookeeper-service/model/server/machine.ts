@@ -34,7 +34,7 @@ import { sendLateEvents } from './watches';
 /** An event with the clock of its server. Only the first one has none. */
 export type Timed = ChartEvent<Service> & { readonly now?: number };
 
-export const actions = {
+const actions = {
   ...agreement,
   // These replace actions of the agreement.
   lookForLeader,
@@ -193,8 +193,11 @@ function first({ now, kind, ...input }: Boot): ServerContext {
   return turn.context;
 }
 
-/** The chart with these functions behind the names of its actions. */
-export const chartWith = (table: typeof actions): Chart<ServerContext, ServiceEffect> =>
+/** What an earlier behaviour can replace: all actions, and one guard. */
+export const functions = { ...actions, hasQuorumOfVotes: guards.hasQuorumOfVotes };
+
+/** The chart with these functions behind their names. */
+export const chartWith = ({ hasQuorumOfVotes, ...table }: typeof functions): Chart<ServerContext, ServiceEffect> =>
   chartOf({
     definition: { id: 'server', ...serviceFigure },
     actions: Object.fromEntries(
@@ -203,8 +206,8 @@ export const chartWith = (table: typeof actions): Chart<ServerContext, ServiceEf
         (knows: ServerContext, event: Timed) => runTurn(name, act, knows, event),
       ]),
     ),
-    guards,
+    guards: { ...guards, hasQuorumOfVotes },
     first,
   });
 
-export const serverChart = chartWith(actions);
+export const serverChart = chartWith(functions);

@@ -9,7 +9,7 @@ import { isQuorum, isVoter, quorumSize, weightOf } from '../../model/quorum-veri
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';
 import { contextOf, isLeaving, placeOf } from '../ensemble';
-import { electionClaim } from '../story/election-claims';
+import { electionClaim, hasCounted } from '../story/election-claims';
 import { configIn } from '../voter-lists';
 import {
   awaitsDisk,
@@ -52,11 +52,12 @@ export function whyLooking(inquiry: Inquiry, id: ProcessId): readonly Finding[] 
   const [settled, isAlone] = [settledWord(context), lacking.length > 1];
   // The first one is its own.
   const has = agreeing.length < 2 ? [] : [finding('looking.has', { who: agreeing }, { holds: true })];
+  const uncounted = hasCounted(inquiry.world, id) ? [] : [finding('looking.uncounted', { name: id }, { holds: false })];
   return [
     leader < 0
       ? finding('looking.observer', { name: id }, { holds: false, step })
       : finding('looking.agree', counted, { holds: hasQuorum, count: countOf(context, agreeing), step }),
-    ...(hasQuorum ? next : isAlone ? lacking : [...has, ...settled, ...lacking]),
+    ...(hasQuorum ? [...uncounted, ...next] : isAlone ? lacking : [...has, ...settled, ...lacking]),
     ...commonFirst(others.map((sid) => whyNoSupport(inquiry, context, sid))),
     ...(hasQuorum ? [] : next),
   ];

@@ -31,16 +31,26 @@ export function lookForLeader(turn: Turn): void {
     ? { ...nullVote, electionEpoch: round }
     : { leader, zxid, electionEpoch: round, peerEpoch };
   know(turn, {
-    election: { round, proposal: initial, initial, received: {}, outOfElection: {}, wait: finalizeWait, decided: null },
+    election: {
+      round,
+      proposal: initial,
+      initial,
+      received: {},
+      outOfElection: {},
+      hasCountedQuorum: false,
+      wait: finalizeWait,
+      decided: null,
+    },
     departure: null,
   });
   because(turn, 'round-begins', { round, ...voteFacts(initial, 'own'), quorum: quorumSize(config) });
   reach(turn, 'electionStarted', { sid: self, round });
   propose(turn);
+  countVotes(turn);
   startTimer(turn, 'notification', finalizeWait);
 }
 
-/** Sends the proposal to every other voter, and counts its own ballot (sendNotifications). */
+/** Sends the proposal to every other voter, and records its own ballot (sendNotifications). */
 function propose(turn: Turn): void {
   const { self, config, election } = turn.context;
   const notification: Notification = {
@@ -49,7 +59,7 @@ function propose(turn: Turn): void {
     electionEpoch: election.round,
     state: 'LOOKING',
   };
-  // ZooKeeper also sends the notification to itself. Here the server counts its own ballot directly.
+  // ZooKeeper also sends the notification to itself. Here the server records its own ballot directly.
   for (const sid of config.voters) if (sid !== self) post(turn, sid, notification);
   if (!isVoter(config, self)) return;
   const own: Ballot = { ...election.proposal, electionEpoch: election.round, state: 'LOOKING' };
@@ -147,6 +157,15 @@ function weighLooking(turn: Turn, from: ProcessId, vote: Notification): void {
   change(turn, {
     received: { ...turn.context.election.received, [from]: { ...bare(vote, vote.electionEpoch), state: 'LOOKING' } },
   });
+  countVotes(turn);
+}
+
+/**
+ * ZooKeeper counts only after it has recorded a LOOKING ballot, which can be its own (lookForLeader, case LOOKING). The
+ * ballot of a follower or leader can complete a quorum too, but that goes unnoticed until the next count.
+ */
+function countVotes(turn: Turn): void {
+  if (hasQuorumOfVotes(turn.context)) change(turn, { hasCountedQuorum: true });
 }
 
 const bare = ({ leader, zxid, peerEpoch }: Vote, electionEpoch: number): Vote => ({
@@ -174,6 +193,12 @@ export function startFinalizeWait(turn: Turn): void {
   // A quorum already agrees, so there is no need to send the proposal again.
   stopTimer(turn, 'notification');
   startTimer(turn, 'finalize', finalizeWait);
+}
+
+/** After a better vote, only a new count starts the wait again, even if the server does not adopt that vote. */
+export function endFinalizeWait(turn: Turn): void {
+  change(turn, { hasCountedQuorum: false });
+  stopTimer(turn, 'finalize');
 }
 
 /**
@@ -260,13 +285,16 @@ function leaderConfirms(
 
 /** No message has arrived: send the proposal again, or reconnect. Then wait twice as long, up to a minute. */
 export function resend(turn: Turn): void {
-  const { election } = turn.context;
+  const { election, config, self } = turn.context;
   // If all messages are still queued, no connection works. Sending again would only replace them.
   const isDelivered = haveDelivered(turn);
   const wait = Math.min(election.wait * 2, maxNotificationInterval);
   because(turn, 'election-resend', { waited: election.wait, next: wait, reconnects: !isDelivered });
-  if (isDelivered) propose(turn);
-  else connectAll(turn);
+  if (isDelivered) {
+    propose(turn);
+    // An observer sends no ballot to itself.
+    if (isVoter(config, self)) countVotes(turn);
+  } else connectAll(turn);
   change(turn, { wait });
   startTimer(turn, 'notification', wait);
 }
