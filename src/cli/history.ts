@@ -2,7 +2,7 @@ import { markedIn } from '../engine/histories/conflict';
 import { historyLimits } from '../engine/histories/operation';
 import { readHistory } from '../engine/histories/read-history';
 import { type Verdict, verdictOn } from '../engine/histories/verdict';
-import { verdictText } from '../engine/histories/verdict-text';
+import { noteText, verdictText } from '../engine/histories/verdict-text';
 import { lineText } from '../engine/histories/write-history';
 import { createTranslator, type Translate } from '../engine/i18n/translator';
 import type { Answer } from './answer';
@@ -24,16 +24,17 @@ export function history({ file, format, language }: Extract<Request, { readonly 
   if (operations.length === 0) return refuse(language, 'cli.noOperations', { file });
   const verdict = verdictOn(operations);
   const status = verdict.linearizable === null ? 3 : verdict.linearizable ? 0 : 1;
-  return { status, output: [`${format === 'json' ? asJson(verdict) : asText(verdict, t)}\n`], errors: [] };
+  return { status, output: [`${format === 'json' ? asJson(verdict, t) : asText(verdict, t)}\n`], errors: [] };
 }
 
-function asJson({ linearizable, sequential, order, values, conflict }: Verdict): string {
+function asJson({ linearizable, sequential, order, values, conflict, notes }: Verdict, t: Translate): string {
   const json = {
     linearizable,
     sequential,
     order: linearizable ? order?.map(({ line }) => line) : null,
     values,
     conflict: conflict && markedIn(conflict).map(({ line }) => line),
+    notes: notes.map((note) => noteText(note, t)),
   };
   return JSON.stringify(json, null, 2);
 }

@@ -18,7 +18,7 @@ describe('ensemble history', () => {
     const { status, output } = await judged(Buffer.from(text, 'utf16le'), '--format', 'json');
     expect([status, JSON.parse(output)]).toEqual([
       0,
-      { linearizable: true, sequential: true, order: [3, 2, 4], values: ['1'], conflict: null },
+      { linearizable: true, sequential: true, order: [3, 2, 4], values: ['1'], conflict: null, notes: [] },
     ]);
   });
 
@@ -26,6 +26,11 @@ describe('ensemble history', () => {
     const { status, output } = await judged('A 0..1 write x 1\nB 2..3 read x nil');
     expect(status).toBe(1);
     expect(output).toMatch(/“write x 1” \(line 1\) ends before .*\nIt is sequentially consistent.* 2, 1\./);
+  });
+
+  it.each([[[]], [['--format', 'json']]])('says what it assumes, with the options %j', async (options) => {
+    const { status, output } = await judged('A 0..2 read x 0\nA 1..3 write x 1', ...options);
+    expect([status, output]).toEqual([0, expect.stringMatching(/begins with x = 0.*lines 1 and 2 overlap/s)]);
   });
 
   it.each([

@@ -1,11 +1,13 @@
 import { assert } from '../kernel/assert';
 import { linearize, possibleValues } from './consistency';
 import type { Budget } from './find-orders';
-import { byEnd, canWrite, isQuestion, neededBy, type Operation, precedes, valueAfter } from './operation';
+import { byEnd, canWrite, endOf, isQuestion, neededBy, type Operation, precedes, valueAfter } from './operation';
 import { type PlainConflict, plainConflict } from './plain-conflict';
 
 export type Conflict =
   | PlainConflict
+  /** Only an order that reverses two operations of a client, whose times touch, explains the answer of `reader`. */
+  | { readonly kind: 'reversed'; readonly reader: Operation; readonly others: readonly Operation[] }
   /**
    * The earlier answers leave only `values` for the reader, or null if they are too many to find. It is `cornered` if none of them
    * fits. A compare-and-set that can find its value `spoils` one of those answers instead.
@@ -20,23 +22,29 @@ export type Conflict =
 /** More marks would explain nothing. */
 const mostOthers = 5;
 
-/** Explains why the operations of one key are not linearizable. */
-export function conflictIn(ofKey: readonly Operation[], budget: Budget): Conflict {
-  const plain = plainConflict(ofKey);
+/** Explains a No of `linearize`. */
+export function conflictIn(among: readonly Operation[], budget: Budget): Conflict {
+  const isOneKey = among.every(({ key }) => key === among[0]?.key);
+  const plain = isOneKey ? plainConflict(among) : null;
   if (plain !== null) return plain;
-  const operations = ofKey.filter((each) => !isQuestion(each)).sort(byEnd);
+  const operations = among.filter((each) => !isQuestion(each)).sort(byEnd);
   const answers = shortestFailure(operations, budget);
   const [reader, earlier] = [answers.at(-1), answers.slice(0, -1)];
   assert(reader !== undefined, 'a history without answers is linearizable');
-  const rest = operations.filter((each) => each !== reader && !precedes(reader, each));
-  const values = possibleValues([...withAnswers(rest, earlier), { ...reader, type: 'read', value: null }], budget);
+  const rest = operations.filter((each) => each !== reader && each.from <= endOf(reader));
+  const values = !isOneKey
+    ? []
+    : possibleValues([...withAnswers(rest, earlier), { ...reader, type: 'read', value: null }], budget);
   const needed = neededAnswers(
     earlier,
     (kept) => linearize([...withAnswers(rest, kept), reader], budget).holds === false,
   );
   const sources = [...needed, reader].flatMap((each) => sourceOf(each, rest) ?? []);
+  const others = [...new Set([...needed, ...sources])].slice(0, mostOthers);
+  const fitsAnyValue = reader.type === 'write' || reader.type === 'append';
+  if (values !== null && (values.length === 0 || fitsAnyValue)) return { kind: 'reversed', reader, others };
   const kind = values?.some((value) => valueAfter(reader, value) !== null) ? 'spoils' : 'cornered';
-  return { kind, reader, values, others: [...new Set([...needed, ...sources])].slice(0, mostOthers) };
+  return { kind, reader, values, others };
 }
 
 /** The operations that the explanation speaks of, by their lines. */
@@ -80,5 +88,7 @@ function neededAnswers(
 
 function sourceOf(reader: Operation, operations: readonly Operation[]): Operation | undefined {
   const value = neededBy(reader);
-  return operations.findLast((each) => value !== null && canWrite(each, value) && !precedes(reader, each));
+  return operations.findLast(
+    (each) => value !== null && each.key === reader.key && canWrite(each, value) && !precedes(reader, each),
+  );
 }

@@ -1,5 +1,6 @@
 import { type Budget, findOrders, fullBudget } from './find-orders';
-import { groupedBy, historyLimits, isQuestion, nil, type Operation, valueAfter } from './operation';
+import { mergeOrders, type Order } from './merge-orders';
+import { groupedBy, hasTies, historyLimits, initialOf, isQuestion, type Operation, valueAfter } from './operation';
 import { plainConflict, unwrittenValue } from './plain-conflict';
 
 /** `holds` is null if the search has reached its limit. An order leaves out the operations that never take effect. */
@@ -8,19 +9,36 @@ export type Ordering =
   | { readonly holds: false; readonly among: readonly Operation[] }
   | { readonly holds: null };
 
-/** An order that keeps real time. It exists if each key has one (Herlihy and Wing 1990, theorem 1), so a No is `among` one key. */
+/** An order that keeps real time and the order of each client. A No is `among` one key, unless only several together have no order. */
 export function linearize(operations: readonly Operation[], budget: Budget = fullBudget()): Ordering {
-  // One long search must not hide the No of another key.
-  const keys = groupedBy(operations, 'key').toSorted((a, b) => a.length - b.length);
+  const keys = keysOf(operations);
   const among = keys.find((ofKey) => plainConflict(ofKey) !== null);
-  if (among !== undefined) return { holds: false, among };
-  const orders: (readonly Operation[])[] = [];
-  for (const ofKey of keys) {
-    const found = firstOrder([ofKey], budget);
-    if (!found.holds) return found;
-    orders.push(found.order);
+  return among === undefined ? orderByKeys(keys, budget) : { holds: false, among };
+}
+
+/** The shortest comes first, so that one long search does not hide the No of another key. */
+const keysOf = (operations: readonly Operation[]): readonly (readonly Operation[])[] =>
+  groupedBy(operations, 'key').toSorted((a, b) => a.length - b.length);
+
+/**
+ * An order exists if each key has one (Herlihy and Wing 1990, theorem 1). But the theorem needs one sequence of all calls and
+ * answers, and the orders of two keys can break a tie differently. Such keys are searched again, together.
+ */
+function orderByKeys(keys: readonly (readonly Operation[])[], budget: Budget): Ordering {
+  const groupOf = new Map<Order, readonly Operation[]>();
+  for (let groups = keys; ; ) {
+    for (const group of groups) {
+      const found = firstOrder([group], budget);
+      if (!found.holds) return found;
+      groupOf.set(found.order, group);
+    }
+    const merged = mergeOrders([...groupOf.keys()]);
+    if (merged.ok) return { holds: true, order: merged.order };
+    groups = [merged.stuck.flatMap((order) => groupOf.get(order) ?? [])];
+    for (const order of merged.stuck) groupOf.delete(order);
+    // The next merge costs time too, however small the search before it is.
+    budget.states -= groupOf.size;
   }
-  return { holds: true, order: merged(orders) };
 }
 
 /** An order that keeps only the order of each client (Lamport 1979). It must cover all keys together. */
@@ -29,7 +47,7 @@ export function sequence(operations: readonly Operation[], budget: Budget = full
   return among === undefined ? firstOrder(groupedBy(operations, 'client'), budget) : { holds: false, among };
 }
 
-/** The values of the `?` with which its key is linearizable, sorted. Null if the search has reached its limit. */
+/** The values of the `?` with which the history is linearizable, sorted. Null if the search has reached its limit. */
 export function possibleValues(
   operations: readonly Operation[],
   budget: Budget = fullBudget(),
@@ -39,26 +57,22 @@ export function possibleValues(
   const values: string[] = [];
   for (const order of findOrders([operations.filter(({ key }) => key === question.key)], budget)) {
     const before = order.slice(0, order.indexOf(question));
-    if (values.push(before.reduce((value, each) => valueAfter(each, value) ?? value, nil)) > historyLimits.values)
+    if (
+      values.push(before.reduce((value, each) => valueAfter(each, value) ?? value, initialOf(question))) >
+      historyLimits.values
+    )
       return null;
   }
-  return budget.states < 0 ? null : values.sort();
+  const fitsOtherKeys = (value: string): boolean =>
+    orderByKeys(keysOf(operations.map((each) => (each === question ? { ...each, value } : each))), budget).holds ===
+    true;
+  const dependsOnOtherKeys = operations.some(({ key }) => key !== question.key) && hasTies(operations);
+  const possible = dependsOnOtherKeys ? values.filter((value) => budget.states >= 0 && fitsOtherKeys(value)) : values;
+  return budget.states < 0 ? null : possible.sort();
 }
 
 function firstOrder(lanes: readonly (readonly Operation[])[], budget: Budget): Ordering {
   const [order] = findOrders(lanes, budget);
   if (order !== undefined) return { holds: true, order };
   return budget.states < 0 ? { holds: null } : { holds: false, among: lanes.flat() };
-}
-
-/** Sorts by the earliest instant at which each operation can take effect in the order of its key. */
-function merged(orders: readonly (readonly Operation[])[]): readonly Operation[] {
-  const timed = orders.flatMap((order) => {
-    let at = 0;
-    return order.map((operation) => {
-      at = Math.max(at, operation.from);
-      return { operation, at };
-    });
-  });
-  return timed.sort((a, b) => a.at - b.at).map(({ operation }) => operation);
 }

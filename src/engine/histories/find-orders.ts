@@ -1,4 +1,13 @@
-import { byEnd, endOf, historyLimits, isQuestion, isReadOnly, type Operation } from './operation';
+import {
+  byEnd,
+  endOf,
+  hasTies,
+  historyLimits,
+  isQuestion,
+  isReadOnly,
+  isRightBefore,
+  type Operation,
+} from './operation';
 import { type ValueTable, valueTable } from './value-table';
 import { callText } from './write-history';
 
@@ -16,6 +25,7 @@ interface Item {
   readonly rank: number;
   readonly lane: number;
   readonly key: number;
+  /** Empty if it has an answer. */
   readonly call: string;
   /** Its bit in `State.spent`. Zero if it has an answer. */
   readonly bit: bigint;
@@ -24,13 +34,14 @@ interface Item {
 interface Search {
   /** Each in the order in which its operations begin. */
   readonly lanes: readonly (readonly Item[])[];
-  readonly after: ValueTable;
+  readonly table: ValueTable;
+  readonly hasTies: boolean;
 }
 
 /** The beginning of an order. */
 interface State {
   readonly last: { readonly item: Item; readonly before: State } | null;
-  /** The operations that wait for no other, by rank. Those with an answer determine which of their kind are done. */
+  /** The operations that the clock allows next, by rank. Those with an answer determine which of their kind are done. */
   readonly ready: readonly Item[];
   /** For each lane, how many of its operations are done or ready. */
   readonly begun: readonly number[];
@@ -46,7 +57,8 @@ const wideState = 50;
 
 /**
  * Yields an order in which a single copy gives all the answers, or one for each value that a `?` can read. Within a lane,
- * it keeps real time. This is the depth-first search of Wing and Gong (1993), with Lowe's memory of states (2017).
+ * it keeps real time and the order of each client.
+ * This is the depth-first search of Wing and Gong (1993), with Lowe's memory of states (2017).
  */
 export function* findOrders(lanes: readonly (readonly Operation[])[], budget: Budget): Generator<readonly Operation[]> {
   const [search, first] = prepare(lanes);
@@ -77,21 +89,30 @@ function prepare(all: readonly (readonly Operation[])[]): readonly [Search, Stat
   const lanes = all.map((lane) => lane.filter((each) => each.to !== null || !isReadOnly(each)));
   const operations = lanes.flat().sort(byEnd);
   const ranks = new Map(operations.map((each, i) => [each, i]));
-  const keys = new Map([...new Set(operations.map(({ key }) => key))].map((key, i) => [key, i]));
+  const oneOfEachKey = [...new Map(operations.map((each) => [each.key, each])).values()];
+  const keys = new Map(oneOfEachKey.map(({ key }, i) => [key, i]));
+  const table = valueTable(operations);
   const itemOf = (operation: Operation, lane: number): Item => {
     const rank = ranks.get(operation) ?? 0;
     const bit = operation.to === null ? 1n << BigInt(operations.length - rank) : 0n;
-    return { operation, rank, lane, key: keys.get(operation.key) ?? 0, call: callText(operation), bit };
+    return {
+      operation,
+      rank,
+      lane,
+      key: keys.get(operation.key) ?? 0,
+      call: bit === 0n ? '' : callText(operation),
+      bit,
+    };
   };
   const items = lanes.map((lane, i) => lane.toSorted((a, b) => a.from - b.from).map((each) => itemOf(each, i)));
   const ready = items.map((lane) => newlyReady(lane, 0, undefined));
   return [
-    { lanes: items, after: valueTable(operations) },
+    { lanes: items, table, hasTies: hasTies(operations) },
     {
       last: null,
       ready: ready.flat().sort(byRank),
       begun: ready.map(({ length }) => length),
-      values: [...keys].map(() => 0),
+      values: oneOfEachKey.map(table.initial),
       spent: 0n,
       asked: null,
     },
@@ -127,14 +148,15 @@ function isNew(state: State, seen: Map<string, bigint[]>, budget: Budget): boole
 const unusedKey = ({ last }: State): number | null => (last === null || isAnswered(last.item) ? null : last.item.key);
 
 function* successors(search: Search, state: State): Generator<State, undefined> {
-  const resultOf = ({ operation, key }: Item): number | null => search.after(operation, state.values[key] ?? 0);
+  const resultOf = ({ operation, key }: Item): number | null => search.table.after(operation, state.values[key] ?? 0);
+  const enabled = search.hasTies ? nextOfTheirClients(state.ready) : state.ready;
   // A read that fits now changes nothing, so taking it at once is never wrong.
-  const read = state.ready.find(
+  const read = enabled.find(
     (item) => isReadOnly(item.operation) && !isQuestion(item.operation) && resultOf(item) !== null,
   );
   const unused = unusedKey(state);
   const tried = new Set<string>();
-  for (const item of read === undefined ? state.ready : [read]) {
+  for (const item of read === undefined ? enabled : [read]) {
     if (unused !== null && (item.key !== unused || item.operation.type === 'write')) continue;
     const value = resultOf(item);
     if (value === null) continue;
@@ -145,6 +167,16 @@ function* successors(search: Search, state: State): Generator<State, undefined> 
     }
     yield taken(search, state, item, value);
   }
+}
+
+/** Leaves out what still waits for an operation of its own client. It then also waits for the one with the lowest rank. */
+function nextOfTheirClients(ready: readonly Item[]): readonly Item[] {
+  const firsts = new Map<string, Operation>();
+  return ready.filter(({ operation }) => {
+    const first = firsts.get(operation.client);
+    if (first === undefined) firsts.set(operation.client, operation);
+    return first === undefined || !isRightBefore(first, operation);
+  });
 }
 
 function taken({ lanes }: Search, before: State, item: Item, value: number): State {

@@ -1,27 +1,26 @@
 import type { Access } from '../kernel/access';
 import { halfWidth } from '../text/typed-signs';
-import { nil } from './operation';
-import { lineText } from './write-history';
+import { nil, type Operation } from './operation';
+import { declarationsOf, lineText } from './write-history';
 
 /** The text of the history with these accesses. Only the order of instants matters, so they get small numbers. */
 export function historyOfRun(accesses: readonly Access[]): string {
   const instants = [...new Set(accesses.flatMap(({ from, to }) => [from, to ?? from]))].sort((a, b) => a - b);
   const times = new Map(instants.map((at, i) => [at, i]));
   const [clientOf, keyOf, wordOf] = [distinctWords(), distinctWords(), distinctWords()];
-  const lineOf = ({ type, client, key, value, from, to }: Access, i: number): string =>
-    lineText({
-      type,
-      line: i + 1,
-      client: clientOf(client),
-      key: keyOf(key),
-      value: value === null ? nil : wordOf(value),
-      from: times.get(from) ?? 0,
-      to: to === null ? null : (times.get(to) ?? 0),
-    });
-  return accesses
-    .toSorted((a, b) => a.from - b.from)
-    .map(lineOf)
-    .join('\n');
+  const operationOf = ({ type, client, key, value, initial, from, to }: Access, i: number): Operation => ({
+    type,
+    line: i + 1,
+    client: clientOf(client),
+    key: keyOf(key),
+    value: value === null ? nil : wordOf(value),
+    from: times.get(from) ?? 0,
+    to: to === null ? null : (times.get(to) ?? 0),
+    isRecorded: true,
+    ...(initial !== undefined && { initial: { value: wordOf(initial), isAssumed: false } }),
+  });
+  const operations = accesses.toSorted((a, b) => a.from - b.from).map(operationOf);
+  return [...declarationsOf(operations), ...operations.map(lineText)].join('\n');
 }
 
 /** Turns texts into words. Different texts stay different, although a history ignores letter case. */
@@ -31,7 +30,7 @@ function distinctWords(): (text: string) => string {
   return (text) => {
     const known = words.get(text);
     if (known !== undefined) return known;
-    let word = halfWidth(text).replace(/[\s#?]/g, '_') || '""';
+    let word = halfWidth(text).replace(/[\s#?`]/g, '_');
     while (taken.has(word.toLowerCase())) word += "'";
     taken.add(word.toLowerCase());
     words.set(text, word);

@@ -7,6 +7,10 @@ export type Operation = Call & {
   readonly from: number;
   /** Null without an answer. Then it takes effect at any later time, or never. */
   readonly to: number | null;
+  /** The first value of its key, which is `nil` without this. It is assumed if no line states it. */
+  readonly initial?: { readonly value: string; readonly isAssumed: boolean };
+  /** Whether a program has written the history. Then nothing in it is a typo. */
+  readonly isRecorded?: boolean;
 };
 
 export type Call =
@@ -15,8 +19,14 @@ export type Call =
   | { readonly type: 'read'; readonly value: string | null }
   | { readonly type: 'cas'; readonly expected: string; readonly value: string; readonly hasFailed: boolean };
 
-/** The first value of every key. */
+/** The first value of a key, unless the history has another. */
 export const nil = 'nil';
+
+export const initialOf = ({ initial }: Pick<Operation, 'initial'>): string => initial?.value ?? nil;
+
+/** Whether this is one of the ways to write that a key has no value. */
+export const meansNothing = (value: string): boolean =>
+  /^[(<]?(|nil|null|none|nothing|undefined|empty|not_?found|n\/a|\[\]|\{\}|[-_⊥∅ε空无])[)>]?$/i.test(value);
 
 export const historyLimits = {
   characters: 1_000_000,
@@ -31,7 +41,20 @@ export const isSameWord = (a: string, b: string): boolean => a.toLowerCase() ===
 
 export const endOf = ({ to }: Operation): number => to ?? Number.POSITIVE_INFINITY;
 
-export const precedes = (a: Operation, b: Operation): boolean => endOf(a) < b.from;
+/** Whether `a` ends before `b` begins. Times that touch leave that open, except within one client. */
+export const precedes = (a: Operation, b: Operation): boolean => endOf(a) < b.from || isRightBefore(a, b);
+
+/** Whether a client calls `b` at the time at which it gets the answer to `a`. If all their times are equal, the lines decide. */
+export const isRightBefore = (a: Operation, b: Operation): boolean =>
+  a.to === b.from && a.client === b.client && (a.from < (b.to ?? b.from) || a.line < b.line);
+
+/** Whether any operation begins at a time at which one of its client ends. If not, the times alone give all order. */
+export function hasTies(operations: readonly Operation[]): boolean {
+  return groupedBy(operations, 'client').some((own) => {
+    const ends = new Set(own.map(endOf));
+    return own.some(({ from }) => ends.has(from));
+  });
+}
 
 export const byEnd = (a: Operation, b: Operation): number => endOf(a) - endOf(b) || a.from - b.from || a.line - b.line;
 
@@ -46,12 +69,14 @@ export function neededBy(call: Call): string | null {
 }
 
 /** The value of the key after a call. Null if a single copy with this value would have answered otherwise. */
-export function valueAfter(call: Call, value: string): string | null {
+export function valueAfter(call: Call & Pick<Operation, 'initial'>, value: string): string | null {
   switch (call.type) {
     case 'write':
       return call.value;
     case 'append':
-      return isSameWord(value, nil) ? call.value : value + call.value;
+      return isSameWord(value, nil) || (isSameWord(value, initialOf(call)) && meansNothing(value))
+        ? call.value
+        : value + call.value;
     case 'read':
       return call.value === null || isSameWord(call.value, value) ? value : null;
     case 'cas':

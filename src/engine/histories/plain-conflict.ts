@@ -1,4 +1,4 @@
-import { byEnd, canWrite, isSameWord, neededBy, nil, type Operation, precedes } from './operation';
+import { byEnd, canWrite, initialOf, isSameWord, neededBy, type Operation, precedes } from './operation';
 
 /** Why `reader` cannot have found `value`. It takes no search to see that. */
 export type PlainConflict = { readonly reader: Operation; readonly value: string } & (
@@ -13,8 +13,9 @@ export type PlainConflict = { readonly reader: Operation; readonly value: string
 export function plainConflict(ofKey: readonly Operation[]): PlainConflict | null {
   const inTime = ofKey.toSorted(byEnd);
   for (const { reader, value, writes, position } of readersIn(inTime)) {
-    const write = writes.findLast((each) => each !== reader && !precedes(reader, each)) ?? null;
-    if (write === null && !isSameWord(value, nil)) {
+    const isInTime = (each: Operation): boolean => each !== reader && !precedes(reader, each);
+    const write = writes.findLast(isInTime) ?? null;
+    if (write === null && !isSameWord(value, initialOf(reader))) {
       const [first] = writes.filter((each) => each !== reader).sort((a, b) => a.from - b.from);
       return first === undefined
         ? { kind: 'unwritten', reader, value }
@@ -23,14 +24,17 @@ export function plainConflict(ofKey: readonly Operation[]): PlainConflict | null
     const witness = inTime
       .slice(write === null ? 0 : inTime.indexOf(write), position)
       .find((each) => (write === null || precedes(write, each)) && precedes(each, reader) && rulesOut(each, value));
-    if (witness !== undefined) return { kind: 'stale', reader, value, write, witness };
+    // The write of another client can end at the same time as `write`, and still overlap the witness.
+    if (witness !== undefined && writes.every((each) => !isInTime(each) || precedes(each, witness)))
+      return { kind: 'stale', reader, value, write, witness };
   }
   return null;
 }
 
 /** A value that is found although nobody writes it. No order at all explains that. */
 export function unwrittenValue(ofKey: readonly Operation[]): string | null {
-  for (const { value, writes } of readersIn(ofKey)) if (writes.length === 0 && !isSameWord(value, nil)) return value;
+  for (const { reader, value, writes } of readersIn(ofKey))
+    if (writes.length === 0 && !isSameWord(value, initialOf(reader))) return value;
   return null;
 }
 

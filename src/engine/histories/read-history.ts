@@ -1,7 +1,9 @@
-import type { Facts } from '../kernel/protocol';
 import type { Diagnostic } from '../scenario/problem';
-import { halfWidth } from '../text/typed-signs';
-import { type Call, historyLimits, isQuestion, type Operation } from './operation';
+import { type LineWords, type Word, wholeSpan, wordsOf } from './line-words';
+import { groupedBy, historyLimits, isQuestion, type Operation } from './operation';
+import { unquoted } from './quotes';
+import { isUnambiguous, type Mistake, readSplit, readUnsplit } from './read-operation';
+import { assumedInitial, meantValue, withMeantValues } from './typed-values';
 
 export interface ReadHistory {
   /** Those of the lines without a mistake. */
@@ -9,98 +11,96 @@ export interface ReadHistory {
   readonly problems: readonly Diagnostic[];
 }
 
-interface Word {
-  readonly text: string;
-  readonly column: number;
+interface Line {
+  /** From 1. */
+  readonly line: number;
+  readonly typed: string;
+  readonly words: LineWords;
 }
 
-/** The position of the wrong word in its line, and the text `history.expected.ID`. */
-type Mistake = { readonly at: number; readonly id: string; readonly values?: Facts };
+type Refuse = (line: Line, mistake: Mistake, words?: readonly Word[]) => void;
 
 export const linesOf = (text: string): readonly string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
 /** Reads the format of `docs/guide/histories.md`. Each client and key gets the spelling that it has first. */
 export function readHistory(text: string, file = ''): ReadHistory {
-  const operations: Operation[] = [];
   const problems: Diagnostic[] = [];
-  const [clientOf, keyOf] = [firstSpelling(), firstSpelling()];
+  const refuse: Refuse = ({ line, typed, words: { usual } }, { at, id, values = {} }, words = usual) => {
+    const { text: found, column } = words[at] ?? { text: '', column: typed.trimEnd().length + 1 };
+    problems.push({ file, line, column, found, expected: { id: `history.expected.${id}`, values } });
+  };
+  const lines = filledLines(text, refuse);
+  const isRecorded = lines.some(saysRecorded);
+  const declared = initialValuesIn(lines.filter(saysInitial), refuse);
+  const typed = operationsIn(
+    lines.filter((line) => !saysRecorded(line) && !saysInitial(line)),
+    refuse,
+  );
+  const operations = groupedBy(typed, 'key')
+    .map(withMeantValues)
+    .flatMap((ofKey) => {
+      const stated = declared.get(ofKey[0]?.key.toLowerCase() ?? '');
+      const value = stated ?? (isRecorded ? null : assumedInitial(ofKey));
+      const initial = value === null ? null : { value, isAssumed: stated === undefined };
+      return ofKey.map(
+        (each): Operation => ({ ...each, ...(initial && { initial }), ...(isRecorded && { isRecorded }) }),
+      );
+    });
+  return { operations: operations.sort(byLine), problems: problems.sort(byLine) };
+}
+
+const byLine = (a: Pick<Line, 'line'>, b: Pick<Line, 'line'>): number => a.line - b.line;
+
+function filledLines(text: string, refuse: Refuse): readonly Line[] {
+  const lines: Line[] = [];
   for (const [i, typed] of linesOf(text).entries()) {
-    const words = wordsOf(typed);
-    if (words.length === 0) continue;
-    const refuse = ({ at, id, values = {} }: Mistake): void => {
-      const { text: found, column } = words[at] ?? { text: '', column: typed.trimEnd().length + 1 };
-      problems.push({ file, line: i + 1, column, found, expected: { id: `history.expected.${id}`, values } });
-    };
-    if (operations.length + problems.length === historyLimits.operations) {
-      refuse({ at: 0, id: 'fewer', values: { most: historyLimits.operations } });
+    const line = { line: i + 1, typed, words: wordsOf(typed) };
+    if (line.words.usual.length === 0) continue;
+    if (lines.length === historyLimits.operations) {
+      refuse(line, { at: 0, id: 'fewer', values: { most: historyLimits.operations } });
       break;
     }
-    const read = readOperation(
-      words.map((word) => word.text),
-      i + 1,
-    );
-    if ('at' in read) refuse(read);
-    else if (isQuestion(read) && operations.some(isQuestion)) refuse({ at: 4, id: 'oneQuestion' });
+    lines.push(line);
+  }
+  return lines;
+}
+
+const saysRecorded = ({ words: { usual } }: Line): boolean =>
+  usual.length === 1 && usual[0]?.text.toLowerCase() === 'recorded';
+
+/** A client can have this name too. */
+const saysInitial = ({ words: { usual } }: Line): boolean =>
+  /^init(ial(ly)?)?[:,]?$/i.test(usual[0]?.text ?? '') && !(usual.length > 3 && wholeSpan.test(usual[1]?.text ?? ''));
+
+/** The values of lines such as `initial x 0` or `initial x=0, y=0`, by their keys in lower case. */
+function initialValuesIn(lines: readonly Line[], refuse: Refuse): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  for (const line of lines) {
+    const { usual, split } = line.words;
+    const words = usual[1]?.text.includes('=') ? split() : usual;
+    for (let at = 1; at < Math.max(2, words.length); at += 2) {
+      const [key, value = '?'] = [words[at]?.text.toLowerCase(), words[at + 1]?.text];
+      if (key === undefined) refuse(line, { at, id: 'key' }, words);
+      else if (value === '?') refuse(line, { at: at + 1, id: 'value' }, words);
+      else if (values.has(unquoted(key))) refuse(line, { at, id: 'oneInitial' }, words);
+      else values.set(unquoted(key), meantValue(value));
+    }
+  }
+  return values;
+}
+
+function operationsIn(lines: readonly Line[], refuse: Refuse): readonly Operation[] {
+  const readings = lines.map((line) => ({ line, unsplit: readUnsplit(line.words, line.line) }));
+  const keys = new Set(readings.flatMap(({ unsplit }) => (isUnambiguous(unsplit) ? unsplit.key.toLowerCase() : [])));
+  const [clientOf, keyOf] = [firstSpelling(), firstSpelling()];
+  const operations: Operation[] = [];
+  for (const { line, unsplit } of readings) {
+    const read = isUnambiguous(unsplit) ? unsplit : (readSplit(line.words, line.line, keys) ?? unsplit);
+    if ('at' in read) refuse(line, read);
+    else if (isQuestion(read) && operations.some(isQuestion)) refuse(line, { at: 4, id: 'oneQuestion' });
     else operations.push({ ...read, client: clientOf(read.client), key: keyOf(read.key) });
   }
-  return { operations, problems };
-}
-
-const time = String.raw`\d{1,16}(?:\.\d{1,9})?`;
-const span = String.raw`(${time})\s*(?:\.{2,3}|[-~])(?:\s*(${time}))?`;
-const [wholeSpan, anyWord] = [new RegExp(`^${span}$`), new RegExp(String.raw`${span}(?!\S)|\S+`, 'g')];
-
-/** A time span is one word, even with spaces in it. Columns count the characters as they were typed. */
-function wordsOf(typed: string): readonly Word[] {
-  const characters = [...typed.normalize()].map((each) => (each <= '~' ? each : halfWidth(each)));
-  const columns = characters.flatMap(({ length }, i) => new Array<number>(length).fill(i + 1));
-  const [beforeComment = ''] = characters.join('').split('#', 1);
-  return [...beforeComment.matchAll(anyWord)].map((match) => ({ text: match[0], column: columns[match.index] ?? 1 }));
-}
-
-const types: ReadonlyMap<string, Call['type']> = new Map([
-  ['read', 'read'],
-  ['get', 'read'],
-  ['write', 'write'],
-  ['set', 'write'],
-  ['put', 'write'],
-  ['append', 'append'],
-  ['cas', 'cas'],
-]);
-
-function readOperation(words: readonly string[], line: number): Operation | Mistake {
-  const [client = '', times = '', verb = '', key, ...rest] = words;
-  const [, start, end] = wholeSpan.exec(times) ?? [];
-  if (start === undefined) return wholeSpan.test(client) ? { at: 0, id: 'client' } : { at: 1, id: 'span' };
-  const [from, to] = [Number(start), end === undefined ? null : Number(end)];
-  if (to !== null && to < from) return { at: 1, id: 'laterEnd' };
-  const type = types.get(verb.toLowerCase());
-  if (type === undefined) return { at: 2, id: 'operation' };
-  if (key === undefined || key === '?') return { at: 3, id: 'key' };
-  const call = readCall(type, rest, to !== null);
-  return 'at' in call
-    ? { ...call, at: 4 + call.at }
-    : { ...call, line, client: client.replace(/(.):$/, '$1'), key, from, to };
-}
-
-const argumentCounts: Readonly<Record<Call['type'], number>> = { read: 0, write: 1, append: 1, cas: 2 };
-
-function readCall(type: Call['type'], words: readonly string[], isAnswered: boolean): Call | Mistake {
-  const count = argumentCounts[type];
-  for (let at = 0; at < count; at++) if ((words[at] ?? '?') === '?') return { at, id: 'value' };
-  const [first = '', second = ''] = words;
-  const answer = words[count]?.toLowerCase();
-  // The user has probably forgotten the end. Ignoring the answer could turn a No into a Yes.
-  if (!isAnswered && answer !== undefined) return { at: count, id: 'noAnswer' };
-  if (words.length > count + 1) return { at: count + 1, id: 'end' };
-  if (type === 'read') {
-    if (isAnswered && answer === undefined) return { at: 0, id: 'result' };
-    return { type, value: isAnswered && first !== '?' ? first : null };
-  }
-  if (type !== 'cas') return (answer ?? 'ok') === 'ok' ? { type, value: first } : { at: count, id: 'end' };
-  const hasFailed = answer === 'failed' || answer === 'fail';
-  if (isAnswered && !hasFailed && answer !== 'ok') return { at: count, id: 'outcome' };
-  return { type, expected: first, value: second, hasFailed };
+  return operations;
 }
 
 function firstSpelling(): (word: string) => string {

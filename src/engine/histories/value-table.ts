@@ -1,27 +1,33 @@
-import { isQuestion, nil, type Operation, valueAfter } from './operation';
+import { initialOf, isQuestion, nil, type Operation, valueAfter } from './operation';
 
-/** `valueAfter` for values that have numbers. `nil` is 0. */
-export type ValueTable = (operation: Operation, value: number) => number | null;
+/** `initialOf` and `valueAfter` for values that have numbers. */
+export interface ValueTable {
+  initial(operation: Operation): number;
+  after(operation: Operation, value: number): number | null;
+}
 
-/** No word has a space, so no operation expects this or what an append makes of it. */
-const unobserved = ' ';
+/** No value has a line break, so no operation expects this or what an append makes of it. */
+const unobserved = '\n';
 
 /**
  * Numbers the values of these operations. All values that can never become one that somebody reads or expects share a number.
  * Otherwise each order of concurrent appends would be a state of its own.
  */
 export function valueTable(operations: readonly Operation[]): ValueTable {
-  const observed = [nil, ...operations.flatMap(observedBy)].map((value) => value.toLowerCase()).sort();
+  const values = [...new Set([nil, ...operations.map((each) => initialOf(each).toLowerCase())])];
+  const observed = [...values, ...operations.flatMap(observedBy)].map((value) => value.toLowerCase()).sort();
   const isAnyObserved = operations.some(isQuestion);
-  const values = [nil];
-  const numbers = new Map([[nil, 0]]);
-  return (operation, before) => {
-    const after = valueAfter(operation, values[before] ?? nil)?.toLowerCase();
-    if (after === undefined) return null;
-    const value = numbers.has(after) || isAnyObserved || beginsOneOf(observed, after) ? after : unobserved;
-    const number = numbers.get(value) ?? values.push(value) - 1;
-    numbers.set(value, number);
-    return number;
+  const numbers = new Map(values.map((value, i) => [value, i]));
+  return {
+    initial: (operation) => numbers.get(initialOf(operation).toLowerCase()) ?? 0,
+    after(operation, before) {
+      const after = valueAfter(operation, values[before] ?? nil)?.toLowerCase();
+      if (after === undefined) return null;
+      const value = numbers.has(after) || isAnyObserved || beginsOneOf(observed, after) ? after : unobserved;
+      const number = numbers.get(value) ?? values.push(value) - 1;
+      numbers.set(value, number);
+      return number;
+    },
   };
 }
 

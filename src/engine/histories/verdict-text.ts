@@ -1,8 +1,10 @@
 import type { Translate } from '../i18n/translator';
 import { type Conflict, markedIn } from './conflict';
-import { historyLimits, isQuestion, isReadOnly, type Operation } from './operation';
+import type { Note } from './notes';
+import { historyLimits, initialOf, isQuestion, isReadOnly, type Operation } from './operation';
+import { wordFor } from './quotes';
 import type { Verdict } from './verdict';
-import { callText } from './write-history';
+import { callText, initialText } from './write-history';
 
 export interface VerdictText {
   readonly headline: string;
@@ -17,7 +19,30 @@ const listed = (words: readonly (string | number)[]): string =>
 
 const linesOf = (operations: readonly Operation[]): string => listed(operations.map(({ line }) => line));
 
+/** The reasons end with the notes. */
 export function verdictText(verdict: Verdict, t: Translate): VerdictText {
+  const { headline, reasons } = judgementText(verdict, t);
+  return { headline, reasons: [...reasons, ...verdict.notes.map((note) => noteText(note, t))] };
+}
+
+export function noteText(note: Note, t: Translate): string {
+  switch (note.kind) {
+    case 'assumed': {
+      const values = listed(note.oneOfEachKey.map((each) => `${each.key} = ${wordFor(initialOf(each))}`));
+      return t('history.note.assumed', { values });
+    }
+    case 'beginsAsNil':
+      return t('history.note.beginsAsNil', { key: note.key, line: initialText(note) });
+    case 'touch':
+    case 'overlap': {
+      const { first, second } = note;
+      const facts = { client: first.client, first: first.line, second: second.line };
+      return t(note.kind === 'touch' ? 'history.note.touch' : 'history.note.overlap', facts);
+    }
+  }
+}
+
+function judgementText(verdict: Verdict, t: Translate): VerdictText {
   const { linearizable, sequential, order, conflict } = verdict;
   const facts = { lines: linesOf(order ?? []), count: order?.length ?? 0, most: historyLimits.states };
   if (linearizable)
@@ -41,7 +66,7 @@ function yesText({ order, values }: Verdict, t: Translate): string {
   if (question === undefined) return t('history.yes');
   const { client } = question;
   if (values === null) return t('history.values.unknown', { client });
-  return t('history.values', { client, count: values.length, values: listed(values) });
+  return t('history.values', { client, count: values.length, values: listed(values.map(wordFor)) });
 }
 
 function conflictText(conflict: Conflict, t: Translate): string {
@@ -50,23 +75,30 @@ function conflictText(conflict: Conflict, t: Translate): string {
   const facts = { reader: named(conflict.reader), key: conflict.reader.key };
   switch (conflict.kind) {
     case 'unwritten':
-      return t('history.why.unwritten', { ...facts, value: conflict.value });
+      return t('history.why.unwritten', { ...facts, value: wordFor(conflict.value) });
     case 'future':
-      return t('history.why.future', { ...facts, value: conflict.value, write: named(conflict.write) });
+      return t('history.why.future', { ...facts, value: wordFor(conflict.value), write: named(conflict.write) });
     case 'stale': {
       const { value, witness } = conflict;
       return t(isReadOnly(witness) ? 'history.why.seen' : 'history.why.stale', {
         ...facts,
-        value,
+        value: wordFor(value),
         witness: named(witness),
       });
     }
+    case 'reversed':
+      return t('history.why.reversed', facts);
     case 'spoils':
       return t('history.why.spoils', { ...facts, lines: linesOf(markedIn(conflict)) });
     case 'cornered': {
       const { values } = conflict;
       const marked = markedIn(conflict);
-      const all = { ...facts, lines: linesOf(marked), count: marked.length, values: listed(values ?? []) };
+      const all = {
+        ...facts,
+        lines: linesOf(marked),
+        count: marked.length,
+        values: listed(values?.map(wordFor) ?? []),
+      };
       return t(values === null ? 'history.why.unordered' : 'history.why.cornered', all);
     }
   }

@@ -1,6 +1,7 @@
 import { type Conflict, conflictIn } from './conflict';
 import { linearize, possibleValues, sequence } from './consistency';
 import { type Budget, fullBudget } from './find-orders';
+import { type Note, notesOn } from './notes';
 import type { Operation } from './operation';
 
 /** A property or `values` is null if its search has reached the limit. */
@@ -12,6 +13,7 @@ export interface Verdict {
   /** What the `?` can return if the history is to be linearizable. */
   readonly values: readonly string[] | null;
   readonly conflict: Conflict | null;
+  readonly notes: readonly Note[];
 }
 
 /** `budget` is called for each question, so that a long search for one leaves the others their answers. */
@@ -24,15 +26,18 @@ export function verdictOn(operations: readonly Operation[], budget: () => Budget
       order: inTime.order,
       values: possibleValues(operations, budget()),
       conflict: null,
+      notes: notesOn(operations, null),
     };
   const atAll = sequence(operations, budget());
   const linearizable = atAll.holds === false ? false : inTime.holds;
+  const conflict = inTime.holds === false ? conflictIn(inTime.among, budget()) : null;
   return {
     linearizable,
     sequential: atAll.holds,
     order: atAll.holds ? atAll.order : null,
     values: linearizable === null ? null : [],
-    conflict: inTime.holds === false ? conflictIn(inTime.among, budget()) : null,
+    conflict,
+    notes: notesOn(operations, conflict),
   };
 }
 

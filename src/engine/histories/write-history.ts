@@ -1,22 +1,38 @@
+import { wordsOf } from './line-words';
 import type { Operation } from './operation';
+import { wordFor } from './quotes';
 import { linesOf } from './read-history';
 
 /** An operation without its client and times: `cas x 1 2 ok`. */
 export function callText(operation: Operation): string {
-  const { type, key, value, to } = operation;
-  if (type === 'read') return to === null ? `read ${key}` : `read ${key} ${value ?? '?'}`;
+  const { type, to } = operation;
+  const [key, value] = [wordFor(operation.key), operation.value === null ? '?' : wordFor(operation.value)];
+  if (type === 'read') return to === null ? `read ${key}` : `read ${key} ${value}`;
   if (type !== 'cas') return `${type} ${key} ${value}`;
-  const asked = `cas ${key} ${operation.expected} ${value}`;
+  const asked = `cas ${key} ${wordFor(operation.expected)} ${value}`;
   return to === null ? asked : `${asked} ${operation.hasFailed ? 'failed' : 'ok'}`;
 }
 
 export const lineText = (operation: Operation): string =>
   `${operation.client} ${operation.from}..${operation.to ?? ''} ${callText(operation)}`;
 
+export const initialText = ({ key, value }: { readonly key: string; readonly value: string }): string =>
+  `initial ${wordFor(key)} ${wordFor(value)}`;
+
+/** The other lines that a history with these operations needs. */
+export function declarationsOf(operations: readonly Operation[]): readonly string[] {
+  const initials = operations.flatMap(({ key, initial }) =>
+    initial === undefined || initial.isAssumed ? [] : initialText({ key, value: initial.value }),
+  );
+  return [...(operations[0]?.isRecorded ? ['recorded'] : []), ...new Set(initials)];
+}
+
 /** Rewrites the line of an operation. Its comment and all other lines stay. */
 export const withChanged = (text: string, operation: Operation): string =>
   linesOf(text)
-    .map((typed, i) => (i + 1 === operation.line ? lineText(operation) + (/\s?[#＃].*/.exec(typed)?.[0] ?? '') : typed))
+    .map((typed, i) =>
+      i + 1 === operation.line ? `${lineText(operation)} ${wordsOf(typed).comment}`.trimEnd() : typed,
+    )
     .join('\n');
 
 /** What an editor begins with. */

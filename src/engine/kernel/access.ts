@@ -5,6 +5,8 @@ export interface Access {
   readonly key: string;
   /** Null if the key does not exist. */
   readonly value: string | null;
+  /** The value of the key when the run begins, if it exists then. */
+  readonly initial?: string;
   readonly from: number;
   /** Null if the client does not know the outcome. */
   readonly to: number | null;

@@ -1,7 +1,7 @@
 import { readHistory } from '../histories/read-history';
 import { verdictOn } from '../histories/verdict';
 import { verdictText } from '../histories/verdict-text';
-import { lineText } from '../histories/write-history';
+import { declarationsOf, lineText } from '../histories/write-history';
 import type { Translate } from '../i18n/translator';
 import type { Phrase } from './lesson';
 import type { PerformedLesson, PerformedStop } from './perform-lesson';
@@ -19,7 +19,9 @@ function writtenOut(stop: PerformedStop, t: Translate): PerformedStop {
   if (stop.history === undefined) return stop;
   const { operations } = readHistory(stop.history);
   const { headline, reasons } = verdictText(verdictOn(operations), t);
-  const items = operations.map((each) => plain(`(${each.line}) ${lineText(each)}`));
+  const items = [...declarationsOf(operations), ...operations.map((each) => `(${each.line}) ${lineText(each)}`)].map(
+    plain,
+  );
   const longer = (text: StopText): StopText => ({
     ...text,
     blocks: [...text.blocks, { type: 'list', line: 0, items }],

@@ -1,5 +1,5 @@
 import { type JSX, type ReactNode, useMemo, useRef } from 'react';
-import { historyLimits, nil, type Operation } from '../../../engine/histories/operation';
+import { historyLimits, initialOf, type Operation } from '../../../engine/histories/operation';
 import { linesOf, readHistory } from '../../../engine/histories/read-history';
 import { lineText, withChanged } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
@@ -30,7 +30,7 @@ export function HistoryEditor({ text, onChange, children }: HistoryEditorProps):
   const add = (type: 'read' | 'write', neighbour: Operation | undefined, from: number): void => {
     const { client, key } = neighbour ?? { client: 'A', key: 'x' };
     const values = operations.flatMap((each) => (each.key === key && each.type !== 'read' ? each.value : []));
-    const value = type === 'read' ? (values.at(-1) ?? nil) : String(values.length + 1);
+    const value = type === 'read' ? (values.at(-1) ?? initialOf(neighbour ?? {})) : String(values.length + 1);
     const added = lineText({ type, line: 0, client, key, value, from, to: Math.round(from) + newDuration });
     onChange(text === '' || text.endsWith('\n') ? text + added : `${text}\n${added}`);
   };

@@ -1,6 +1,6 @@
 import { type JSX, useState } from 'react';
 import { readHistory } from '../../../engine/histories/read-history';
-import { lineText } from '../../../engine/histories/write-history';
+import { declarationsOf, lineText } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
 import { mostOperations } from '../../../engine/lessons/staging';
 import { problemText } from '../../../engine/scenario/transcript';
@@ -42,6 +42,8 @@ export function HistoryField({ history, onChange }: HistoryFieldProps): JSX.Elem
 
 function historyIn(typed: string): string | null {
   const { operations, problems } = readHistory(typed);
-  const fits = problems.length === 0 && operations.length > 0 && operations.length <= mostOperations;
-  return fits ? operations.map(lineText).join('\n') : null;
+  // The first `history` line of a stop must be an operation.
+  const lines = [...operations.map(lineText), ...declarationsOf(operations)];
+  const fits = problems.length === 0 && operations.length > 0 && lines.length <= mostOperations;
+  return fits ? lines.join('\n') : null;
 }
