@@ -9,6 +9,9 @@ export type Part = (typeof parts)[number];
 /** In characters, without the data of pictures. The longest shipped lesson has less than a tenth. */
 export const longestLesson = 200_000;
 
+/** The newest version of the format. In the first, a dollar sign begins a value of the run, and in the second a formula. */
+export const lessonVersion = 2;
+
 export const mostSlides = 500;
 
 export const stopKinds = ['watch', 'predict', 'try', 'break', 'remember', 'slide'] as const;
@@ -66,6 +69,9 @@ export interface Note {
     | 'tick'
     | 'comment'
     | 'typedComment'
+    | 'kind'
+    | 'formula'
+    | 'formulaVersion'
     | 'version';
   readonly line: number;
   readonly found: string;

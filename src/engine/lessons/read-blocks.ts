@@ -76,10 +76,14 @@ function readPhrase(node: PhrasingContent, reading: Reading, around: Manner): re
   const url = 'url' in node ? node.url : 'identifier' in node ? (reading.definitions.get(node.identifier) ?? '') : '';
   switch (node.type) {
     case 'text':
+      if (/(?<!\\)<!--/.test(reading.sourceOf(node))) reading.note('text', node, '<!--');
       return [{ ...around, text: inOneLine(node.value) }];
     case 'html': {
-      if (node.value.lastIndexOf('<!--') > node.value.lastIndexOf('-->')) reading.note('comment', node, '<!--');
-      const text = inOneLine(node.value.replace(/<!--.*?(?:-->|$)/gs, '').trim());
+      const isOpen = node.value.lastIndexOf('<!--') > node.value.lastIndexOf('-->');
+      // Version 1 was released with this as the text of an item or a remark.
+      const isText = isOpen && reading.version === 1 && reading.locate(node).column > 1;
+      if (isOpen && !isText) reading.note('comment', node, '<!--');
+      const text = inOneLine((isText ? node.value : node.value.replace(/<!--.*?(?:-->|$)/gs, '')).trim());
       if (/^<[^/]/.test(text)) reading.note('text', node, text);
       return text === '' ? [] : [{ ...around, text }];
     }

@@ -4,15 +4,14 @@ import type { Cut, Source } from '../scenario/cut';
 import { cutScenario } from '../scenario/front-matter';
 import type { Diagnostic } from '../scenario/problem';
 import { type CutSource, readHeader } from '../scenario/script';
-import { type Lesson, type Link, longestLesson, mostSlides, type Note, parts } from './lesson';
+import { noteMistypedKinds } from './heading-notes';
+import { noteLatexBrackets } from './latex-brackets';
+import { type Lesson, type Link, lessonVersion, longestLesson, mostSlides, type Note, parts } from './lesson';
 import { foldPictures } from './pictures';
 import { expectedStop, readStop } from './read-stop';
 import { readStopNames } from './read-stop-names';
 import { beginReading, type Reading } from './reading';
 import { isHeading, isStage, kindOf, sectionsOf, wordOf } from './sections';
-
-/** The newest version of the format. In the first, a dollar sign begins a value of the run, and in the second a formula. */
-export const lessonVersion = 2;
 
 const deeperKeys: Readonly<Record<string, Link['kind']>> = {
   runs: 'run',
@@ -33,6 +32,8 @@ export function readLesson({ file, text: whole }: Source): Tried<Lesson> {
   const begun = readInItsVersion(source, pictures);
   if (!begun.ok) return begun;
   const reading = begun.value;
+  noteMistypedKinds(reading, cut.parts.fields.version !== undefined);
+  noteLatexBrackets(reading.nodes, reading);
   const sections = sectionsOf(reading);
   const stops = tryEach([...sections.entries()], ([i, each]) =>
     readStop(each, sections[i + 1]?.line ?? Number.POSITIVE_INFINITY, reading),

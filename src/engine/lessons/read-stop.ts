@@ -42,8 +42,8 @@ export function readStop({ nodes, line }: Section, end: number, reading: Reading
   if (!directions.ok) return directions;
   const cut = languages[0] === undefined ? texts.length : texts.indexOf(languages[0]);
   const bodies = {
-    en: readBody(texts.slice(0, cut), kind, reading),
-    ...(cut < texts.length && { [otherLanguage]: readBody(texts.slice(cut), kind, reading) }),
+    en: readBody(texts.slice(0, cut), kind, directions.value, reading),
+    ...(cut < texts.length && { [otherLanguage]: readBody(texts.slice(cut), kind, directions.value, reading) }),
   };
   const comments = reading.comments
     .flatMap((each) => (line <= each.line && each.line < end ? each.text : []))
@@ -63,7 +63,12 @@ function namesLanguage(node: RootContent, reading: Reading): boolean {
 }
 
 /** A heading such as `watch: S5 dies.`, and the text below it. A slide of a deck has no kind, and needs no heading. */
-function readBody(nodes: readonly RootContent[], kind: StopKind | undefined, reading: Reading): Body {
+function readBody(
+  nodes: readonly RootContent[],
+  kind: StopKind | undefined,
+  stage: readonly Direction[],
+  reading: Reading,
+): Body {
   const isPicture = (node: RootContent): boolean => node.type === 'paragraph' && node.children[0]?.type === 'image';
   // Marp puts the background of a slide before its heading.
   const first = nodes.find((node) => !isPicture(node));
@@ -71,7 +76,8 @@ function readBody(nodes: readonly RootContent[], kind: StopKind | undefined, rea
   const whole = readPhrases(heading?.children ?? [], reading);
   const phrases = kind === undefined ? whole : afterColon(whole);
   const rest = nodes.filter((node) => node !== heading);
-  const blocks = kind === 'predict' || kind === 'break' ? readWithChoices(rest, reading) : readBlocks(rest, reading);
+  const blocks =
+    kind === 'predict' || kind === 'break' ? readWithChoices(rest, stage, reading) : readBlocks(rest, reading);
   const place = reading.locate(nodes[0] ?? {});
   return reading.version === 1
     ? { headline: plainText(phrases).trim(), blocks, place }

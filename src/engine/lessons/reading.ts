@@ -20,7 +20,7 @@ export interface Reading {
   readonly notes: Note[];
   locate(node: Placed): Place;
   sourceOf(node: Placed): string;
-  note(about: Note['about'], node: Placed, found: string): void;
+  note(about: Note['about'], node: Placed, found: string, linesBefore?: number): void;
   /** Undoes `foldPictures`. */
   unfold(text: string): string;
   /** The value, unless more pictures were unfolded than a lesson can have. */
@@ -34,7 +34,7 @@ export function beginReading(
   version: number,
   pictures: readonly string[],
 ): Tried<Reading> {
-  const { lines, comments: lifted } = liftComments(version > 1 ? source.map(withPlainStart) : source);
+  const { lines, comments: lifted } = liftComments(version > 1 ? source.map(withPlainStart) : source, version);
   const parsed = parseMarkdown(lines, start, version > 1);
   if (!parsed.ok) return parsed;
   const whole = lines.join('\n');
@@ -69,7 +69,8 @@ export function beginReading(
     notes,
     locate,
     sourceOf,
-    note: (about, node, found) => notes.push({ about, line: locate(node).line, found: excerpt(found) }),
+    note: (about, node, found, linesBefore = 0) =>
+      notes.push({ about, line: locate(node).line + linesBefore, found: excerpt(found) }),
     unfold: (text) =>
       text.replace(/\bpicture:(\d+)/g, (name, number: string) => {
         const url = pictures[Number(number) - 1] ?? name;

@@ -1,4 +1,4 @@
-import { longestLesson } from '../../../engine/lessons/lesson';
+import { lessonVersion, longestLesson } from '../../../engine/lessons/lesson';
 import { liftComments } from '../../../engine/lessons/lift-comments';
 import { foldPictures, longestPictures } from '../../../engine/lessons/pictures';
 import { fromBase64Url, toBase64Url } from '../../../engine/sharing/base64url';
@@ -26,6 +26,6 @@ export const fitsLink = (text: string): boolean => text.length - foldPictures(te
 export function withoutComments(text: string): string {
   const lines = text.split('\n');
   const start = lines.indexOf('---', 1) + 1;
-  const body = liftComments(lines.slice(start)).lines.join('\n');
+  const body = liftComments(lines.slice(start), lessonVersion).lines.join('\n');
   return [...lines.slice(0, start), body.replace(/^<!---->\n+/gm, '')].join('\n');
 }

@@ -1,5 +1,4 @@
-import { headlinePhrases } from '../../../engine/lessons/lesson';
-import { lessonVersion } from '../../../engine/lessons/read-lesson';
+import { headlinePhrases, lessonVersion } from '../../../engine/lessons/lesson';
 import type { StopText } from '../../../engine/lessons/stop-text';
 import { writeBlocks, writePhrases } from '../../../engine/lessons/write-blocks';
 import { frontMatterText } from '../../../engine/runs/front-matter-text';

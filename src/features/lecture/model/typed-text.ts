@@ -1,8 +1,8 @@
 import { isQuoted, phrasesIn, unquoted } from '../../../engine/lessons/blocks';
-import type { Block, Note, Phrase } from '../../../engine/lessons/lesson';
+import { noteLatexBrackets } from '../../../engine/lessons/latex-brackets';
+import { type Block, lessonVersion, type Note, type Phrase } from '../../../engine/lessons/lesson';
 import { foldPictures } from '../../../engine/lessons/pictures';
 import { quoteOf, readBlocks } from '../../../engine/lessons/read-blocks';
-import { lessonVersion } from '../../../engine/lessons/read-lesson';
 import { beginReading } from '../../../engine/lessons/reading';
 import type { Tried } from '../../../engine/questions/mistake';
 
@@ -23,6 +23,7 @@ export function readTyped(text: string, pictures: string[], hasLines: boolean): 
   if (!begun.ok) return begun;
   const { nodes, notes, comments, finish } = begun.value;
   const blocks = readBlocks(nodes, begun.value);
+  noteLatexBrackets(nodes, begun.value);
   const dropped = comments.map(({ line }): Note => ({ about: 'typedComment', line, found: '' }));
   return finish({ blocks, notes: [...notes, ...dropped] });
 }

@@ -1,3 +1,4 @@
+import { isTypo } from '../../../engine/text/is-typo';
 import { namesProcess } from './intent';
 import { countOf, type SearchIndex } from './search-index';
 import {
@@ -10,7 +11,7 @@ import {
   termAt,
   wordPairAt,
 } from './vocabulary';
-import { hasHan, isTypo, stemsOf, type Token, tokensIn } from './words';
+import { hasHan, stemsOf, type Token, tokensIn } from './words';
 
 /** A word or a phrase that a query asks for. */
 export interface Wanted {
