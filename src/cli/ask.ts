@@ -40,5 +40,5 @@ export async function ask({
       null,
       2,
     )}\n`;
-  return { status: 0, output: [format === 'json' ? items() : sheetMarkdown(drawn.value, speech)], errors: [] };
+  return { status: 0, output: [format === 'json' ? items() : sheetMarkdown(drawn.value, seed, speech)], errors: [] };
 }

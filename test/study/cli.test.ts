@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { claims, coverage } from '../../src/cli/coverage';
 import { topics } from '../../src/engine/questions/question';
+import { engineVersion } from '../../src/engine/trace-formats/version';
 import type { Assignment } from '../../src/features/practice/model/assignment';
 import { linkTo } from '../../src/features/practice/model/assignment-link';
 import type { SheetItem } from '../../src/features/practice/model/sheet';
@@ -55,6 +56,7 @@ describe('ensemble ask', () => {
   it('prints the answers after all questions', async () => {
     const [questions = '', answers = ''] = (await ensemble('ask', '--count', '4')).output.split('## Answers');
     expect([questions.match(/^### \d/gm)?.length, answers.match(/^\d\. \*\*/gm)?.length]).toEqual([4, 4]);
+    for (const part of [questions, answers]) expect(part).toContain(`Ensemble ${engineVersion}, seed 1.`);
   });
 
   it.each([

@@ -1,6 +1,7 @@
 import { type Tried, tryEach } from '../../../engine/questions/mistake';
 import type { Question } from '../../../engine/questions/question';
 import { shuffled } from '../../../engine/questions/values';
+import { engineVersion } from '../../../engine/trace-formats/version';
 import { type Exercise, historyIn, type Prompt, type Speech, sentence, type Wording, worded } from './exercise';
 import { poseNear } from './pose';
 import { situationOf } from './situation';
@@ -84,8 +85,8 @@ export function standingAlone(exercise: Exercise, speech: Speech): SheetItem {
 export const keyOf = ({ options, answer }: SheetItem, { kind }: Exercise): string =>
   kind === 'choice' ? `(${letterOf(options?.indexOf(answer) ?? 0)}) ${answer}` : answer;
 
-/** A sheet to print. The answers follow after all questions. */
-export function sheetMarkdown(exercises: readonly Exercise[], speech: Speech): string {
+/** A sheet to print. The answers follow after all questions. Both name the version, because another one draws other questions. */
+export function sheetMarkdown(exercises: readonly Exercise[], seed: number, speech: Speech): string {
   const say = (id: string): string => worded(sentence(id), speech.language, speech.words);
   const escaped = (text: string): string => text.replace(/[\\`*_<[\]]/g, '\\$&');
   const items = exercises.map((exercise) => ({ exercise, ...sheetItem(exercise, speech) }));
@@ -110,5 +111,10 @@ export function sheetMarkdown(exercises: readonly Exercise[], speech: Speech): s
   const answers = items.map(
     (item, i) => `${i + 1}. **${escaped(keyOf(item, item.exercise))}**  \n   ${escaped(item.because)}`,
   );
-  return `${[`## ${say('sheet.questions')}`, ...questions, '---', `## ${say('sheet.answers')}`, answers.join('\n')].join('\n\n')}\n`;
+  const origin = worded(
+    sentence('sheet.origin', { version: engineVersion, seed: String(seed) }),
+    speech.language,
+    speech.words,
+  );
+  return `${[`## ${say('sheet.questions')}`, origin, ...questions, '---', `## ${say('sheet.answers')}`, origin, answers.join('\n')].join('\n\n')}\n`;
 }
