@@ -4,6 +4,7 @@ import { languages } from '../../src/engine/i18n/languages';
 import { frequentOf } from '../../src/engine/lessons/contents';
 import { flashCardsOf } from '../../src/engine/lessons/flash-cards';
 import { fakeStorage } from '../../src/engine/sharing/storage-fixture';
+import { ankiDeck } from '../../src/features/practice/model/anki-deck';
 import { planOf } from '../../src/features/practice/model/plan';
 import { day, joined, noProgress, standingOf } from '../../src/features/practice/model/progress';
 import { idsOf, keyPointsIn, subjectsOf } from '../../src/features/practice/model/subjects';
@@ -42,6 +43,15 @@ describe('practice', () => {
       expect(Math.min(en.title.length, zh.title.length, en.points.length), card.id).toBeGreaterThan(0);
       expect(zh.points.length, card.id).toBe(en.points.length);
     }
+  });
+
+  it.each(languages)('exports fronts for Anki that need no picture, in %s', (language) => {
+    const frontOf = (subject) => ankiDeck([subject], language).match(/^"(.*?)"\t/m)[1];
+    expect(subjects.map(frontOf).filter((front) => /\b(?:this|these|here)\b|这[些段个里]/i.test(front))).toEqual([]);
+    const drawn = subjects.filter(({ source }) => source.draw?.text);
+    expect(drawn.map(frontOf).filter((front) => !/^(?:How do you tell|怎么判断)/.test(front))).toEqual([]);
+    for (const id of ['how-many-acks', 'who-leads'])
+      expect(frontOf(subjects.find((subject) => subject.id === id)).match(/ZooKeeper/g)).toHaveLength(1);
   });
 
   it.each(['raft', 'paxos', 'commit'])('has at least 25 questions on %s', (wanted) =>

@@ -1,3 +1,4 @@
+import type { Part } from '../../../engine/lessons/lesson';
 import type { KeyPoints } from '../../../engine/lessons/stop-text';
 import { keyPointsIn, type Subject } from './subjects';
 
@@ -10,9 +11,25 @@ export function ankiDeck(subjects: readonly Subject[], language: string): string
     const keyPoints = keyPointsIn(subject.source, language);
     // Never change this: by it, a later import updates a note and keeps its schedule.
     const guid = `ensemble:${language}:${subject.id}`;
-    return [escaped(keyPoints.title), backOf(keyPoints), tagsOf(subject), 'Ensemble', guid].map(quoted).join('\t');
+    return [escaped(frontOf(subject, keyPoints)), backOf(keyPoints), tagsOf(subject), 'Ensemble', guid]
+      .map(quoted)
+      .join('\t');
   });
   return `${[...headers.map((header) => `#${header}`), ...notes].join('\n')}\n`;
+}
+
+const systems: Readonly<Partial<Record<Part, string>>> = {
+  paxos: 'Paxos',
+  raft: 'Raft',
+  zookeeper: 'ZooKeeper',
+  'using-zookeeper': 'ZooKeeper',
+};
+
+/** On the page, the run of a question shows which system “When is a write committed?” is about. Anki shows only the front. */
+function frontOf({ source, lesson }: Subject, { title }: KeyPoints): string {
+  const system = source.kind === 'card' || !lesson?.part ? undefined : systems[lesson.part];
+  const namesSystem = Object.values(systems).some((name) => title.includes(name));
+  return system === undefined || namesSystem ? title : `${title} (${system})`;
 }
 
 const backOf = ({ points, followUp, notes }: KeyPoints): string =>
