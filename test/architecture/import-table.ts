@@ -122,7 +122,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
     'valibot',
     'ts-fsrs',
   ],
-  'features/practice/model/read-workbook': [...engine('kernel questions'), 'fflate', 'read-excel-file'],
+  'features/practice/model/read-workbook': [...engine('kernel questions'), 'fflate'],
   'features/practice/ui': [...belowFeatureUi, 'valibot'],
   'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice')],
   'features/course/ui/lesson/typeset': ['temml'],

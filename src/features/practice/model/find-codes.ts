@@ -18,11 +18,17 @@ const noStudent = /^(?:overall average|group average|points possible|total|总�
 
 /** The codes in any text, in their order. A row of a table that lacks its code is in the list too, so that no student goes unnoticed. */
 export function findCodes(text: string, file: string): readonly Submission[] {
-  const found = submissionsIn(readTable(text), file);
+  const table = readTable(text);
+  const found = mayHaveCodes(table) ? submissionsIn(table, file) : [];
   return found.some(({ code }) => code !== '') ? found : [];
 }
 
-/** The same for a table. It also lists the students of a table without any code. */
+/** False only if `submissionsIn` would find no code and no part of one. It is much faster, because it identifies no student. */
+export const mayHaveCodes = ({ rows, delimiter }: Table): boolean =>
+  hasCodes(rows.map(({ cells }) => cells.join(delimiter)).join('\n')) ||
+  rows.some(({ cells }) => cells.some((cell) => partOfCode.test(plainText(cell))));
+
+/** Like `findCodes`, for a table. It also lists the students of a table without any code. */
 export function submissionsIn(table: Table, file: string): readonly Submission[] {
   const head = headOf(table);
   const titleRow = table.rows[head?.index ?? -1];
@@ -131,6 +137,7 @@ function layoutOf(rows: readonly TableRow[], codes: readonly ScannedCode[], titl
 
 /** What a cell says before its code. */
 function textOf(cell: string): string {
+  if (/^(?:-?\d[\d.]{0,30})?$/.test(cell)) return cell;
   const before = (plainText(cell).split(marker, 1)[0] ?? '').replace(/\s+/g, ' ').slice(0, longestCell);
   return /[\p{L}\d]/u.test(before) ? before.replace(/^[ "'>]+|[ "'“‘<(:,;]+$/g, '') : '';
 }

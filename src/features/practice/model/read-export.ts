@@ -1,5 +1,5 @@
 import { decodeExport } from './decode-export';
-import { findCodes, submissionsIn } from './find-codes';
+import { findCodes, mayHaveCodes, submissionsIn } from './find-codes';
 import type { ReadData } from './read-json';
 import { createRoster, entryOf, isSameStudent } from './roster';
 import type { Submission } from './submission';
@@ -24,9 +24,10 @@ export async function readExport(bytes: Uint8Array, file: string): Promise<ReadD
 
 async function readSheets(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {
   const reader = await import('./read-workbook').catch(() => null);
-  const read = (await reader?.readWorkbook(bytes)) ?? refuse('study.noArchive');
+  const read = reader?.readWorkbook(bytes) ?? refuse('study.noArchive');
   if (!read.ok) return read;
   const filled = read.value.filter(({ rows }) => rows.length > 0);
+  if (!filled.some(mayHaveCodes)) return { ok: true, value: [] };
   const sheets = filled.map((sheet) => submissionsIn(sheet, filled.length > 1 ? `${file} [${sheet.name}]` : file));
   const hasCode = (rows: readonly Submission[]): boolean => rows.some(({ code }) => code !== '');
   const coded = sheets.filter(hasCode).flat();

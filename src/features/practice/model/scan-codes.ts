@@ -8,7 +8,11 @@ const longestCode = 20_000;
 
 export const marker = new RegExp(`${[...codeMarker].join('[\\s>*_-]{0,8}')}[\\s>*_-]{0,8}[\\dIL]`, 'i');
 
-export const plainText = (text: string): string => halfWidth(withoutMarkup(halfWidth(text), marker));
+/** Without these characters, a text is plain already. That is so in most of the million cells that a table can have. */
+const unplain = /[^\t\n -~]|[&<\\_]/;
+
+export const plainText = (text: string): string =>
+  unplain.test(text) ? halfWidth(withoutMarkup(halfWidth(text), marker)) : text;
 
 export const hasCodes = (text: string): boolean => marker.test(plainText(text));
 
