@@ -28,12 +28,25 @@ export async function frameFigures(bench: Bench): Promise<readonly Figure[]> {
       for (const view of size.views) {
         bench.say(`frames, ${size.servers} servers, ${size.messages} messages in flight, ${view}`);
         const link = view === 'two runs side by side' ? links.pair : links.alone;
-        figures.push(...figuresOf(size, view, { ...(await played(pages, link, view, seconds)), bare }));
+        const group = `frames: ${size.servers} servers, ${size.messages} messages in flight, ${view}`;
+        figures.push(...figuresOf(group, { ...(await played(pages, link, view, seconds)), bare }));
       }
     }
     bench.say('frames, a lesson that scrolls');
-    return [...figures, await lessonFigure(pages, seconds)];
+    return [...figures, await lessonFigure(pages, seconds), ...(await lockFigures(bench, pages, seconds))];
   });
+}
+
+/** The shipped run with the most processes. It plays from its middle, where the lock changes hands. */
+async function lockFigures(bench: Bench, pages: Pages, seconds: number): Promise<readonly Figure[]> {
+  const bare = await bareTimes(await pages.blank(), 20, seconds);
+  const figures: Figure[] = [];
+  for (const view of viewNames) {
+    bench.say(`frames, lock-shared, ${view}`);
+    const times = await played(pages, '#scenario=lock-shared&step=260', view, seconds);
+    figures.push(...figuresOf(`frames: lock-shared, ${view}`, { ...times, bare }));
+  }
+  return figures;
 }
 
 /** Scrolls through the stops of a lesson, whose pictures play. The link opens a late stop, so no prediction holds the reader up. */
@@ -93,12 +106,7 @@ async function played(pages: Pages, link: string, view: View, seconds: number): 
   return { punctual, real, stepsPerFrame: (to - from) / punctual.frames };
 }
 
-function figuresOf(
-  { servers, messages }: Traffic,
-  view: View,
-  { punctual, real, bare, stepsPerFrame }: Measured,
-): readonly Figure[] {
-  const group = `frames: ${servers} servers, ${messages} messages in flight, ${view}`;
+function figuresOf(group: string, { punctual, real, bare, stepsPerFrame }: Measured): readonly Figure[] {
   return [
     {
       ...{ group, name: 'main thread a frame, at 60 a second', value: punctual.mainMs, unit: 'ms', goal: atMost(10) },
