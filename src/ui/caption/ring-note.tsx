@@ -14,7 +14,10 @@ export function RingNote(): JSX.Element | null {
   const world = usePlayer(worldAtPlayhead);
   const { chapters, opening } = useToldRun();
   const present = usePresentChapter();
-  const id = ringsIn(world, story).find((ring) => ring !== null)?.meaning.id;
+  const rings = ringsIn(world, story);
+  // A timer that runs on another process, such as that of a session, is the hardest to guess.
+  const remote = rings.find((ring, i) => ring !== null && ring.owner !== world.processes[i]?.id);
+  const id = (remote ?? rings.find((ring) => ring !== null))?.meaning.id;
   const isNew = useMemo(() => {
     // Nobody has seen what comes before the opening.
     const seen = chapters

@@ -22,7 +22,7 @@ interface Block {
 
 const leading = 1.08;
 /** A narrower card has only its sign. */
-const narrowestText = 30;
+const narrowestText = 29.5;
 
 /** A laptop scales the page down, and a phone does not. */
 const smallestOn = ({ row, sizes }: CardProps): number =>
@@ -42,29 +42,23 @@ export function footerLineOf(props: CardProps): TextLine {
 
 /** The words of a card with a footer: the title next to the name, and the rest below both, across the whole card. */
 export function WrappedWords({ longName, ...props }: CardProps & { readonly longName: string }): JSX.Element {
-  const { box, sizes, place, face, words } = props;
+  const { face, words } = props;
   const dial = dialOf(props);
   const { x, textAnchor, room, ...footer } = footerLineOf(props);
-  const sign = place.role === 'holds' ? padlock : place.life === 'paused' ? pauseBars : null;
-  const signSize = sign === null ? 0 : Math.min(sizes.words * 1.1, box.width);
+  const { heading, titleFont, left, rest, sign, signSize } = headOf(longName, props);
   const isCentred = textAnchor === 'middle';
-  const left = dial.x + dial.radius + insetOf(props) * 0.8;
-  const title = [longName, face.title && words(face.title)].filter(Boolean).join(' ');
-  const beside = isCentred ? 0 : x + room - left - signSize;
-  const titleFont = Math.floor(Math.min(sizes.words, beside / textWidth(title, 1, true)));
-  const hasHeading = titleFont >= smallestOn(props);
   const top = dial.y + dial.radius + (isCentred ? signSize : 0);
   const height = footer.y - footer.font * 0.85 - top;
   const said = (face.lines ?? []).map((parts) => parts.map((part) => describePart(part, words)).join(' '));
   const alone = said.map((text) => [text]);
-  const choices = hasHeading ? alone : [...said.map((text) => [title, text]), ...(said.length > 0 ? alone : [[title]])];
+  const choices = said.length === 0 ? [[rest]] : [...said.map((text) => [rest, text]), ...alone];
   const { lines, font } = blockOf(room < narrowestText ? [] : choices, { room, height }, props);
   const first = top + (height - font * leading * (lines.length - 1)) / 2 + font * 0.32;
   return (
     <>
-      {hasHeading && (
+      {heading !== '' && (
         <text className="card-words card-title" x={left} y={dial.y + titleFont * 0.34} fontSize={titleFont}>
-          {title}
+          {heading}
         </text>
       )}
       {sign !== null && (
@@ -90,6 +84,34 @@ export function WrappedWords({ longName, ...props }: CardProps & { readonly long
       ))}
     </>
   );
+}
+
+interface Head {
+  /** What fits next to the ring, from `left` on, and the rest of the name and the title. */
+  readonly heading: string;
+  readonly rest: string;
+  readonly left: number;
+  readonly titleFont: number;
+  readonly sign: string | null;
+  readonly signSize: number;
+}
+
+function headOf(longName: string, props: CardProps): Head {
+  const { box, sizes, place, face, words } = props;
+  const dial = dialOf(props);
+  const left = dial.x + dial.radius + insetOf(props) * 0.8;
+  const room = box.width < narrowestHeading ? 0 : box.x + box.width - insetOf(props) - left;
+  const whole = [longName, face.title && words(face.title)].filter(Boolean).join(' ');
+  const fits = (text: string, width: number): boolean => textWidth(text, smallestOn(props), true) <= width;
+  const signSize = Math.min(sizes.words * 1.1, box.width);
+  const isPaused = place.life === 'paused';
+  // That a holder is silent matters more than its padlock, which the words below repeat.
+  const needsRoom = isPaused && fits(whole, room) && !fits(whole, room - signSize);
+  const sign = needsRoom ? null : place.role === 'holds' ? padlock : isPaused ? pauseBars : null;
+  const free = sign === null ? room : room - signSize;
+  const heading = [whole, longName].find((text) => fits(text, free)) ?? '';
+  const titleFont = Math.floor(Math.min(sizes.words, free / textWidth(heading, 1, true)));
+  return { heading, rest: whole.slice(heading.length).trim(), left, titleFont, sign, signSize: sign ? signSize : 0 };
 }
 
 /** The first choice of paragraphs that fits whole, as large as possible. Otherwise the last one, cut off. */

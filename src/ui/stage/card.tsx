@@ -26,15 +26,16 @@ export function Card({ name, ring, now, ...props }: NamedProps): JSX.Element {
   const isStale = (place.role === 'stale' && place.life === 'up') || isInferred(place);
   // Processes of different kinds have the same numbers, so the letter stays while it has room.
   const short = row.form === 'column' && box.width < (face.footer ? 36 : 56) ? name.replace(/^\D+(?=\d)/, '') : name;
+  const dial = dialOf(props);
   // A long name would be too small inside the ring.
-  const longName = face.footer && textWidth(short, 1, true) > 2 ? name : '';
-  const label = longName === '' ? short : name.replace(/(?<=^.)\D+/u, '');
+  const longName = face.footer && /^\D\D/.test(short) && textWidth(short, 13, true) > dial.radius * 1.45 ? name : '';
+  const label = longName === '' ? short : name.replace(/^(.)\D+/u, '$1');
   return (
     <g className={`${face.look ? `card-${face.look}` : cardClass(place)} ${eraClass(place.era)}`}>
       {place.kept !== null && <path className="card-disk" d={lowerHalf(box, row)} />}
       <rect className="card-memory" x={box.x} y={top} width={box.width} height={bottom - top} rx={cornerOf(box)} />
       {isStale && <path className="card-hatch" d={hatching(box, top, bottom)} />}
-      <RingedName name={label} dial={dialOf(props)} ring={ring} era={place.era} now={now} />
+      <RingedName name={label} dial={dial} ring={ring} era={place.era} now={now} />
       <Contents {...props} longName={longName} />
       {face.footer && <CardFooter {...props} footer={face.footer} ring={ring} now={now} />}
     </g>

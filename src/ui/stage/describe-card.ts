@@ -16,7 +16,11 @@ export function describeCard(name: string, place: Place, words: Translate, face?
 export function describeStatus(place: Place, words: Translate, face: Face = plainFace(place)): string {
   const { title, lines: [line = []] = [place.stance] } = face;
   const marks = isDown(place) || line.some(isToken) ? [] : place.stance.filter(isToken);
-  return [...(title === null ? [] : [title]), ...marks, ...line].map((part) => describePart(part, words)).join(' ');
+  // The text of its ring has the time that a footer counts down.
+  const footer = face.footer?.until === undefined ? (face.footer?.texts.slice(0, 1) ?? []) : [];
+  return [...(title === null ? [] : [title]), ...marks, ...line, ...footer]
+    .map((part) => describePart(part, words))
+    .join(' ');
 }
 
 /** Adds the time that its ring has left to the text of a card. */

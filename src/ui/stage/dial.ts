@@ -24,7 +24,7 @@ export const memoryOf = ({ row, place, face }: Shape): { readonly top: number; r
 export const narrowestHeading = 60;
 
 /** Between the edge of such a card and its words. */
-export const insetOf = ({ box, sizes }: Shape): number => Math.min(sizes.pad, Math.max(2, (box.width - 40) * 0.07));
+export const insetOf = ({ box, sizes }: Shape): number => Math.min(sizes.pad, Math.max(1.5, (box.width - 40) * 0.07));
 
 export function dialOf(shape: Shape): Dial {
   const { box, row, sizes } = shape;

@@ -1,7 +1,7 @@
 import { cutTo, textWidth } from '../layout/text-width';
 
 /** A line can end after a space or a Chinese character, before a slash, and between the words of `NodeDeleted`. */
-const breaks = /(?<=[ \u2e80-\uffef])(?![ ，”])|(?=\/)|(?<=[a-z])(?=[A-Z])/;
+const upToBreak = /.*?(?:[ \u2e80-\uffef](?![ ，”])|.(?=\/)|[a-z](?=[A-Z])|.$)/gsu;
 
 /** A text in at most `most` lines. A word that is too wide and the last line lose their ends. */
 export function wrap(
@@ -9,7 +9,7 @@ export function wrap(
   { room, font, most }: { readonly room: number; readonly font: number; readonly most: number },
 ): readonly string[] {
   const lines: string[] = [];
-  for (const word of text === '' || most < 1 ? [] : text.split(breaks)) {
+  for (const word of most < 1 ? [] : (text.match(upToBreak) ?? [])) {
     const line = lines.at(-1);
     if (line !== undefined && (lines.length >= most || textWidth(`${line}${word}`.trim(), font) <= room))
       lines[lines.length - 1] = line + word;

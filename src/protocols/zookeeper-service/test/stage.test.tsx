@@ -8,7 +8,10 @@ import { ringsIn } from '../../../engine/story/rings';
 import { handoutInput } from '../../../features/share/pictures/picture-fixture';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { verbsFor } from '../../../ui/actions/menu/acts';
+import { padlock } from '../../../ui/stage/pieces';
+import { placesIn } from '../../../ui/stage/places-in';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
+import { wiresIn } from '../../../ui/stage/wires-in';
 import { entries } from '../entries';
 import type { Service } from '../model/state';
 import { countdownsIn } from '../panels/add-ons/countdowns';
@@ -36,6 +39,7 @@ it.each([
   ['what a silent client believes', `${line}\npause A`, 'A silent thinks it has the lock session expired'],
   ['that a holder has lost its znode', `${line}\nB delete /lock/n-0000000000`, 'thinks it has the lock'],
   ['the holder of a lock', line, 'has the lock session'],
+  ['that a write is done', 'A set /lock x', 'set /lock: OK'],
   ['the last reply', 'A get /b', 'get /b: NONODE'],
   ['that nobody runs the timeouts', 'crash S1\ncrash S2\nrun 100ms\npause A', 'session on hold'],
 ])('the stage shows %s', (_, commands, words) => {
@@ -93,6 +97,31 @@ it('the cards show that a server lacks a write, and what that write does', () =>
 it('the card of a server shows a call without a session, but only for a while', () => {
   expect(wordsOf('{/x: old}', 'S1 get /x', '')).toContain('S1 FOLLOWING get /x: old');
   expect(wordsOf('{/x: old}', 'S1 get /x', 'run 3s')).toContain('S1 FOLLOWING listens to S3');
+});
+
+const runWith = (setup: string, commands: string) =>
+  handoutInput(playerOf(`---\n${setup}\n---\nrun settled\n${commands}\n`, stillClock(), entries[0]));
+
+it('a standalone server has no role and no epoch', () => {
+  const words = wordsIn(runWith('servers: 1\nclients: 1', ''));
+  expect(words).toContain('S1 server standalone');
+  expect(words).not.toMatch(/epoch|LEADING/);
+});
+
+it('among 20 clients, only the holder of the lock is dark and has a padlock', () => {
+  const part = runWith('servers: 3\nclients: 20', 'C12 recipe lock\nrun settled\nC3 recipe lock\nrun settled');
+  const cards = renderToStaticMarkup(<PrintedStage {...part} now={endOf(part.trace)} />).split('<g class="card-');
+  expect(cards.filter((card) => card.includes(padlock))).toEqual([expect.stringMatching(/^holds.*>C12</)]);
+});
+
+it('a follower keeps the broken wire of its dead client', () => {
+  const { trace, entry } = runWith('servers: 3\nclients: {A: {servers: S1}}', 'die A');
+  const { world } = trace.head;
+  expect(wiresIn({ world, chosen: -1 }, entry.story, placesIn(world, entry.story, {}))).toMatchObject([
+    { follower: 0, leader: 2, fault: null },
+    { follower: 1, leader: 2, fault: null },
+    { follower: 3, leader: 0, fault: 'follower' },
+  ]);
 });
 
 it('the logs say who has asked for each transaction', () => {

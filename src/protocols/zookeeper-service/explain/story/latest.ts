@@ -23,7 +23,9 @@ export function latestOf(milestones: Trace<Service>['milestones'], client: Proce
     const call = `${verbOf(String(facts.call))} ${path}`.trim();
     // The result of a create is the whole name of its znode.
     if (result && call.startsWith('create ') && !facts.error) return `create ${shortPath(String(result))}`;
-    return result ? `${call}: ${clipped(withoutZeros(String(result)), 24)}` : call;
+    if (result) return `${call}: ${clipped(withoutZeros(String(result)), 24)}`;
+    // After a read, OK would look like the data.
+    return /^(get|exists|list)/.test(String(facts.call)) ? call : `${call}: OK`;
   }
   return '';
 }

@@ -8,16 +8,19 @@ import { type ClientContext, hasEnded, isConnected } from '../../model/client/st
 import { servingOf } from '../../model/server/turn';
 import { clientOf, serverOf, serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
+import { isStandalone } from '../../model/tree/members';
 import { hasLost, shortPath } from '../overview';
 import { say, shown } from './say';
 
 const cached = placeCache<Service>();
 const namingNewest = oncePer((usual: Place): Place => ({ ...usual, namesNewestEntry: true }));
+const withoutEpoch = oncePer((usual: Place): Place => ({ ...usual, kept: [] }));
 const asReadOnly = oncePer((usual: Place): Place => ({ ...usual, stance: [say('stance.readOnly')] }));
 
 export function place(process: Process<Service>, world: World<Service>): Place {
   if (process.kind !== 'client') {
     const usual = namingNewest(ensemblePlace(process as unknown as Process<ZooKeeper>, serversIn(world)));
+    if (isStandalone(world.setup.config)) return withoutEpoch(usual);
     return isReadOnly(process) ? asReadOnly(usual) : usual;
   }
   const isOver = hasLost(world, process);

@@ -6,10 +6,15 @@ import { face as ensembleFace } from '../../../zookeeper/explain/story/face';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
+import { isStandalone } from '../../model/tree/members';
 import { askedBy } from '../call-text';
 import { clipped, serves, shortPath } from '../overview';
 import { isReadOnly, place } from './place';
+import { say } from './say';
 import { txnInShort } from './txn-words';
+
+/** It has no role, no epoch and nobody to ping. */
+const standalone: Face = { title: say('stage.server'), lines: [[say('stage.standalone')]] };
 
 /** The face that the server has without clients, and what it does for them. */
 export function serverFace(
@@ -17,13 +22,16 @@ export function serverFace(
   world: World<Service>,
   milestones: Past<Service>['milestones'],
 ): Face {
-  const usual = ensembleFace(
-    server as unknown as Running<ZooKeeper>,
-    serversIn(world),
-    milestones as unknown as Past<ZooKeeper>['milestones'],
-  );
+  const usual = isStandalone(world.setup.config)
+    ? standalone
+    : ensembleFace(
+        server as unknown as Running<ZooKeeper>,
+        serversIn(world),
+        milestones as unknown as Past<ZooKeeper>['milestones'],
+      );
   const { stance, cells, era } = place(server, world);
-  const lines = isReadOnly(server) ? [stance] : [...callWithoutSession(server, world), ...(usual.lines ?? [stance])];
+  if (isReadOnly(server)) return { title: usual.title, lines: [stance] };
+  const lines = [...callWithoutSession(server, world), ...(usual.lines ?? [stance])];
   const newest = cells.at(-1);
   // These words replace the epoch, so the zxid of the entry must tell it.
   const txn = newest?.where === 'disk' && newest.era === era ? at(server.disk.stable.history, newest.slot) : undefined;

@@ -56,7 +56,7 @@ test.describe('on the story page', () => {
     await page.getByTestId('study-claim').waitFor();
     await page.locator('.study input').fill('3');
     await page.keyboard.press('Enter');
-    await expect(page.getByTestId('study-two').locator('.service-box')).toHaveCount(2);
+    await expect(page.getByTestId('study-two').getByTestId('znodes')).toHaveCount(2);
   });
 
   test('the console grows for a long answer, and shows its beginning', async ({ page }) => {

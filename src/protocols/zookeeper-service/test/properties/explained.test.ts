@@ -6,6 +6,7 @@ import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
 import { isEventful } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice, toArray } from '../../../../engine/kernel/vector';
+import { facesIn } from '../../../../ui/stage/faces-in';
 import { run, withOneWayCuts } from '../../../shared/test/chaos';
 import { diceOf } from '../../../shared/test/dice';
 import { wrongLabels } from '../../../shared/test/labels';
@@ -65,6 +66,16 @@ function told(past: Run, step: Step<Service>): readonly (Sentence | null | undef
     ...world.processes
       .map((process) => story.place(process, world))
       .flatMap(({ called, stance }) => [called, ...stance.filter((each) => 'id' in each)]),
+    ...facesIn(world, story, past).flatMap(({ title, lines = [], newestEntry, footer }) => [
+      title,
+      newestEntry,
+      ...lines.flat().filter((each) => 'id' in each),
+      ...(footer?.texts ?? []),
+      ...(footer?.next?.texts ?? []),
+    ]),
+    ...step.effects
+      .flatMap((each) => (each.type === 'send' ? story.tokens(each.message, world) : []))
+      .map(({ caption }) => caption),
     ...[story.period(world), story.offer?.(world)?.asks, ...portrait.narrate(past, step)],
     ...step.effects.map((each) =>
       each.type === 'because' ? explainer.otherwise(past, step, each.rule, each.facts) : null,
