@@ -1,8 +1,9 @@
-import { type KeyboardEvent, memo, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, memo, use, useEffect, useId, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { TreeServer, ZnodeTree } from '../../../engine/kernel/znodes';
 import { type Room, useRoom } from '../../layout/use-room';
+import { IsAsking } from '../../stage/ring';
 import { noWishes, type Row, withOpened } from './fold';
 import { layoutOf, smallestText } from './layout';
 import { fontSize } from './notes';
@@ -22,6 +23,8 @@ const unmeasured: Room = { width: 800, height: 240, textSize: fontSize };
 /** A tree in which the user opens znodes, and the details of the chosen one. */
 export const LiveTree = memo(function LiveTree({ tree, selected, wanted }: LiveTreeProps) {
   const t = useWords();
+  // A Stat, or the server that has a watch, can be the answer to a question.
+  const isAsking = use(IsAsking);
   const activeId = useId();
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame) ?? unmeasured;
@@ -83,7 +86,7 @@ export const LiveTree = memo(function LiveTree({ tree, selected, wanted }: LiveT
         ))}
         {layout.continued !== null && <ContinuedRow layout={layout} />}
       </div>
-      {chosen && (
+      {chosen && !isAsking && (
         <ZnodeDetails
           tree={tree}
           path={chosen.path}
