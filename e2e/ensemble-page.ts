@@ -25,8 +25,14 @@ export async function openPage(
   await page.goto('/');
   await expect(stage(page)).toBeVisible();
   if (language === 'en') return;
-  await page.getByTestId(`language-${language}`).click();
+  await pressInHeader(page, `language-${language}`);
   await expect(page.locator('html')).toHaveAttribute('lang', language);
+}
+
+/** Presses a button of the header. A phone has it in its menu. */
+export async function pressInHeader(page: Page, id: string): Promise<void> {
+  if ((page.viewportSize()?.width ?? 0) <= 700) await page.getByTestId('open-menu').click();
+  await page.getByTestId(id).click();
 }
 
 export const stage = (page: Page): Locator => page.getByTestId('stage');
@@ -80,7 +86,7 @@ export async function command(page: Page, line: string): Promise<void> {
 
 /** Opens the settings of "Edit the start" in the Workbench. */
 export async function openBuilder(page: Page): Promise<Locator> {
-  await page.getByTestId('edit-start').click();
+  await pressInHeader(page, 'edit-start');
   const dialog = page.getByTestId('dialog-builder');
   await dialog.getByTestId('start-settings').click();
   return dialog;
@@ -104,7 +110,7 @@ export async function exported(
   page: Page,
   kind: 'trace' | 'facts' | 'scenario',
 ): Promise<{ readonly name: string; readonly text: string }> {
-  await page.getByTestId('open-export').click();
+  await pressInHeader(page, 'open-export');
   if (kind !== 'trace') await page.getByTestId('export-more').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId(`export-${kind}`).click()]);
   await page.getByTestId('dialog-export').press('Escape');

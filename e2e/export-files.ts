@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type Download, expect, type Page } from '@playwright/test';
+import { exportChoices } from '../src/features/share/ui/export/kinds';
+import { pressInHeader } from './ensemble-page';
 import { metricsOf } from './metrics';
 
 export interface SavedFile {
@@ -11,19 +13,21 @@ export interface SavedFile {
 
 /** Opens the dialog if it is closed. */
 export async function openExport(page: Page): Promise<void> {
-  if ((await page.getByTestId('dialog-export').count()) === 0) await page.getByTestId('open-export').click();
+  if ((await page.getByTestId('dialog-export').count()) === 0) await pressInHeader(page, 'open-export');
 }
 
 /** Chooses the steps to export. They are counted from 1, as on the page. */
 export async function chooseSteps(page: Page, from: number, to: number): Promise<void> {
+  await page.getByTestId('export-range-steps').check();
   await page.getByTestId('export-from').fill(String(from));
   await page.getByTestId('export-to').fill(String(to));
-  await expect(page.getByTestId('export-range-steps')).toBeChecked();
 }
 
-/** Opens "More formats", if the button of this kind is there. */
+/** Opens the tab of this kind, and "More formats" if its button is there. */
 async function reveal(page: Page, kind: string): Promise<void> {
-  await page.getByTestId('export-more').waitFor();
+  const [tab] =
+    Object.entries(exportChoices).find(([, { main, more }]) => [...main, ...more].some((each) => each === kind)) ?? [];
+  await page.getByTestId(`export-tab-${tab}`).click();
   if (await page.getByTestId(`export-${kind}`).isHidden()) await page.getByTestId('export-more').click();
 }
 

@@ -114,12 +114,14 @@ test('an animation has the announced frames, shows progress, and can be cancelle
   await openPage(page);
   await toEnd(page);
   await openExport(page);
+  await page.getByTestId('export-tab-animation').click();
   await page.getByTestId('export-range-whole').check();
   await page.getByTestId('export-animation').click();
   const progress = page.getByTestId('export-footer').getByRole('progressbar');
   await expect(progress).toBeVisible();
   await expect.poll(() => progress.evaluate((element) => (element as HTMLProgressElement).value)).toBeGreaterThan(0);
   // During an export, no other export can start, but the page still responds.
+  await page.getByTestId('export-tab-steps').click();
   await expect(page.getByTestId('export-trace')).toHaveAttribute('aria-disabled', 'true');
   await page.getByTestId('export-cancel').click();
   await expect(page.getByTestId('export-said')).toHaveText('Cancelled. The page has saved nothing.');
@@ -144,6 +146,8 @@ test('a handout works as a single file without a network', async ({ page, contex
   await openPage(page);
   await toEnd(page);
   await openExport(page);
+  await expect(page.getByTestId('export-view')).toHaveCount(0);
+  await page.getByTestId('export-tab-handout').click();
   await page.getByTestId('export-view').selectOption('none');
   const { path, name, text } = await saved(page, 'handout');
   expect(name).toBe('ensemble-main-job.handout.html');
@@ -199,11 +203,15 @@ test('the range of steps starts at the playhead, and a wrong one shows an error'
   await toEnd(page);
   const step = (await stepNumber(page)) + 1;
   await openExport(page);
+  await page.getByTestId('export-range-steps').click();
   await page.getByTestId('export-from-here').click();
   await expect(page.getByTestId('export-from')).toHaveValue(String(step));
   await page.getByTestId('export-from').fill(String(step + 7));
   await page.getByTestId('export-csv').click();
   await expect(page.getByRole('alert')).toContainText('Choose two steps of this run');
+  // A picture of one moment has no range.
+  expect((await saved(page, 'stage-svg')).name).toContain('.step-');
+  await page.getByTestId('export-tab-steps').click();
   await page.getByTestId('export-range-milestone').check();
   await expect(page.getByTestId('export-range-note')).toContainText(`to ${step}`);
 });

@@ -179,7 +179,7 @@ test('the search answers a question about the current run, and knows what the pa
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('dialog-export')).toBeVisible();
   await expect(page.getByTestId('export-markdown')).toBeFocused();
-  await expect(page.getByTestId('export-handout')).toBeInViewport();
+  await expect(page.getByTestId('export-tab-handout')).toBeInViewport();
 });
 
 test('the key for "why" only asks, and the Workbench answers too', async ({ page }) => {

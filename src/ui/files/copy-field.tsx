@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { Button } from '../controls';
+import { Button, TextArea } from '../controls';
 import { copyText } from '../copy-text';
 
 interface CopyFieldProps {
@@ -30,11 +30,10 @@ export function CopyField({ id, label, text, isCopied = false, onTake }: CopyFie
     if (isCopied) write().catch(() => undefined);
   }, [isCopied, text]);
   return (
-    <div className="copy-field field-row">
+    <div className="copy-field">
       <label htmlFor={`share-${id}`}>{label}</label>
-      <textarea
+      <TextArea
         id={`share-${id}`}
-        className="field"
         data-testid={`share-${id}`}
         readOnly
         rows={2}
@@ -42,12 +41,10 @@ export function CopyField({ id, label, text, isCopied = false, onTake }: CopyFie
         onCopy={onTake}
         onFocus={({ target }) => target.select()}
       />
-      <span role="status" className="hint">
-        {copied === 'no' ? '' : t(`share.copied.${copied}`)}
-      </span>
       <Button kind="primary" data-testid={`copy-${id}`} aria-label={`${t('share.copy')}: ${label}`} onClick={copy}>
         {t('share.copy')}
       </Button>
+      <span role="status">{copied === 'no' ? '' : t(`share.copied.${copied}`)}</span>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePlayer } from '../../../state/player/use-player';
-import { Check } from '../../../ui/controls';
+import { Check, Field, Input } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import { type EmbedPanel, type EmbedWishes, embedPanels, type SharePorts } from './ports';
 
@@ -21,7 +21,7 @@ export function EmbedFields({ link, title, ports }: EmbedFieldsProps): JSX.Eleme
   const steps = usePlayer((state) => currentTrace(state).steps.length);
   const limit = (text: string): number | null => (text === '' ? null : Math.min(steps, Math.max(0, Number(text))));
   return (
-    <>
+    <section className="share-embed">
       <h3>{t('share.embed')}</h3>
       <fieldset className="field-row">
         <legend>{t('share.panels')}</legend>
@@ -37,24 +37,22 @@ export function EmbedFields({ link, title, ports }: EmbedFieldsProps): JSX.Eleme
       </fieldset>
       <div className="field-row">
         {(['from', 'to'] as const).map((end) => (
-          <label key={end}>
-            {t(`share.${end}`)}
-            <input
+          <Field key={end} label={t(`share.${end}`)} isInline>
+            <Input
               type="number"
-              className="field"
               min={0}
               max={steps}
               value={wishes[end] ?? ''}
               onChange={({ target }) => change({ [end]: limit(target.value) })}
             />
-          </label>
+          </Field>
         ))}
         <Check checked={wishes.autoplay} onChange={() => change({ autoplay: !wishes.autoplay })}>
           {t('share.autoplay')}
         </Check>
       </div>
       <CopyField id="iframe" label={t('share.iframe')} text={ports.iframe(link, title, wishes)} />
-    </>
+    </section>
   );
 }
 

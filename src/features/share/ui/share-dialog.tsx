@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { useOpenDialog, usePage } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
+import { Button, Notice } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';
 import { CopyField } from '../../../ui/files/copy-field';
 import { isLocal } from '../../../ui/files/is-local';
@@ -20,15 +21,12 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
   if (file !== null)
     return (
       <Dialog id="share" title={t('course.share.title')}>
-        <p role="alert">{t('lecture.overLink')}</p>
-        <button
-          type="button"
-          className="button primary"
-          data-testid="share-file"
-          onClick={() => saveFile('lecture.md', file)}
-        >
+        <Notice tone="warning" role="alert">
+          {t('lecture.overLink')}
+        </Notice>
+        <Button kind="primary" data-testid="share-file" onClick={() => saveFile('lecture.md', file)}>
           {t('lecture.saveForStudents')}
-        </button>
+        </Button>
       </Dialog>
     );
   const link = ports.linkTo(place);
@@ -36,7 +34,11 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
     <Dialog id="share" title={t('course.share.title')}>
       <p>{t('course.share.about', { view: place.screen })}</p>
       <CopyField id="link" label={t('share.link')} text={link} isCopied />
-      {isLocal(link) && <p role="alert">{t('course.share.local')}</p>}
+      {isLocal(link) && (
+        <Notice tone="warning" role="alert">
+          {t('course.share.local')}
+        </Notice>
+      )}
     </Dialog>
   );
 }
@@ -54,12 +56,10 @@ function ShareRun({ ports }: { readonly ports: SharePorts }): JSX.Element {
       title={t('share.title')}
       footer={
         <>
-          <button type="button" className="button" data-testid="share-to-lecture" onClick={() => open('lecture')}>
+          <Button data-testid="share-to-lecture" onClick={() => open('lecture')}>
             {t('story.addToLecture')}
-          </button>
-          <button type="button" className="button" onClick={() => open('export')}>
-            {t('find.export')}
-          </button>
+          </Button>
+          <Button onClick={() => open('export')}>{t('find.export')}</Button>
         </>
       }
     >
@@ -72,16 +72,16 @@ function ShareRun({ ports }: { readonly ports: SharePorts }): JSX.Element {
 export function Made({ made, ports }: { readonly made: MadeLink; readonly ports: SharePorts }): JSX.Element {
   const t = useWords();
   const title = usePlayer((state) => state.title);
-  if (!made.ok) return <p role="alert">{t(made.problem)}</p>;
+  if (!made.ok) return <Notice tone="error">{t(made.problem)}</Notice>;
   const warnings = [...(isLocal(made.link) ? ['local'] : []), ...(made.isLong ? ['long'] : [])];
   return (
     <>
       <p>{t(made.isName ? 'share.name' : 'share.explanation')}</p>
       <CopyField id="link" label={t('share.link')} text={made.link} isCopied />
       {warnings.map((id) => (
-        <p key={id} role="alert">
+        <Notice key={id} tone="warning" role="alert">
           {t(`share.${id}`, { count: made.link.length })}
-        </p>
+        </Notice>
       ))}
       <EmbedFields link={made.link} title={title} ports={ports} />
     </>

@@ -5,13 +5,13 @@ import type { ViewName } from '../../../../engine/story/view-names';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { useShownView } from '../../../../ui/band/shown-view';
-import { Button } from '../../../../ui/controls';
+import { Button, Tabs } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
 import { shownTheme } from '../../../../ui/preferences';
 import type { SharePorts } from '../ports';
-import { MainChoices, MoreFormats } from './kind-list';
+import { ExportPanel } from './export-panel';
+import { type ExportChoice, exportChoices } from './kinds';
 import type { ExportSettings } from './settings';
-import { SettingsFields } from './settings-fields';
 import { type Exporter, useExport } from './use-export';
 import './export-dialog.css';
 
@@ -20,14 +20,27 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   const player = usePlayerStore();
   const view = useShownView();
   const [settings, setSettings] = useState(() => settingsAtFirst(player.getState(), view));
+  const [choice, choose] = useState<ExportChoice>('steps');
   const exporter = useExport(ports.link, settings);
   // Enter saves the step trace.
   useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-markdown]')?.focus(), []);
   return (
     <Dialog id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
-      <MainChoices exporter={exporter} />
-      <SettingsFields settings={settings} change={(part) => setSettings({ ...settings, ...part })} />
-      <MoreFormats exporter={exporter} />
+      <Tabs
+        label={t('export.title')}
+        value={choice}
+        values={Object.keys(exportChoices) as ExportChoice[]}
+        panelId="export-panel"
+        say={(each) => t(`export.choice.${each}`)}
+        choose={choose}
+        propsOf={(each) => ({ 'data-testid': `export-tab-${each}` })}
+      />
+      <ExportPanel
+        choice={choice}
+        exporter={exporter}
+        settings={settings}
+        change={(part) => setSettings({ ...settings, ...part })}
+      />
     </Dialog>
   );
 }

@@ -1,14 +1,17 @@
 import type { RunFormat } from '../../../../engine/trace-formats/write-run';
 
-/** The four choices with which the dialog begins, and the formats of each. */
-export const mainChoices = {
-  steps: ['markdown', 'csv', 'trace'],
-  picture: ['stage-png', 'stage-svg'],
-  animation: ['animation'],
-  handout: ['handout'],
+/** The four tabs of the dialog: their formats, those behind “More formats”, and their settings for pictures. */
+export const exportChoices = {
+  steps: {
+    main: ['markdown', 'csv', 'trace'],
+    more: ['scenario', 'mermaid', 'events', 'facts', 'shiviz', 'itf'],
+    looks: [],
+  },
+  picture: { main: ['stage-png', 'stage-svg'], more: ['time-png', 'time-svg'], looks: ['view', 'theme', 'width'] },
+  animation: { main: ['animation'], more: [], looks: ['view', 'theme', 'width', 'speed'] },
+  handout: { main: ['handout'], more: [], looks: ['view'] },
 } as const;
-
-export const moreKinds = ['scenario', 'mermaid', 'time-svg', 'time-png', 'events', 'facts', 'shiviz', 'itf'] as const;
+export type ExportChoice = keyof typeof exportChoices;
 
 const pictureKinds = ['stage-svg', 'stage-png', 'time-svg', 'time-png', 'animation', 'handout'] as const;
 export type PictureKind = (typeof pictureKinds)[number];

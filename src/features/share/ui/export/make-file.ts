@@ -34,7 +34,9 @@ export const refused = (reason: string, values: Facts = {}): Made => ({
 /** Exports the current branch. The modules for pictures load on demand. */
 export async function makeFile(kind: ExportKind, settings: ExportSettings, source: Source, work: Work): Promise<Made> {
   const { state, t } = source;
-  const range = rangeOf(settings, currentTrace(state), state.step);
+  // A picture of one moment shows no range, so a wrong one must not stop it.
+  const isMoment = kind === 'stage-png' || kind === 'stage-svg';
+  const range = rangeOf(isMoment ? { ...settings, range: 'whole' } : settings, currentTrace(state), state.step);
   const base = `ensemble-${fileNameOf(state)}`;
   if (kind === 'scenario') return fileOf(`${base}.txt`, [exportedText(state)], 'text/plain');
   if (range === null) return refused('range');
