@@ -16,32 +16,31 @@ interface FormGroupProps {
   readonly onCheck: ((rule: string) => void) | null;
 }
 
-/** A group with more fields than this gets its own row. */
-const longestBeside = 4;
-
 export function FormGroup({ group, draft, problems, onChange, onCheck }: FormGroupProps): JSX.Element {
   const t = useWords();
   const { hint, fields, isFolded } = group;
   const [Group, Title] = isFolded ? (['details', 'summary'] as const) : (['fieldset', 'legend'] as const);
   return (
-    <Group className={!isFolded && fields.length > longestBeside ? 'draft-long' : undefined}>
+    <Group>
       <Title>{t(group.label, { off: countOff(fields, draft) })}</Title>
       {hint === null ? null : <p className="hint">{t(hint)}</p>}
-      {fields.map((field) => (
-        <Fragment key={fieldKey(field)}>
-          <DraftField
-            field={field}
-            value={draft[fieldKey(field)] ?? field.initial}
-            problem={problemAt(problems, field.path)}
-            onChange={(answer) => onChange(field, answer)}
-          />
-          {onCheck !== null && field.path[0] === 'rules' && draft[fieldKey(field)] === 'off' && (
-            <Button className="draft-check" onClick={() => onCheck(field.path[1] ?? '')}>
-              {t('check.show.rule')}
-            </Button>
-          )}
-        </Fragment>
-      ))}
+      <div className="draft-fields">
+        {fields.map((field) => (
+          <Fragment key={fieldKey(field)}>
+            <DraftField
+              field={field}
+              value={draft[fieldKey(field)] ?? field.initial}
+              problem={problemAt(problems, field.path)}
+              onChange={(answer) => onChange(field, answer)}
+            />
+            {onCheck !== null && field.path[0] === 'rules' && draft[fieldKey(field)] === 'off' && (
+              <Button className="draft-check" onClick={() => onCheck(field.path[1] ?? '')}>
+                {t('check.show.rule')}
+              </Button>
+            )}
+          </Fragment>
+        ))}
+      </div>
     </Group>
   );
 }

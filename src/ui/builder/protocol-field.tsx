@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import type { BuildOffer } from '../../state/player/cluster-draft';
+import { Field, Select } from '../controls';
 
 interface ProtocolFieldProps {
   readonly offers: readonly BuildOffer[];
@@ -10,16 +11,18 @@ interface ProtocolFieldProps {
 
 export function ProtocolField({ offers, chosen, onChoose }: ProtocolFieldProps): JSX.Element {
   const t = useWords();
+  const names = new Map(
+    offers.map(({ entry: { protocol, portrait } }) => [protocol.id, t(`${portrait.catalogue}.name.${protocol.id}`)]),
+  );
   return (
-    <label className="draft-protocol">
-      <span>{t('builder.protocol')}</span>
-      <select className="field" name="protocol" value={chosen} onChange={({ target }) => onChoose(target.value)}>
-        {offers.map(({ entry: { protocol, portrait } }) => (
-          <option key={protocol.id} value={protocol.id}>
-            {t(`${portrait.catalogue}.name.${protocol.id}`)}
-          </option>
-        ))}
-      </select>
-    </label>
+    <Field label={t('builder.protocol')} isInline>
+      <Select
+        name="protocol"
+        value={chosen}
+        values={[...names.keys()]}
+        say={(id) => names.get(id) ?? id}
+        choose={onChoose}
+      />
+    </Field>
   );
 }

@@ -19,7 +19,7 @@ import type { BuildOffer } from '../../state/player/cluster-draft';
 import { paste } from '../../state/player/start/edits';
 import { readStart, type Titles } from '../../state/player/start/read-start';
 import { waitAtStart } from '../../state/player/start/wait-at-start';
-import { Button } from '../controls';
+import { Button, Tabs } from '../controls';
 import { late } from '../late/late';
 import { useMeasures } from '../layout/measures';
 import { showModal } from '../modal/show-modal';
@@ -130,18 +130,15 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
           <StartCards seats={read.seats} remarks={remarks} drafts={drafts} />
         </div>
         <div className="start-band">
-          <div className="start-panes" inert={isLocked}>
-            {offered.map((each) => (
-              <button
-                key={each}
-                type="button"
-                aria-pressed={each === pane}
-                data-testid={`start-${each}`}
-                onClick={() => choosePane(each)}
-              >
-                {t(`builder.pane.${each}`)}
-              </button>
-            ))}
+          <div inert={isLocked}>
+            <Tabs
+              label={t('story.editStart')}
+              value={pane}
+              values={offered}
+              say={(each) => t(`builder.pane.${each}`)}
+              choose={choosePane}
+              propsOf={(each) => ({ 'data-testid': `start-${each}` })}
+            />{' '}
           </div>
           {pane === 'logs' && board?.log && (
             <StartLogs log={board.log} seats={read.seats} remarks={remarks} drafts={drafts} />

@@ -36,17 +36,6 @@ export function StartSettings({
   const tool = form.tool ?? larger?.form.tool;
   return (
     <div className="builder">
-      <div className="field-row">
-        {larger && (
-          <Button onClick={() => extend(larger)}>
-            {t(`${larger.entry.portrait.catalogue}.name.${larger.entry.protocol.id}`)}
-          </Button>
-        )}
-        {tool && <Button onClick={() => page.getState().openDialog(tool.id)}>{t(tool.labelId)}</Button>}
-        <Button data-testid="check-cluster" disabled={check === null} onClick={() => check?.(null)}>
-          {t('check.show.cluster')}
-        </Button>
-      </div>
       {form.groups.map((group) => (
         <FormGroup
           key={`${entry.protocol.id} ${group.label}`}
@@ -58,6 +47,17 @@ export function StartSettings({
           onChange={(field, answer) => type(withAnswers(draft, { [fieldKey(field)]: answer }))}
         />
       ))}
+      <div className="field-row">
+        {larger && (
+          <Button onClick={() => extend(larger)}>
+            {t(`${larger.entry.portrait.catalogue}.name.${larger.entry.protocol.id}`)}
+          </Button>
+        )}
+        {tool && <Button onClick={() => page.getState().openDialog(tool.id)}>{t(tool.labelId)}</Button>}
+        <Button data-testid="check-cluster" disabled={check === null} onClick={() => check?.(null)}>
+          {t('check.show.cluster')}
+        </Button>
+      </div>
     </div>
   );
 }
