@@ -2,12 +2,13 @@ import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayout
 import { createPortal } from 'react-dom';
 import { returnsFocus } from '../stage/return-focus';
 import { goalOf } from './menu-keys';
+import { placeMenu } from './menu-place';
 import { hasPopovers, showMenu } from './show-menu';
 import './menu.css';
 
 interface MenuProps {
   readonly name: string;
-  /** The menu opens below this element. On a phone, it is a sheet at the bottom. */
+  /** The menu opens near this element, if possible below it. On a phone, it is a sheet at the bottom. */
   readonly anchor: Element;
   /** It opens above the element instead, if it has room there. */
   readonly isAbove?: boolean;
@@ -31,12 +32,15 @@ export function Menu({ name, anchor, isAbove = false, children, close }: MenuPro
     const menu = box.current;
     if (menu === null) return;
     if (document.activeElement === document.body) menu.focus();
-    const [above, { width, height }] = [anchor.getBoundingClientRect(), menu.getBoundingClientRect()];
-    const left = Math.min((above.left + above.right - width) / 2, window.innerWidth - width - edge);
-    const over = above.top - edge - height;
-    const top = isAbove && over >= edge ? over : Math.min(above.bottom + edge, window.innerHeight - height - edge);
-    menu.style.setProperty('--left', `${Math.max(edge, left)}px`);
-    menu.style.setProperty('--top', `${Math.max(edge, top)}px`);
+    const clear = [...(anchor.closest('.story') ?? document).querySelectorAll(keptClear)];
+    const { left, top } = placeMenu(menu.getBoundingClientRect(), {
+      window: { width: window.innerWidth, height: window.innerHeight },
+      anchor: anchor.getBoundingClientRect(),
+      clear: clear.map((element) => element.getBoundingClientRect()),
+      prefersAbove: isAbove,
+    });
+    menu.style.setProperty('--left', `${left}px`);
+    menu.style.setProperty('--top', `${top}px`);
   });
   const menu = (
     <div
@@ -55,7 +59,8 @@ export function Menu({ name, anchor, isAbove = false, children, close }: MenuPro
   return hasPopovers() ? menu : createPortal(menu, anchor.closest('.story') ?? document.body);
 }
 
-const edge = 8;
+/** A menu acts on the run, so the run must stay in sight. */
+const keptClear = '.card, .verbs, .story-claim, .story-reason';
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;

@@ -19,7 +19,7 @@ import { shownInstant } from '../../stage/use-flight';
 import type { Point } from '../../stage/ways';
 import type { AnyAct } from './menu-items';
 import type { Pull } from './pull';
-import { nearest, type Target, targetsOf } from './targets';
+import { nearest, type Target, targetsOf, targetWidth } from './targets';
 import { barAt, barTop, useDeeds } from './use-deeds';
 import { usePull } from './use-pull';
 import { holdTime } from './use-still-time';
@@ -87,6 +87,9 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
       const { x, y } = placeIn(state, target);
       button.current?.style.setProperty('--x', x.toFixed(0));
       button.current?.style.setProperty('--y', y.toFixed(0));
+      // The outline goes around the whole label.
+      const length = target ? targetWidth(target, shownInstant(state, prefersCalm()), size) : size;
+      button.current?.style.setProperty('--length', Math.max(size, length).toFixed(0));
     };
     follow(player.getState());
     return player.subscribe(follow);
@@ -112,6 +115,7 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
             ref={button}
             type="button"
             className="sky-current"
+            style={{ '--size': size } as CSSProperties}
             {...{ title: name, 'aria-label': name, 'aria-haspopup': 'dialog', 'aria-expanded': menu !== null }}
             onKeyDown={goOn}
             data-testid="sky-message"

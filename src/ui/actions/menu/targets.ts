@@ -37,6 +37,10 @@ export function targetsOf(flights: readonly Flight[], held: readonly HeldMessage
   return [...flying, ...waiting].sort((a, b) => a.id - b.id);
 }
 
+/** The width of a message with its label. `height` is the size of its mark. */
+export const targetWidth = (target: Target, now: number, height: number): number =>
+  target.widthAt?.(now, height) ?? markWidth(target.token, height);
+
 /** A finger needs at least 24 pixels. */
 const reach = 22;
 
@@ -46,7 +50,7 @@ export function nearest(targets: readonly Target[], at: Point, now: number, heig
   let least = reach;
   for (const target of targets) {
     const { x, y } = target.placeAt(now);
-    const width = target.widthAt?.(now, height) ?? markWidth(target.token, height);
+    const width = targetWidth(target, now, height);
     const beyond = Math.max(0, Math.abs(at.x - x) - (width - height) / 2);
     const distance = Math.hypot(beyond, at.y - y);
     if (distance < least) [best, least] = [target, distance];
