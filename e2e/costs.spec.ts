@@ -16,7 +16,7 @@ test('the search leads to the costs of a write, and a figure opens its run', asy
   await openCosts(page);
   expect(await violationsIn(page, { part: '[data-testid=dialog-overview-costs]' })).toEqual([]);
   await expect(page.locator('.costs th button').first()).toBeFocused();
-  await page.getByRole('button', { name: '5 servers', exact: true }).click();
+  await page.getByRole('tab', { name: '5 servers', exact: true }).click();
   await page.locator('.costs td button').first().click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page).toHaveTitle(/One write: .*, 5 servers/);
@@ -61,6 +61,6 @@ test('on a phone, the user chooses the number of servers', async ({ page }) => {
   await openCosts(page);
   const figure = page.locator('.costs td button').first();
   const before = (await figure.textContent()) ?? '';
-  await page.getByRole('button', { name: '7 servers', exact: true }).click();
+  await page.getByRole('tab', { name: '7 servers', exact: true }).click();
   await expect(figure).not.toHaveText(before);
 });

@@ -12,9 +12,9 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 test('on a phone, two taps lead to the lesson on each protocol, and every part has the bar @quick', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page);
   await expect(page.getByTestId('open-protocols')).toHaveText(/ZooKeeper, Raft, Paxos, 2PC, 3PC/);
+  await page.setViewportSize({ width: 390, height: 844 });
   for (const [part, title] of [
     ['Two-phase', 'All or nothing'],
     ['three-phase', 'Does a third phase help?'],

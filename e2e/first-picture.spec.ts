@@ -73,7 +73,7 @@ test('the page replaces its first picture without moving any text', async ({ bro
     const places = async () => {
       await page.evaluate(() => document.fonts.ready.then(() => undefined));
       return page.evaluate(() =>
-        ['.story-claim', '.story-reason', '.card-memory', '.story-caption', '.header', '.story-switch'].map(
+        ['.story-claim', '.story-reason', '.card-memory', '.header-title', '.header', '.header-search'].map(
           (selector) => {
             const found = [...document.querySelectorAll(selector)].find((element) => element.checkVisibility());
             const { x, y, width, height } = found?.getBoundingClientRect() ?? new DOMRect();

@@ -39,7 +39,8 @@ test('every dialog fits on a phone', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   for (const dialog of dialogs) {
-    await page.getByTestId(`open-${dialog}`).tap();
+    if (['builder', 'share', 'export'].includes(dialog)) await page.getByTestId('open-menu').tap();
+    await page.getByTestId(dialog === 'builder' ? 'edit-start' : `open-${dialog}`).tap();
     await expect(page.getByTestId(`dialog-${dialog}`)).toBeVisible();
     const box = await page.getByTestId(`dialog-${dialog}`).boundingBox();
     expect((box?.x ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 999) <= 390, dialog).toBe(true);
@@ -163,9 +164,9 @@ test('the phase and the terms of a commit protocol stay readable', async ({ page
     ['Phase 1: CanCommit', 'prepared: it can', '.story-note span:first-of-type'],
   ] as const) {
     await page.getByRole('button', { name: 'Next sentence' }).tap();
-    await expect(page.locator('.story-name em')).toHaveText(phase);
+    await expect(page.locator('.header-chapter')).toHaveText(phase);
     await expect(page.locator(place)).toContainText(term);
-    expect(await isInside('.story-name em', '.story-name'), phase).toBe(true);
+    expect(await isInside('.header-chapter', '.header-section'), phase).toBe(true);
     expect(await isInside(place, '.story-note'), term).toBe(true);
   }
 });

@@ -115,7 +115,7 @@ describe('the import table', () => {
     ['src/protocols/zookeeper/panels/votes.tsx', "import type { Vote } from '../model/election/vote';"],
     [
       'src/protocols/gossip/panels/matrix.tsx',
-      "import { Dialog } from '../../../ui/modal/modal'; import '../explain/facts';",
+      "import { Dialog } from '../../../ui/controls/dialog'; import '../explain/facts';",
     ],
     [
       'src/app/main.tsx',

@@ -153,6 +153,7 @@ describe('the words of an answer', () => {
     expect(unchecked('raft', { rule: 'entries-on-disk' })).toContain('terms up to 2'));
 
   it('say which process gets a request', () => {
+    expect(t(requestsSentence(planOf('zookeeper'), t))).toContain('sends create /a "x".');
     expect(t(requestsSentence(planOf('two-phase-commit'), t))).toBe('A client sends “transfer 10” to C.');
     expect(t(requestsSentence(planOf('raft', { goal: 'stale-read' }), t))).toContain('Each goes to any server');
   });

@@ -6,6 +6,8 @@ import { whenIndexed } from '../../../../../e2e/ensemble-page';
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
 const openChecker = (page) => page.getByTestId('open-check').click();
+const chooseProtocol = (page, label) => page.getByTestId('check-protocol').selectOption({ label });
+const lookFor = (page, goal) => page.getByRole('combobox', { name: 'Look for' }).selectOption(goal);
 
 test('a rule that was just turned off shows its counterexample next to the rule on @quick', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
@@ -81,7 +83,7 @@ test('the checker says what it has not checked, and a long search can be cancell
   await expect(answer).toContainText(/No, not within these bounds.* situations.*these bounds: 0 crashes/, {
     timeout: 60_000,
   });
-  for (const name of ['Three-phase commit', 'Two-phase commit']) await page.getByRole('button', { name }).click();
+  for (const name of ['Three-phase commit', 'Two-phase commit']) await chooseProtocol(page, name);
   await expect(answer).toContainText('these bounds: 0 crashes', { timeout: 60_000 });
   await page.getByText('What was checked').click();
   await expect(page.getByText('A participant that has decided holds no lock.')).toBeVisible();
@@ -91,14 +93,14 @@ test('the checker says what it has not checked, and a long search can be cancell
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(answer).toHaveAttribute('data-state', 'cancelled');
   await expect.poll(() => page.workers().length).toBe(0);
-  await page.getByRole('button', { name: 'ZooKeeper', exact: true }).click();
-  await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('(ZOOKEEPER-4643)');
-  await page.getByRole('button', { name: 'Three-phase commit' }).click();
-  await page.getByRole('combobox', { name: 'Another variant' }).selectOption({ index: 2 });
-  await page.getByTestId('goals').getByRole('button', { name: 'two outcomes?' }).press('Enter');
+  await chooseProtocol(page, 'ZooKeeper');
+  await expect(page.getByRole('dialog').getByTestId('check-rule')).toContainText('(ZOOKEEPER-4643)');
+  await chooseProtocol(page, 'Three-phase commit');
+  await page.getByRole('combobox', { name: 'Variant' }).selectOption('timeout-only 3PC');
+  await lookFor(page, 'two-outcomes');
   await expect(page.getByTestId('bounds')).toContainText(/commit \(timeout-only/);
-  for (const name of ['Two-phase commit', 'Fewer than: 1 crash'])
-    await page.getByRole('dialog').getByRole('button', { name }).click();
+  await chooseProtocol(page, 'Two-phase commit');
+  await page.getByRole('button', { name: 'Fewer than: 1 crash' }).click();
   await page.setViewportSize({ width: 390, height: 500 });
   for (const name of ['be blocked?', 'two outcomes?']) await answer.getByRole('button', { name }).click();
   await answer.getByRole('button', { name: 'Try it with 1 process cut off' }).click({ timeout: 60_000 });
@@ -106,7 +108,7 @@ test('the checker says what it has not checked, and a long search can be cancell
   await answer.getByRole('button', { name: 'Try it with a slow write' }).click();
   await expect(answer).toContainText(/these bounds: 0 crashes.*1 slow write/, { timeout: 60_000 });
   await answer.getByRole('listitem').last().scrollIntoViewIfNeeded();
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'Close' })).toBeInViewport();
+  await expect(page.getByRole('dialog').getByRole('link', { name: 'Play' })).toBeInViewport();
 });
 
 test('the time line marks when the run was decided', async ({ page }) => {
@@ -124,7 +126,7 @@ test('the time line marks when the run was decided', async ({ page }) => {
   await page.getByTestId('decided-line').click();
   // A clicker does not page through the same answer twice.
   await page.setViewportSize({ width: 1280, height: 720 });
-  await expect(page.locator('.checker-primary')).toHaveText('Next: how it could have gone otherwise');
+  await expect(page.locator('.checker .primary')).toHaveText('Next: how it could have gone otherwise');
   for (const key of ['s', 'PageDown']) await page.keyboard.press(key);
   await expect(page.getByTestId('claim')).toHaveText('Nothing is decided yet.');
   await expect(page).toHaveTitle(/otherwise/);
@@ -146,18 +148,19 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await expect(page.getByTestId('story')).toContainText('Three-phase commit');
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Check every run' }).click();
-  await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText(
+  await expect(page.getByRole('dialog').getByTestId('check-rule')).toContainText(
     'before it votes Yes. (Skeen’s variant)',
   );
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('no answer, because it breaks a property');
   await expect(page.getByRole('dialog')).toContainText('timeout-only 3PC');
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
-  await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
+  await chooseProtocol(page, 'Two-phase commit');
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Step trace');
   const handoutHas = async (markup: RegExp): Promise<boolean> => {
+    await page.getByTestId('export-tab-handout').click();
     const saved = page.waitForEvent('download');
     await page.getByRole('button', { name: /Download: Handout/ }).click();
     return markup.test(readFileSync(await (await saved).path(), 'utf8'));
@@ -167,10 +170,9 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
   await page.keyboard.press('Escape');
-  // The dialog has this link too, and is removed a moment later.
-  await expect(page.getByTestId('open-check')).toHaveCount(1);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
   await openChecker(page);
-  await page.getByTestId('goals').getByRole('button', { name: 'Can all participants be blocked?' }).click();
+  await lookFor(page, 'blocked');
   await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('All rules are on.');
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
@@ -192,12 +194,12 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   await page.reload();
   await expect(page.getByTestId('verdict')).toContainText('the same crash in both runs', { timeout: 60_000 });
   await expect(page.getByTestId('parting')).toHaveText('Next: what goes wrong');
-  // The keys of a clicker load with this button.
-  await page.locator('.way-back').waitFor();
+  // The keys of a clicker load with the bars of the page.
+  await page.locator('#root > [aria-live]').waitFor({ state: 'attached' });
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('parting')).toHaveText('Next: the crash');
   await openChecker(page);
-  await page.getByTestId('goals').getByRole('button', { name: 'Can all participants be blocked?' }).click();
+  await lookFor(page, 'blocked');
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   // From the checker, a clicker returns only to a run that is at its end.
@@ -214,7 +216,8 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
   await expect(page.getByTestId('claim')).not.toContainText('blocked');
   await expect(back).not.toBeFocused();
   await back.press('Enter');
-  for (const name of ['Rules', 'Raft']) await page.getByRole('button', { name, exact: true }).click();
+  await page.getByRole('button', { name: 'Rules', exact: true }).click();
+  await chooseProtocol(page, 'Raft');
   await page.getByTestId('rule-vote-on-disk').getByRole('button').click();
   await expect(page.getByTestId('play-found')).toBeVisible({ timeout: 60_000 });
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -233,11 +236,11 @@ test('a comparison keeps its moments after a reload, and its presentation leads 
 test('the way back keeps the rule off, also the second time', async ({ page }) => {
   await page.goto('/#scenario=main-two-phase');
   await openChecker(page);
-  await page.getByRole('button', { name: 'Paxos Commit', exact: true }).click();
-  await page.getByTestId('goals').getByRole('button', { name: 'Can a transaction have two outcomes?' }).click();
+  await chooseProtocol(page, 'Paxos Commit');
+  await lookFor(page, 'two-outcomes');
   await expect(page.getByTestId('bounds')).toContainText('Paxos Commit');
-  await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
-  await page.getByRole('combobox', { name: 'Turn a rule off' }).selectOption({ index: 2 });
+  await chooseProtocol(page, 'Two-phase commit');
+  await page.getByRole('combobox', { name: 'Rule turned off' }).selectOption({ index: 2 });
   await page.getByTestId('play-found').click({ timeout: 60_000 });
   for (let time = 0; time < 2; time++) {
     await page.getByRole('button', { name: 'Back to the checker' }).click();
@@ -254,7 +257,10 @@ test('a question about a protocol is asked afresh', async ({ page }) => {
   await expect(page.getByRole('dialog')).toContainText('A small example');
   await page.getByRole('dialog').getByRole('combobox').press('PageDown');
   await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('zookeeper');
-  for (const name of ['Properties', 'Two-phase commit', 'be blocked?', 'Show the run']) await press(name);
+  await press('Properties');
+  await chooseProtocol(page, 'Two-phase commit');
+  await lookFor(page, 'blocked');
+  await press('Show the run');
   await expect(page).toHaveTitle(/be blocked\?/);
   for (const key of ['End', 's']) await page.keyboard.press(key);
   await expect(page.locator('.presenter-back')).toBeVisible();
@@ -272,10 +278,11 @@ test('a question about a protocol is asked afresh', async ({ page }) => {
   await page.keyboard.press('s');
   await press('Back to the checker');
   await page
-    .getByRole('combobox', { name: 'Turn a rule off' })
+    .getByRole('combobox', { name: 'Rule turned off' })
     .selectOption('A participant in doubt never decides alone. It waits, and keeps its locks.');
   for (const name of ['Show what it breaks', 'with and without']) await press(name);
-  for (const name of ['Back to the checker', 'Decision', 'Properties', 'be blocked?']) await press(name);
+  for (const name of ['Back to the checker', 'Decision', 'Properties']) await press(name);
+  await lookFor(page, 'blocked');
   await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('All rules are on.');
 });
 

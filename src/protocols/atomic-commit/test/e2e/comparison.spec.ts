@@ -53,11 +53,11 @@ test('the search leads to the comparison, and a field opens its run', async ({ p
 test('Back returns from a run to the comparison, as the user left it', async ({ page }) => {
   await page.keyboard.type('/2pc or 3pc');
   await page.getByTestId('find-overview-commit').click();
-  await dialog(page).getByRole('button', { name: 'P1 dies' }).click();
+  await dialog(page).getByRole('tab', { name: 'P1 dies' }).click();
   await result(page, 'skeen').getByRole('button', { name: 'Watch it' }).click();
   await expect(dialog(page)).toHaveCount(0);
   await page.goBack();
-  await expect(dialog(page).getByRole('button', { pressed: true })).toHaveText('P1 dies');
+  await expect(dialog(page).getByRole('tab', { selected: true })).toHaveText('P1 dies');
 });
 
 test('a button returns from a run to the comparison, and the search opens it anew', async ({ page }) => {
@@ -123,7 +123,7 @@ async function tooLong(cover: Element): Promise<readonly string[]> {
   }
 
   const found: string[] = [];
-  for (const fault of cover.querySelectorAll<HTMLElement>('nav button')) {
+  for (const fault of cover.querySelectorAll<HTMLElement>('[role=tab]')) {
     fault.click();
     await new Promise(requestAnimationFrame);
     for (const field of await longest([...cover.querySelectorAll<HTMLElement>('fieldset:last-of-type input')])) {
