@@ -6,6 +6,7 @@ import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { readScript } from '../../src/engine/scenario/read-script';
 import { textWidth } from '../../src/ui/layout/text-width';
+import { chartsOf } from '../../src/ui/views/states/charts';
 import { overlap, type Rect, stripsOf } from '../../src/ui/views/states/geometry';
 import { groupHead, padding } from '../../src/ui/views/states/measure-drawing';
 import { type Figure, sheetsOf } from '../../src/ui/views/states/sheets';
@@ -28,6 +29,13 @@ const boxes = [
   { name: 'phone', width: 358, height: 375, leastFont: 11 },
 ];
 
+const projected = [
+  { name: 'band', width: 1200, height: 214, leastText: 24 },
+  { name: 'half', width: 584, height: 250, leastText: 24 },
+  { name: 'full', width: 1200, height: 544, leastText: 24 },
+  { name: 'full laptop', width: 1520, height: 616, leastText: 30.4 },
+];
+
 describe.each([...cases.values()])('the diagrams of $id', ({ diagrams, portrait }) => {
   it.each(languages)('fit every box in %s, and nothing covers a label or a state', (language) => {
     const wording = wordingOf(createTranslator(language), portrait);
@@ -45,6 +53,28 @@ describe.each([...cases.values()])('the diagrams of $id', ({ diagrams, portrait 
       }),
     );
     expect(problems).toEqual([]);
+  });
+
+  it.each(languages)('show each state in large text in %s, and nothing covers a label or a state', (language) => {
+    const wording = wordingOf(createTranslator(language), portrait);
+    const problems = projected.flatMap(({ name, leastText, ...box }) => {
+      const charts = chartsOf(diagrams, box, wording, { leastText, isWhole: false });
+      return diagrams.flatMap((diagram) =>
+        // Other drawings leave out states that the run cannot reach.
+        [...diagram.drawings[0].shownAs]
+          .filter(([, id]) => diagram.drawings.every(({ states }) => states.some((each) => each.id === id)))
+          .flatMap(([state, id]) => {
+            const { scale, figures } = charts.sheetFor(diagram, { state, move: undefined });
+            const { drawing } = figures.find((figure) => figure.diagram === diagram);
+            return [
+              ...(drawing.states.some((each) => each.id === id) ? [] : [`${id} is missing`]),
+              ...(scale * labelSize < leastText - 0.01 ? [`${id} has text of ${scale * labelSize}`] : []),
+              ...collisionsOf(figures.flatMap((figure) => partsOf(figure, wording))),
+            ].map((problem) => `${name}: ${problem}`);
+          }),
+      );
+    });
+    expect([...new Set(problems)]).toEqual([]);
   });
 
   // Only the name of a message stays as the chart writes it.

@@ -4,7 +4,7 @@ interface Size {
 }
 
 /** A view needs at most this much room, in multiples of its smallest text. */
-const enough: Size = { width: 48, height: 18 };
+const enough: Size = { width: 50, height: 18 };
 
 /**
  * The size that the smallest text of a view should have in a box. It is the `usual` one, unless the box is much larger than the

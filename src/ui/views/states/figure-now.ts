@@ -59,7 +59,7 @@ export function figureNow(figure: Figure, moment: Moment, wording: Wording, sele
       nameY,
       token: size,
       seats,
-    } = seatingOf(figure.rectOf(state), wording.name(state.id), here.map(labelOf), state.isGroup);
+    } = seatingOf(figure.rectOf(state), wording.name(state.id), here.map(labelOf), state.isGroup, figure.leastFont);
     // In a crowd, the last seat has the number of the others.
     const last = seats.length < here.length ? seats.at(-1) : undefined;
     const shown = last === undefined ? here : here.toSorted((a, b) => rank(b) - rank(a)).slice(0, seats.length - 1);

@@ -56,7 +56,7 @@ export function FigurePicture({ figure, wording, hasTitle, controls }: FigurePic
           data-in={token.shownIn.id}
           {...controls?.token(token)}
         >
-          <TokenPicture token={token} />
+          <TokenPicture token={token} font={tokenFont(token.size.height, figure.leastFont)} />
         </g>
       ))}
     </g>
@@ -117,7 +117,7 @@ function StatePicture({
           className="states-title"
           transform={`translate(${written(others.at)})`}
           y={5}
-          fontSize={14}
+          fontSize={Math.max(14, figure.leastFont)}
           textAnchor="middle"
         >{`+${others.count}`}</text>
       )}
@@ -156,10 +156,9 @@ function ArrowPicture({ route, text }: { readonly route: Route; readonly text: s
   );
 }
 
-function TokenPicture({ token }: { readonly token: SeatedToken }): JSX.Element {
+function TokenPicture({ token, font }: { readonly token: SeatedToken; readonly font: number }): JSX.Element {
   const { size, label, isUnsaved, isSelected } = token;
   const [fill, ink] = coloursOf(token);
-  const font = tokenFont(size.height);
   return (
     <g className="states-token">
       <rect

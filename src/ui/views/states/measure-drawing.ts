@@ -25,8 +25,8 @@ const leastState: Size = { width: 80, height: 46 };
 const roomyState = 225;
 const shortestArrow = 26;
 
-/** Labels that are wider than `limit` get two lines. */
-export function measureDrawing(drawing: Drawing, wording: Wording, limit: number): Measured {
+/** Labels that are wider than `limit` get two lines. Each state but `down` is at least as wide as its `seats`. */
+export function measureDrawing(drawing: Drawing, wording: Wording, limit: number, seats = 0): Measured {
   const columns = tracksFor(drawing.states.map((state) => state.columns));
   const rows = tracksFor(drawing.states.map((state) => state.rows));
   const corridors = corridorsOf(drawing);
@@ -44,7 +44,12 @@ export function measureDrawing(drawing: Drawing, wording: Wording, limit: number
   for (const corridor of corridors) reserveGap(grid, corridor);
   // Small states first: a state over several tracks then often has enough room already.
   for (const state of drawing.states.toSorted((a, b) => reachOf(a) - reachOf(b))) {
-    widen(columns, state.columns, state.group !== null, Math.max(leastState.width, nameWidth(state.id)));
+    widen(
+      columns,
+      state.columns,
+      state.group !== null,
+      Math.max(leastState.width, state.id === down ? 0 : seats, nameWidth(state.id)),
+    );
     if (state.id !== down) reserve(columns[state.columns[0]], 'wish', roomyState);
     widen(rows, state.rows, state.group !== null, leastState.height);
   }

@@ -17,10 +17,19 @@ const spacing = 2;
 /** In a state of this height, the tokens are always under the name. */
 const tall = 70;
 
-export const tokenFont = (diameter: number): number => 8 + diameter / 4;
+/** What a token with a short name takes at the size of a label. */
+export const seatWidth = 29;
+
+export const tokenFont = (diameter: number, least: number): number => Math.max(least, 8 + diameter / 4);
 
 /** Seats the tokens with these names, as large as they fit: beside the name of the state, or else under it. */
-export function seatingOf(rect: Rect, name: string, tokens: readonly string[], isGroup: boolean): Seating {
+export function seatingOf(
+  rect: Rect,
+  name: string,
+  tokens: readonly string[],
+  isGroup: boolean,
+  leastFont: number,
+): Seating {
   const { x, y, width } = rect;
   const height = isGroup ? groupHead : rect.height;
   const taken = padding + textWidth(name, nameSize, true) + 3;
@@ -30,7 +39,7 @@ export function seatingOf(rect: Rect, name: string, tokens: readonly string[], i
   const areas = [...(height < tall ? [beside] : []), ...(isGroup ? [] : [under])];
   const seatings = areas.flatMap((area) =>
     diameters.map((diameter): Seating => {
-      const widths = tokens.map((token) => textWidth(token, tokenFont(diameter), true) + 6);
+      const widths = tokens.map((token) => textWidth(token, tokenFont(diameter, leastFont), true) + 6);
       const token = { width: Math.max(diameter, ...widths), height: diameter };
       return { nameY: area.nameY, token, seats: seatsIn(area, token, tokens.length) };
     }),

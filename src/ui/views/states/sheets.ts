@@ -3,7 +3,7 @@ import { clearance } from './detour';
 import { cheapest, type Point, type Size, sum } from './geometry';
 import { type Measured, measureDrawing } from './measure-drawing';
 import { type Placed, placeDrawing } from './place-drawing';
-import type { Wording } from './wording';
+import { labelSize, type Wording } from './wording';
 
 /** The diagrams that a box shows at once. Their coordinates are multiplied by `scale`. */
 export interface Sheet {
@@ -14,6 +14,8 @@ export interface Sheet {
 export interface Figure extends Placed {
   readonly diagram: Diagram;
   readonly at: Point;
+  /** No token has a smaller name. */
+  readonly leastFont: number;
 }
 
 /** The line for the name of a kind of process, if there are several. */
@@ -27,7 +29,7 @@ const labelLimits = [Number.POSITIVE_INFINITY, 125, 90, 55];
 /** One sheet with all diagrams. If they would be too small to read, a sheet for each. */
 export function sheetsOf(all: readonly Diagram[], box: Size, wording: Wording): readonly Sheet[] {
   const diagrams = all.filter(({ processes }) => processes.length > 0);
-  const frame = { box, isUpright: box.height > 0.75 * box.width, head: diagrams.length > 1 ? titleHeight : 0 };
+  const frame = frameFor(diagrams, box, 0);
   const options = diagrams.map((diagram) => optionsFor(diagram, frame, wording));
   const together = bestOf(options, frame);
   const chosen =
@@ -35,38 +37,70 @@ export function sheetsOf(all: readonly Diagram[], box: Size, wording: Wording): 
   return chosen.map((each) => sheetOf(each, frame, wording));
 }
 
-interface Frame {
+/** One sheet with all diagrams, if it has at least this scale. */
+export function wholeSheetOf(
+  diagrams: readonly Diagram[],
+  box: Size,
+  wording: Wording,
+  leastScale: number,
+): Sheet | null {
+  const usual = frameFor(diagrams, box, leastScale);
+  const options = diagrams.map((diagram) => optionsFor(diagram, usual, wording));
+  for (const frame of [usual, { ...usual, isUpright: !usual.isUpright }]) {
+    const best = bestOf(options, frame);
+    if (scaleOf(best, frame) >= leastScale) return sheetOf(best, frame, wording);
+  }
+  return null;
+}
+
+const frameFor = (diagrams: readonly Diagram[], box: Size, leastScale: number): Frame => ({
+  box,
+  isUpright: box.height > 0.75 * box.width,
+  head: diagrams.length > 1 ? titleHeight : 0,
+  leastScale,
+});
+
+export interface Frame {
   readonly box: Size;
   /** Diagrams then stand under each other. */
   readonly isUpright: boolean;
   readonly head: number;
+  /** Zero if any scale will do. */
+  readonly leastScale: number;
 }
 
 /** A way to draw a diagram. It must gain more scale than its penalty, or we take a plainer one. */
-interface Option extends Measured {
+export interface Option extends Measured {
   readonly diagram: Diagram;
   readonly penalty: number;
 }
 
-function optionsFor(diagram: Diagram, { isUpright }: Frame, wording: Wording): readonly Option[] {
+export function optionsFor(diagram: Diagram, { isUpright }: Frame, wording: Wording): readonly Option[] {
   const drawings = [...diagram.drawings, ...(isUpright ? diagram.drawings.map(turned) : [])];
   return drawings.flatMap((drawing, i) =>
     labelLimits.map((limit, k) => ({ ...measureDrawing(drawing, wording, limit), diagram, penalty: 0.015 * (i + k) })),
   );
 }
 
-const turned = (drawing: Drawing): Drawing => ({
+export const turned = (drawing: Drawing): Drawing => ({
   ...drawing,
   states: drawing.states.map((state) => ({ ...state, columns: state.rows, rows: state.columns })),
 });
 
-function bestOf(options: readonly (readonly Option[])[], frame: Frame): readonly Option[] {
+export function bestOf(options: readonly (readonly Option[])[], frame: Frame): readonly Option[] {
   const combinations = options.reduce<readonly (readonly Option[])[]>(
     (starts, own) => starts.flatMap((start) => own.map((option) => [...start, option])),
     [[]],
   );
-  return cheapest(combinations, (each) => sum(each.map(({ penalty }) => penalty)) - Math.min(1, scaleOf(each, frame)));
+  return cheapest(combinations, (each) => {
+    const scale = scaleOf(each, frame);
+    return (
+      sum(each.map(({ penalty }) => penalty)) - Math.min(normalScale(frame), scale) + Number(scale < frame.leastScale)
+    );
+  });
 }
+
+const normalScale = ({ leastScale }: Frame): number => Math.max(1, leastScale);
 
 /** The size of diagrams next to each other, with their titles. */
 function sizeOf(sizes: readonly Size[], { isUpright, head }: Frame): Size {
@@ -77,16 +111,20 @@ function sizeOf(sizes: readonly Size[], { isUpright, head }: Frame): Size {
     : { width: sum(widths) + gaps * between.width, height: Math.max(...heights) };
 }
 
-function scaleOf(sizes: readonly Size[], frame: Frame): number {
+export function scaleOf(sizes: readonly Size[], frame: Frame): number {
   const { width, height } = sizeOf(sizes, frame);
-  return Math.min(scales.most, frame.box.width / (width + 2 * margin), frame.box.height / (height + 2 * margin));
+  return Math.min(
+    Math.max(scales.most, 1.1 * frame.leastScale),
+    frame.box.width / (width + 2 * margin),
+    frame.box.height / (height + 2 * margin),
+  );
 }
 
-function sheetOf(options: readonly Option[], frame: Frame, wording: Wording): Sheet {
+export function sheetOf(options: readonly Option[], frame: Frame, wording: Wording): Sheet {
   const { box, isUpright, head } = frame;
   // Of the room beyond the normal size, half goes to the texts and half to the tokens.
   const fitting = scaleOf(options, frame);
-  const scale = Math.min(fitting, (1 + fitting) / 2);
+  const scale = Math.min(fitting, (normalScale(frame) + fitting) / 2);
   const room = { width: box.width / scale - 2 * margin, height: box.height / scale - 2 * margin };
   const grown = (option: Option, side: keyof Size): number => {
     const sharing = (side === 'height') === isUpright ? options : [option];
@@ -96,6 +134,7 @@ function sheetOf(options: readonly Option[], frame: Frame, wording: Wording): Sh
   const placed = options.map((option) => ({
     ...placeDrawing(option, { width: grown(option, 'width'), height: grown(option, 'height') }, wording),
     diagram: option.diagram,
+    leastFont: labelSize * Math.min(1, frame.leastScale / scale),
   }));
   const used = sizeOf(placed, frame);
   const [left, top] = [margin + (room.width - used.width) / 2, margin + head + (room.height - used.height) / 2];

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Drawing, DrawnState } from '../../../engine/kernel/diagram';
+import { Button } from '../../controls';
 import { useKeys } from '../../keys/use-keys';
 import { fullName, type Wording } from './wording';
 
@@ -22,9 +23,9 @@ export function StateDetails({ state, drawing, wording, side, onClose }: StateDe
   const exits = drawing.arrows.filter(({ from }) => from === state.id || from === state.group);
   return (
     <div className="states-details" data-side={side} data-testid="state-details" role="status">
-      <button type="button" onClick={onClose}>
+      <Button kind="quiet" onClick={onClose}>
         {t('story.states.close')}
-      </button>
+      </Button>
       <strong>{fullName(state, wording)}</strong>
       <ul>
         {exits.map(({ id, to, causes }) => (

@@ -6,24 +6,38 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePlayer } from '../../../state/player/use-player';
 import type { ViewProps } from '../../band/box';
-import { type FigureNow, figureNow, type SeatedToken, sheetWith } from './figure-now';
+import { Button, Tabs } from '../../controls';
+import { useLeastText } from '../use-least-text';
+import { chartsOf, focusIn, menuSize } from './charts';
+import { hasAll } from './close-ups';
+import { type FigureNow, figureNow, type SeatedToken } from './figure-now';
 import { type Controls, FigurePicture } from './figure-picture';
+import { type Point, written } from './geometry';
 import { type Moment, movedLast } from './moment';
-import { type Sheet, sheetsOf } from './sheets';
+import type { Sheet } from './sheets';
 import { StateDetails } from './state-details';
 import { useMoment } from './use-moment';
 import { useTravel } from './use-travel';
 import { fullName, type Wording, wordingOf } from './wording';
 
 /** The state charts of the run, with each process as a token on its state. */
-export function StatesView({ box: { width, height } }: ViewProps): JSX.Element | null {
+export function StatesView({ box }: ViewProps): JSX.Element | null {
+  const { width, height } = box;
   const t = useWords();
   const portrait = usePlayer((state) => state.entry.portrait);
   const setup = usePlayer((state) => currentTrace(state).setup);
   const selected = usePlayer(({ selection }) => (selection?.type === 'process' ? selection.id : null));
-  const diagrams = useMemo(() => portrait.diagrams(setup), [portrait, setup]);
+  const diagrams = useMemo(
+    () => portrait.diagrams(setup).filter(({ processes }) => processes.length > 0),
+    [portrait, setup],
+  );
   const wording = useMemo(() => wordingOf(t, portrait, setup.code), [t, portrait, setup.code]);
-  const sheets = useMemo(() => sheetsOf(diagrams, { width, height }, wording), [diagrams, width, height, wording]);
+  const leastText = useLeastText(box);
+  const [isWhole, setWhole] = useState(false);
+  const charts = useMemo(
+    () => chartsOf(diagrams, { width, height }, wording, { leastText, isWhole }),
+    [diagrams, width, height, wording, leastText, isWhole],
+  );
   const moment = useMoment(setup, diagrams);
   // A narrow box shows one kind of process: the chosen one, that of the selected process, or the one that has moved last.
   const [chosen, choose] = useState<string | null>(null);
@@ -31,32 +45,44 @@ export function StatesView({ box: { width, height } }: ViewProps): JSX.Element |
   const latest = movedLast(moment) ?? moved;
   if (latest !== moved) setMoved(latest);
   const ofSelected = moment.tokens.find(({ process }) => process === selected)?.diagram;
-  const sheet = sheetWith(sheets, chosen) ?? sheetWith(sheets, ofSelected ?? latest) ?? sheets[0];
-  if (sheet === undefined) return null;
-  const kinds = sheets.flatMap(({ figures }) => figures.map(({ diagram }) => diagram.name));
+  const named = (kind: string | null) => diagrams.find(({ name }) => name === kind);
+  const diagram = named(chosen) ?? named(ofSelected ?? latest) ?? diagrams[0];
+  if (diagram === undefined) return null;
+  const sheet = charts.sheetFor(diagram, focusIn(moment, diagram, selected));
   return (
-    <div className="states" data-testid="states">
-      {sheets.length > 1 && (
-        <div className="states-kinds">
-          {kinds.map((kind, i) => (
-            <button
-              key={kind}
-              type="button"
-              aria-pressed={sheets[i] === sheet}
-              onClick={() => choose(kind === chosen ? null : kind)}
-            >
-              {wording.name(kind)}
-            </button>
-          ))}
-        </div>
-      )}
-      <LiveSheet sheet={sheet} moment={moment} wording={wording} selected={selected} width={width} height={height} />
+    <div className="states" data-testid="states" style={{ fontSize: `calc(${menuSize(leastText)} * var(--u))` }}>
+      <div className="states-kinds" data-beside={charts.origin[0] > 0 || undefined}>
+        {sheet.figures.length < diagrams.length && (
+          <Tabs
+            label={t('story.states.kinds')}
+            value={diagram.name}
+            values={diagrams.map(({ name }) => name)}
+            say={wording.name}
+            choose={(kind) => choose(kind === chosen ? null : kind)}
+          />
+        )}
+        {charts.needsCloseUps && (
+          <Button kind="quiet" data-testid="whole-chart" onClick={() => setWhole(!isWhole)}>
+            {t(isWhole ? 'story.states.closeUp' : 'story.states.whole')}
+          </Button>
+        )}
+      </div>
+      <LiveSheet
+        sheet={sheet}
+        origin={charts.origin}
+        moment={moment}
+        wording={wording}
+        selected={selected}
+        width={width}
+        height={height}
+      />
     </div>
   );
 }
 
 interface LiveSheetProps {
   readonly sheet: Sheet;
+  readonly origin: Point;
   readonly moment: Moment;
   readonly wording: Wording;
   readonly selected: ProcessId | null;
@@ -64,7 +90,7 @@ interface LiveSheetProps {
   readonly height: number;
 }
 
-function LiveSheet({ sheet, moment, wording, selected, width, height }: LiveSheetProps): JSX.Element {
+function LiveSheet({ sheet, origin, moment, wording, selected, width, height }: LiveSheetProps): JSX.Element {
   const t = useWords();
   const select = usePlayer((state) => state.select);
   const [opened, open] = useState<DrawnState | null>(null);
@@ -95,7 +121,7 @@ function LiveSheet({ sheet, moment, wording, selected, width, height }: LiveShee
         viewBox={`0 0 ${width} ${height}`}
         aria-label={t('story.states.title')}
       >
-        <g transform={`scale(${sheet.scale.toFixed(3)})`}>
+        <g transform={`translate(${written(origin)}) scale(${sheet.scale.toFixed(3)})`}>
           {figures.map((figure) => (
             <FigurePicture
               key={figure.diagram.name}
@@ -111,9 +137,9 @@ function LiveSheet({ sheet, moment, wording, selected, width, height }: LiveShee
       {home && (
         <StateDetails
           state={opened}
-          drawing={home.drawing}
+          drawing={home.diagram.drawings.find((drawing) => hasAll(drawing, [opened.id])) ?? home.drawing}
           wording={wording}
-          side={(home.at[0] + home.rectOf(opened).x) * sheet.scale < 0.4 * width ? 'right' : 'left'}
+          side={origin[0] + (home.at[0] + home.rectOf(opened).x) * sheet.scale < 0.4 * width ? 'right' : 'left'}
           onClose={() => open(null)}
         />
       )}
