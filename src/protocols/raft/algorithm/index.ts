@@ -28,7 +28,8 @@ function variables({ context }: RaftSnapshot, setup: Setup<Raft>): Readonly<Reco
   if (role.type === 'follower') return all;
   if (role.type === 'candidate') return { ...all, votes: namesOf(setup, votersFor(context)) };
   const list = (field: 'next' | 'match'): string =>
-    setup.processes.map(({ id }) => role.peers[id]?.[field] ?? '–').join(' ');
+    setup.processes.flatMap(({ id, name }) => (role.peers[id] ? `${name}:${role.peers[id][field]}` : [])).join(' ') ||
+    '–';
   return { ...all, nextIndex: list('next'), matchIndex: list('match') };
 }
 

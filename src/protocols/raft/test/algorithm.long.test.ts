@@ -82,15 +82,23 @@ describe('the view Algorithm', () => {
   });
 
   it.each([
-    [1360, 262],
-    [664, 218],
-    [358, 375],
-  ])('has the lit line in sight, and all code in a box of %i by %i', async (width, height) => {
-    const layout = layoutOf((await openAlgorithm(raft, 'raft-replication')).firstWith('commit.rule'), {
-      width,
-      height,
-    });
+    [1360, 262, 0],
+    [664, 218, 13],
+    [358, 375, 0],
+    [1200, 214, 24],
+    [584, 250, 24],
+    [1200, 544, 24],
+  ])('has the lit line in sight, and all code in a box of %i by %i', async (width, height, leastText) => {
+    const layout = layoutOf(
+      (await openAlgorithm(raft, 'raft-replication')).firstWith('commit.rule'),
+      {
+        width,
+        height,
+      },
+      { leastText },
+    );
     const { rows, window, codeSize } = layout;
+    expect(codeSize).toBeGreaterThanOrEqual(leastText);
     const lit = rows.find(({ look }) => look === 'lit');
     expect(lit.top).toBeGreaterThanOrEqual(scrollOf(layout));
     expect(lit.top + lit.height).toBeLessThanOrEqual(scrollOf(layout) + window.height + 1);
@@ -100,4 +108,10 @@ describe('the view Algorithm', () => {
           value && y === valueAt.y ? valueAt.x : window.width,
         );
   });
+});
+
+it('names the server of each nextIndex, and keeps the list in the band of a projector', async () => {
+  const sheet = (await openAlgorithm(raft, 'raft-log-repair')).firstWith('refused.back');
+  const { cells } = layoutOf(sheet, { width: 1200, height: 214 }, { leastText: 24 });
+  expect(cells.find(({ name }) => name === 'nextIndex').value).toMatch(/^(\w+:\d+\s*){2,}$/);
 });

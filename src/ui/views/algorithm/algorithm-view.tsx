@@ -7,8 +7,10 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { shown } from '../../../state/player/shown';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import type { Box, ViewProps } from '../../band/box';
+import { Button } from '../../controls';
 import { lateData } from '../../late/late';
 import { textWidth } from '../../layout/text-width';
+import { useLeastText } from '../use-least-text';
 import { loadAlgorithm } from './algorithms';
 import { ChangeLink } from './change-link';
 import { CodeRow, Surroundings } from './drawing';
@@ -50,12 +52,13 @@ export function AlgorithmView({ box }: ViewProps): JSX.Element {
   );
   const whose = { name: process === null ? null : nameIn({ setup }, process), isNarrowed: process !== null };
   const [steps, all] = [t('algorithm.steps', whose), `${t('algorithm.all')} ›`];
-  const controls = textWidth(steps + all, 0.9) + 4.4;
+  const controls = textWidth(steps + all, 1) + 3.6;
   const { width, height } = box;
-  const link = textWidth(t('own-rule.change'), 0.9) + 1.2;
+  const link = textWidth(t('own-rule.change'), 1) + 0.9;
+  const leastText = useLeastText(box);
   const layout = useMemo(
-    () => layoutOf(sheet, { width, height }, controls, link),
-    [sheet, width, height, controls, link],
+    () => layoutOf(sheet, { width, height }, { controls, link, leastText }),
+    [sheet, width, height, controls, link, leastText],
   );
   const { card, title, padding, size } = layout;
   const buttons = { ...title, left: card.left + card.width - padding - controls * size, width: controls * size };
@@ -68,7 +71,7 @@ export function AlgorithmView({ box }: ViewProps): JSX.Element {
       className="algorithm"
       data-testid="algorithm"
       data-step={step?.index}
-      style={{ fontSize: `calc(${0.9 * size} * var(--u))` }}
+      style={{ fontSize: `calc(${Math.max(layout.smallest, 0.9 * size)} * var(--u))` }}
     >
       <svg
         viewBox={`0 0 ${width} ${height}`}
@@ -78,16 +81,16 @@ export function AlgorithmView({ box }: ViewProps): JSX.Element {
         <Surroundings sheet={sheet} layout={layout} />
       </svg>
       <div className="algorithm-controls" style={within(box, buttons)}>
-        <button type="button" aria-label={t('algorithm.previous', whose)} onClick={() => move(-1)}>
+        <Button kind="quiet" aria-label={t('algorithm.previous', whose)} onClick={() => move(-1)}>
           ‹
-        </button>
+        </Button>
         {steps}
-        <button type="button" aria-label={t('algorithm.next', whose)} onClick={() => move(1)}>
+        <Button kind="quiet" aria-label={t('algorithm.next', whose)} onClick={() => move(1)}>
           ›
-        </button>
-        <button type="button" aria-haspopup="dialog" onClick={showWhole}>
+        </Button>
+        <Button kind="quiet" aria-haspopup="dialog" onClick={showWhole}>
           {all}
-        </button>
+        </Button>
       </div>
       <div style={within(box, layout.window)}>
         <Code layout={layout} onLine={seekLine} />

@@ -1,15 +1,12 @@
 import type { JSX } from 'react';
 import type { Box } from '../../band/box';
 import { textWidth } from '../../layout/text-width';
-import { type Cell, cellPadding, cellWidth, isCode, type Layout, type PlacedRow } from './layout';
+import { type Cell, cellPadding, cellWidth } from './frames';
+import { isCode, type Layout, type PlacedRow } from './layout';
 import type { Sheet } from './sheet';
 import './algorithm.css';
 
 const baseline = (middle: number, size: number): number => middle + 0.34 * size;
-const smallest = 12;
-
-/** The largest size up to `size` at which a text of so many ems fits. */
-const fitting = (size: number, room: number, ems: number): number => Math.max(smallest, Math.min(size, room / ems));
 
 function shortened(text: string, size: number, room: number, isBold: boolean): string {
   if (textWidth(text, size, isBold) <= room + 1) return text;
@@ -20,14 +17,20 @@ function shortened(text: string, size: number, room: number, isBold: boolean): s
 
 /** All but the code: the event, the card with its head, and the variables. */
 export function Surroundings({ sheet, layout }: { readonly sheet: Sheet; readonly layout: Layout }): JSX.Element {
-  const { card, cells, size, title, source } = layout;
+  const { card, cells, size, smallest, title, source } = layout;
   return (
     <g textRendering="geometricPrecision">
       <rect className="algorithm-card" x={card.left} y={card.top} width={card.width} height={card.height} rx={12} />
-      <Label text={sheet.title} box={title} size={size} isBold />
-      <Label text={sheet.source} box={source} size={0.9 * size} isAtEnd={source.top === title.top} />
+      <Label smallest={smallest} text={sheet.title} box={title} size={size} isBold />
+      <Label
+        smallest={smallest}
+        text={sheet.source}
+        box={source}
+        size={0.9 * size}
+        isAtEnd={source.top === title.top}
+      />
       {cells.map((cell) => (
-        <TableCell key={`${cell.left} ${cell.top}`} cell={cell} size={size} />
+        <TableCell key={`${cell.left} ${cell.top}`} cell={cell} size={size} smallest={smallest} />
       ))}
     </g>
   );
@@ -37,13 +40,14 @@ interface LabelProps {
   readonly text: string;
   readonly box: Box;
   readonly size: number;
+  readonly smallest: number;
   readonly isBold?: boolean;
   readonly isAtEnd?: boolean;
 }
 
-function Label({ text, box, size, isBold = false, isAtEnd = false }: LabelProps): JSX.Element | null {
-  if (text === '') return null;
-  const own = fitting(size, box.width, textWidth(text, 1, isBold));
+function Label({ text, box, size, smallest, isBold = false, isAtEnd = false }: LabelProps): JSX.Element | null {
+  if (text === '' || box.width <= 0) return null;
+  const own = Math.max(smallest, Math.min(size, box.width / textWidth(text, 1, isBold)));
   return (
     <text
       className={isBold ? 'algorithm-strong' : 'algorithm-quiet'}
@@ -57,16 +61,17 @@ function Label({ text, box, size, isBold = false, isAtEnd = false }: LabelProps)
   );
 }
 
-function TableCell({ cell, size }: { readonly cell: Cell; readonly size: number }): JSX.Element {
+function TableCell({ cell, size, smallest }: { readonly cell: Cell } & Pick<Layout, 'size' | 'smallest'>): JSX.Element {
   const { left, top, width, height, name, value, isLit, isTitle } = cell;
   const box = { left: left + cellPadding, top, width: width - 2 * cellPadding, height };
-  const own = fitting(Math.min(size, 0.75 * height), box.width, cellWidth(cell, 1));
+  const own = Math.max(smallest, Math.min(size, 0.75 * height, box.width / cellWidth(cell, 1)));
   const taken = textWidth(`${name} `, own);
   return (
     <g className="algorithm-field" data-lit={isLit || undefined}>
       {isLit && <rect className="algorithm-light" x={left} y={top + 1} width={width} height={height - 2} rx={6} />}
-      <Label text={name} box={box} size={own} isBold={isTitle} />
+      <Label smallest={smallest} text={name} box={box} size={own} isBold={isTitle} />
       <Label
+        smallest={smallest}
         text={value}
         box={{ ...box, left: box.left + taken, width: box.width - taken }}
         size={own}

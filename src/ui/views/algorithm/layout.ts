@@ -1,24 +1,15 @@
 import type { Box } from '../../band/box';
 import { textWidth } from '../../layout/text-width';
-import type { Field, Piece, Sheet, SheetRow, Table } from './sheet';
+import { type Frame, frameOf, roomyHeight, type Size } from './frames';
+import type { Piece, Sheet, SheetRow } from './sheet';
 
-export interface Layout {
-  /** The size of ordinary text. */
-  readonly size: number;
-  readonly cells: readonly Cell[];
-  readonly card: Box;
-  readonly padding: number;
+export interface Layout extends Frame {
   readonly title: Box;
   readonly source: Box;
   /** The part of the card that shows the rows. They can be taller. */
   readonly window: Box;
   readonly rows: readonly PlacedRow[];
   readonly codeSize: number;
-}
-
-/** A field, or the title of its table. */
-export interface Cell extends Field, Box {
-  readonly isTitle: boolean;
 }
 
 export interface PlacedRow extends SheetRow {
@@ -28,79 +19,51 @@ export interface PlacedRow extends SheetRow {
   readonly valueAt: { readonly x: number; readonly y: number };
 }
 
-type Size = Pick<Box, 'width' | 'height'>;
-type Frame = Pick<Layout, 'size' | 'cells' | 'card' | 'padding'>;
+interface Needs {
+  /** The width of the buttons in the head of the card, in ems. */
+  readonly controls?: number;
+  /** That of “Change” on a line. */
+  readonly link?: number;
+  readonly leastText?: number;
+}
 
-export const cellPadding = 8;
-const tallestRow = 34;
-
-/** `controls` is the width of the buttons in the head of the card, in ems, and `link` that of “Change” on a line. */
-export function layoutOf(sheet: Sheet, box: Size, controls = 0, link = 0): Layout {
-  const frame = box.width >= 1100 ? sideBySide(sheet, box) : stacked(sheet, box);
-  const { card, size, padding } = frame;
+export function layoutOf(sheet: Sheet, box: Size, { controls = 0, link = 0, leastText = 0 }: Needs = {}): Layout {
+  const frame = frameOf(sheet, box, leastText);
+  const { card, size, smallest, padding } = frame;
+  const isLarge = smallest === size;
   const inner = card.width - 2 * padding;
-  const head = { left: card.left + padding, top: card.top + 4, width: inner - controls * size, height: 1.8 * size };
-  const taken = Math.min(textWidth(sheet.title, size, true) + size, 0.55 * head.width);
-  // A phone has the title and the source in rows of their own.
-  const isNarrow = box.width < 560;
-  const title = isNarrow ? head : { ...head, width: taken - size / 2 };
-  const source = isNarrow
+  const head = {
+    left: card.left + padding,
+    top: card.top + 4,
+    width: inner - controls * size,
+    height: (isLarge ? 1.3 : 1.8) * size,
+  };
+  const taken = Math.min(textWidth(sheet.title, size, true) + size, (isLarge ? 1 : 0.55) * head.width);
+  // A phone and a full screen have the title and the source in rows of their own.
+  const isSplit = isLarge ? box.height >= roomyHeight * size : box.width < 560;
+  const title = isSplit ? head : { ...head, width: taken - size / 2 };
+  // The first letters of a source say nothing.
+  const beside =
+    isLarge && head.width - taken < Math.min(12 * size, textWidth(sheet.source, size)) ? 0 : head.width - taken;
+  const source = isSplit
     ? { ...head, top: head.top + head.height, width: inner, height: 1.3 * size }
-    : { ...head, left: head.left + taken, width: head.width - taken };
+    : { ...head, left: head.left + taken, width: beside };
   const top = source.top + source.height + 2;
   const room = card.top + card.height - top - 6;
   // A whole number of rows fills the window, so that none is cut.
-  const count = Math.max(1, Math.min(sheet.rows.length, Math.floor(room / (1.36 * size))));
-  const pitch = Math.min(1.8 * size, room / count);
-  const codeSize = Math.min(size - (isNarrow ? 2 : 1), 0.64 * pitch);
-  const rows = placeRows(sheet.rows, { width: card.width, padding, pitch, codeSize, link: link * size });
-  return { ...frame, title, source, window: { ...card, top, height: room }, rows, codeSize };
-}
-
-function sideBySide({ event, process }: Sheet, { width, height }: Size): Frame {
-  const side = 0.178 * width;
-  const column = (table: Table, left: number): readonly Cell[] => {
-    const pitch = Math.min(tallestRow, (height - 8) / (table.fields.length + 1));
-    return cellsOf(table).map((cell, i) => ({ ...cell, left, top: 5 + i * pitch, width: side, height: pitch }));
+  const count = Math.max(1, Math.floor(room / (1.36 * size)));
+  const rowsAt = (pitch: number): Pick<Layout, 'rows' | 'codeSize'> => {
+    const codeSize = isLarge ? size : Math.min(size - (isSplit ? 2 : 1), 0.64 * pitch);
+    return {
+      codeSize,
+      rows: placeRows(sheet.rows, { width: card.width, padding, pitch, codeSize, link: link * size }),
+    };
   };
-  const card = { left: side + 18, top: 0, width: width - 2 * (side + 18), height };
-  return { size: 19, padding: 22, card, cells: [...column(event, 0), ...column(process, width - side)] };
+  const spread = rowsAt(Math.min(1.8 * size, room / Math.min(sheet.rows.length, count)));
+  const overflows = spread.rows.some((row) => row.top + row.height > room + 1);
+  const code = isLarge && overflows ? rowsAt(Math.min(1.8 * size, room / count)) : spread;
+  return { ...frame, ...code, title, source, window: { ...card, top, height: room } };
 }
-
-/** The fields flow above the card, and the variables below it. */
-function stacked({ event, process }: Sheet, { width, height }: Size): Frame {
-  const size = width < 800 ? 15 : 17;
-  const pitch = 1.55 * size;
-  const flow = (table: Table): readonly Cell[] => {
-    let [right, top] = [0, 0];
-    return cellsOf(table).map((cell) => {
-      const own = Math.min(width, cellWidth(cell, size) + 2 * cellPadding);
-      if (right + own > width) [right, top] = [0, top + pitch];
-      right += own + 2;
-      return { ...cell, left: right - own - 2, top, width: own, height: pitch };
-    });
-  };
-  // The card keeps its place from step to step, unless a table needs more rows than usual.
-  const heightOf = (cells: readonly Cell[]): number =>
-    Math.max(cells.at(-1)?.top ?? 0, width < 560 ? pitch : 0) + pitch + 3;
-  const [above, below] = [flow(event), flow(process)];
-  const bottom = height - heightOf(below);
-  const card = { left: 0, top: heightOf(above), width, height: bottom - heightOf(above) };
-  return {
-    size,
-    padding: 12,
-    card,
-    cells: [...above, ...below.map((cell) => ({ ...cell, top: bottom + 3 + cell.top }))],
-  };
-}
-
-const cellsOf = ({ title, fields }: Table): readonly Omit<Cell, keyof Box>[] => [
-  { name: title, value: '', isLit: false, isTitle: true },
-  ...fields.map((field) => ({ ...field, isTitle: false })),
-];
-
-export const cellWidth = ({ name, value, isTitle }: Omit<Cell, keyof Box>, size: number): number =>
-  textWidth(name, size, isTitle) + (value === '' ? 0 : textWidth(`  ${value}`, size, true));
 
 export const codeWidth = (text: string, size: number): number =>
   [...text].reduce((sum, character) => sum + (character < '\u2e80' ? 0.605 : 1), 0) * size;

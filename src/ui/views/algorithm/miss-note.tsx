@@ -4,6 +4,7 @@ import { nameIn } from '../../../engine/kernel/world';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { watchedProcess } from '../../../state/player/targets';
 import { usePlayer } from '../../../state/player/use-player';
+import { Button } from '../../controls';
 import type { Miss } from './use-stepping';
 
 /** Says that no later step is the one asked for. `onLeave` is called if the user goes to an earlier one. */
@@ -21,13 +22,13 @@ export function MissNote({ miss, onLeave }: { readonly miss: Miss; readonly onLe
     <p className="algorithm-miss" role="alert">
       {t(miss.place === null ? 'algorithm.miss.step' : 'algorithm.miss.line', { name, isNarrowed: name !== null })}
       {miss.goToFirst && (
-        <button type="button" onClick={goBack}>
+        <Button kind="primary" onClick={goBack}>
           {t('algorithm.miss.first')} ›
-        </button>
+        </Button>
       )}
-      <button type="button" aria-label={t('app.close')} onClick={miss.dismiss}>
+      <Button kind="primary" aria-label={t('app.close')} onClick={miss.dismiss}>
         ✕
-      </button>
+      </Button>
     </p>
   );
 }

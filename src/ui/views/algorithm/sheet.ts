@@ -190,7 +190,7 @@ function eventOf(
 }
 
 /** With narrow spaces, a list of numbers looks like one number. */
-const spread = (text: string): string => text.replace(/([\d–]) (?=[\d–])/g, '$1\u00a0 ');
+const spread = (text: string): string => text.replace(/([\d–]) (?=[\d–]|\S+:\d)/g, '$1\u00a0 ');
 
 /** Both values of a list or of a longer variable do not fit. */
 const longestChange = 14;
