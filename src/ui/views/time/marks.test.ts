@@ -4,7 +4,7 @@ import { measure } from '../../layout/measures';
 import { laneOf, leadsWith, votesFor } from './lane-fixture';
 import { placeMarks } from './marks';
 import { timeLayout } from './time-layout';
-import { timeScale } from './time-scale';
+import { positionOf, timeScale } from './time-scale';
 import { writesOf } from './writes';
 
 const layout = timeLayout(measure({ width: 1440, height: 900 }, false), ['S1']);
@@ -40,6 +40,12 @@ describe('the marks on the lanes', () => {
     expect(placeMarks([laneOf([0, {}], [50, { life: 'down' }], [52, votesFor('S1', false)])], scale, layout)).toEqual(
       [],
     ));
+
+  it('put a commit before the cross of the crash that follows it', () => {
+    const lane = laneOf([0, leadsWith({})], [50, leadsWith({ committed: true })], [51, { life: 'down' }]);
+    const [{ x, width }] = placeMarks([lane], scale, layout);
+    expect(x + width / 2).toBeLessThan(positionOf(scale, 51));
+  });
 
   it('name the newest of the entries that are committed at once', () => {
     const log = (committed: boolean) => leadsWith({ committed }, { slot: 1, label: '1.2', committed });

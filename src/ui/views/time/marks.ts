@@ -29,19 +29,33 @@ export function placeMarks(lanes: readonly Lane[], scale: TimeScale, layout: Tim
   const isReadable = ({ at }: Mark): boolean => at >= first && at <= last;
   return lanes.flatMap((lane, i) => {
     const taken: PlacedMark[] = [];
-    // A vote must not hide the cross of a crash.
-    const crosses = [...slice(lane.spans)].filter(({ place }) => isDown(place));
+    const crosses = crossesOn(lane, scale, layout);
     const isFree = (x: number, width: number): boolean =>
-      taken.every((other) => Math.abs(other.x - x) >= (other.width + width) / 2 + space);
+      ![taken, crosses].some((all) => all.some((other) => touch(other, x, width)));
     for (const mark of mostImportantFirst(marksOf(lane).filter(isReadable))) {
       const width = markWidth(mark, layout);
-      const x = Math.min(Math.max(positionOf(scale, mark.at), layout.left + width / 2), layout.right - width / 2);
-      const hides =
-        mark.token.form === 'ballot' && crosses.some(({ at }) => Math.abs(positionOf(scale, at) - x) < width);
-      if (isFree(x, width) && !hides) taken.push({ ...mark, lane: i, x, width });
+      const within = (x: number): number => Math.min(Math.max(x, layout.left + width / 2), layout.right - width / 2);
+      const own = within(positionOf(scale, mark.at));
+      // An entry moves off the cross of a crash, to the side on which it happened. A vote is left out.
+      const cross = mark.token.form === 'ballot' ? undefined : crosses.find((each) => touch(each, own, width));
+      const x = cross ? within(cross.x + (mark.at < cross.at ? -1 : 1) * ((cross.width + width) / 2 + space + 1)) : own;
+      if (isFree(x, width)) taken.push({ ...mark, lane: i, x, width });
     }
     return taken;
   });
+}
+
+type Spot = Pick<PlacedMark, 'at' | 'x' | 'width'>;
+
+const touch = (other: Spot, x: number, width: number): boolean =>
+  Math.abs(other.x - x) < (other.width + width) / 2 + space;
+
+/** The cross of a crash stands right of its instant. */
+function crossesOn({ spans }: Lane, scale: TimeScale, { bar }: TimeLayout): readonly Spot[] {
+  const width = 0.75 * bar;
+  return [...slice(spans)]
+    .filter(({ place }, i, all) => isDown(place) && !isDown(all[i - 1]?.place ?? place))
+    .map(({ at }) => ({ at, x: positionOf(scale, at) + width / 2, width }));
 }
 
 const mostImportantFirst = (marks: readonly Mark[]): readonly Mark[] =>

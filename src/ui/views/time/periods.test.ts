@@ -4,7 +4,7 @@ import { instant } from '../../../engine/kernel/ids';
 import { at, vectorOf } from '../../../engine/kernel/vector';
 import { durationText } from '../../../state/player/duration-text';
 import { measure } from '../../layout/measures';
-import { pastLabels, periodAt, presentLabel } from './periods';
+import { labelsUntil, pastLabels, periodAt, presentLabel } from './periods';
 import { timeLayout } from './time-layout';
 import { positionOf, timeScale } from './time-scale';
 
@@ -47,6 +47,23 @@ describe('the labels above the lanes', () => {
         }
       }),
     );
+  });
+
+  it('stay between a button that stands before them and the edge', () => {
+    const layout = { ...layouts[1], firstLabel: 90 };
+    const scale = timeScale({ seconds: [0, 30], instants: [instant(0), instant(end)], squeezed: [] }, [0, 30], layout);
+    const periods = [0, 0.8].map((share) => ({
+      at: instant(share * end),
+      name: { id: `rows are locked ${share}`, values: {} },
+    }));
+    const places = { scale, layout, words };
+    const present = Array.from({ length: 21 }, (_, i) => presentLabel(periods[0], (i * end) / 20, places));
+    const labels = [
+      ...present,
+      ...pastLabels(vectorOf(periods), end, places),
+      ...labelsUntil(end, vectorOf(periods), layout.right, places),
+    ];
+    expect(labels.filter(({ x, width }) => x < 90 || x + width > layout.width)).toEqual([]);
   });
 
   it('give no duration for what stays true during other periods', () => {

@@ -45,17 +45,21 @@ export function presentLabel(period: Period, now: number, places: PeriodPlaces):
   const { type, firstLabel, right } = layout;
   const playhead = positionOf(scale, now);
   const name = words.nameOf(period);
-  const earliest = canWait(period, places) ? positionOf(scale, period.at) : firstLabel;
+  const start = Math.max(firstLabel, positionOf(scale, period.at));
+  const earliest = canWait(period, places) ? start : firstLabel;
   const place = (lasted: string) => {
     const width = textWidth(name, type.period, true) + (lasted === '' ? 0 : durationWidth(lasted, type.duration));
-    const before = Math.min(positionOf(scale, period.at), playhead - space - width);
-    return { x: before >= earliest ? before : playhead + space, width, name, lasted };
+    const before = Math.min(start, playhead - space - width);
+    return { x: before >= earliest ? before : Math.max(firstLabel, playhead + space), width, name, lasted };
   };
   const whole = place(period.name.isUntimed ? '' : words.soFar(now - period.at));
-  const after = { ...place(''), x: playhead + space };
+  const after = { ...place(''), x: Math.max(firstLabel, playhead + space) };
   // On the left, most of it would stand above the period before.
   if (whole.x + whole.width / 2 < positionOf(scale, period.at) && after.x + after.width <= right) return after;
-  return whole.x + whole.width <= right ? whole : place('');
+  if (whole.x + whole.width <= right) return whole;
+  const bare = place('');
+  // Crossing the playhead is better than losing its end.
+  return bare.x + bare.width <= layout.width ? bare : { ...bare, x: Math.max(firstLabel, right - bare.width) };
 }
 
 /** The labels of earlier periods that have room, from right to left. */
@@ -89,7 +93,7 @@ export function labelsUntil(
   for (let i = lowerBound(periods, ({ at }) => at >= end) - 1; i >= 0 && free > firstLabel; i--) {
     const period = at(periods, i);
     if (period === undefined) break;
-    const x = positionOf(scale, period.at);
+    const x = Math.max(firstLabel, positionOf(scale, period.at));
     const room = Math.min(free, positionOf(scale, until)) - x;
     const [name, lasted] = [words.nameOf(period), words.lasted(until - period.at)];
     until = period.at;

@@ -12,7 +12,7 @@ import { hasAlarm, newBarLength } from './new-bars';
 import { PastTime } from './past-time';
 import { PeriodLabels } from './period-labels';
 import { PresentTime } from './present-time';
-import { readablePart, timeScale } from './time-scale';
+import { readablePart, sharedPart, timeScale } from './time-scale';
 import { useLanes, useTimeLayout } from './use-lanes';
 import './time.css';
 
@@ -39,7 +39,7 @@ export function StoryTime({ shared, firstLabel }: StoryTimeProps): JSX.Element {
   const layout = useTimeLayout(measures, addOns);
   const { reading, ...told } = shared ?? { ...run, scene, hasAlarm: hasAlarm(run) };
   const second = secondAt(reading, told.scene?.at ?? 0);
-  const fresh = readablePart({ reading, ...told }, second, layout);
+  const fresh = shared ? sharedPart(shared, second) : readablePart({ reading, ...told }, second, layout);
   // While you drag, the scale must stay the same. Otherwise time would move away under the pointer.
   const [held, hold] = useState<readonly [number, number] | null>(null);
   const [from, to] = held ?? fresh;

@@ -56,7 +56,10 @@ export function timeLayout({ kind, width, height, margin, time }: Measures, name
   };
 }
 
-const widestPitch = 52;
+const widestPitch = 62;
+
+/** How much a time line must be enlarged for its smallest text to have this size. */
+export const zoomFor = (textSize: number, kind: Kind): number => Math.max(1, textSize / textSizes[kind][1]);
 
 /** Lanes that fill a picture of this height, below labels that would like to have `head`. */
 export function lanesIn(height: number, head: number): Measures['time'] {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { instant, stepIndex } from '../../../engine/kernel/ids';
 import type { Chapter } from '../../../engine/story/chapters';
 import { claim } from '../../../protocols/shared/story';
-import { instantUnder, positionOf, readablePart, timeScale } from './time-scale';
+import { instantUnder, positionOf, readablePart, sharedPart, timeScale } from './time-scale';
 
 const line = { left: 100, right: 1300 };
 
@@ -36,6 +36,12 @@ describe('the scale of the time line', () => {
     expect(widthOf(19)).toBeGreaterThan(200);
     expect(widthOf(2)).toBeLessThan(10);
     expect(positionOf(scale, 600)).toBe(1300);
+  });
+
+  it('keeps the first chapters of two runs wide at their end, also on half a projector', () => {
+    const run = runOf(10, 30, 40, 40, 40);
+    const scale = timeScale(run.reading, sharedPart(run, 160), { left: 0, right: 320 });
+    expect(positionOf(scale, 40)).toBe(80);
   });
 
   it('divides a chapter that is too long for the line', () => {

@@ -59,6 +59,14 @@ export function readablePart(run: Run, second: number, { left, right }: Extent):
   return [startOf(first), startOf(end)];
 }
 
+/**
+ * The same for two runs that share a scale. Each has half the width, and their clock has the sentences of both. By their real width, a
+ * single chapter would fill the line, and push aside the events that made the runs differ. So they show as much as two whole lines.
+ */
+export const sharedPart = (run: Run, second: number): readonly [number, number] =>
+  readablePart(run, second, { left: 0, right: 2 * wholeLine });
+const wholeLine = 1300;
+
 /** The seconds at which the chapters begin. A long chapter has several parts. */
 function partsOf({ reading, chapters }: Run, longest: number): readonly number[] {
   const starts = [0];
