@@ -3,7 +3,7 @@ import type { LogEntry } from '../../../engine/kernel/story';
 import { textWidth } from '../../layout/text-width';
 
 /** The sizes of the texts, in the units of the drawing. A label is always the largest. */
-export const sizes = { label: 20, command: 18, small: 16, noOp: 14 } as const;
+export const sizes = { label: 20, command: 18, small: 16, noOp: 15 } as const;
 /** From the edge of a column to the text in it. */
 export const inset = 10;
 

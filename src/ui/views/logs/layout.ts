@@ -51,6 +51,8 @@ const smallestText = 13;
 const comfortable: Readonly<Record<Detail, number>> = { full: 168, brief: 92, label: 64 };
 const narrowestFold = 48;
 const wordsFrom = 800;
+/** In pixels. So wide a table has words even with the large text of a full screen. */
+const wholeScreen = 1100;
 
 /** The height that the table takes if nothing limits it, in multiples of its text size. */
 export const fullHeight = ({ lines }: Sheet): number =>
@@ -79,7 +81,7 @@ function layoutWith(wanted: number, sheet: Sheet, room: Room, wishes: Wishes, t:
   const scale = Math.min(largest, Math.max(smallestText / sizes.label, fitting));
   const spread = Math.min(pitches.most, (room.height / scale - around) / count);
   const pitch = Math.max(scale > fitting ? pitches.least : wanted, spread);
-  const hasWords = room.width / scale >= wordsFrom;
+  const hasWords = room.width / scale >= wordsFrom || room.width >= wholeScreen;
   // The widest word always has its room, so that the slots stay in place when a server dies.
   const beside = hasWords ? textWidth(t('logs.stale'), sizes.small) + 16 : 22;
   const widestName = Math.max(...sheet.lines.map(({ name }) => textWidth(name, sizes.label, true)));

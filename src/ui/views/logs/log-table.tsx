@@ -1,4 +1,4 @@
-import { type JSX, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type JSX, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Claim } from '../../../engine/kernel/story';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
@@ -6,6 +6,7 @@ import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player } from '../../../state/player/contract';
 import { currentScene } from '../../../state/player/told-run';
 import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { Button } from '../../controls';
 import { useRoom } from '../../layout/use-room';
 import { AnswersPanel, panelWidth } from '../answers/answers-panel';
 import { Bracket, Summary } from '../answers/summary';
@@ -17,7 +18,9 @@ import { ringsAround, ringsIn, slotsQuoted } from './marks';
 import { isSameSheet, type Sheet, sheetOf } from './sheet';
 import './logs.css';
 
-interface Marking {
+interface LogsPictureProps {
+  /** The labels of the entries grow to this size, in design units. */
+  readonly leastLabel?: number;
   /** The entries with this command or label get a ring, in place of those that the claim speaks of. */
   readonly marked?: string | null;
   /** The commands that a text beside the table speaks of. They stay readable. */
@@ -25,12 +28,12 @@ interface Marking {
 }
 
 /** The logs at the playhead. It fills the width of its parent, and at most its height. Nothing if the protocol has no logs. */
-export function LogsPicture(marking: Marking): JSX.Element | null {
+export function LogsPicture(props: LogsPictureProps): JSX.Element | null {
   const sheet = useCalmPlayer(useMemo(steadySheet, []));
   const claim = useCalmPlayer((state) => currentScene(state)?.claim);
   // What the user has unfolded belongs to one scenario.
   const scenario = usePlayer((state) => state.scenario.id);
-  return sheet && <LogTable key={scenario} sheet={sheet} claim={claim} {...marking} />;
+  return sheet && <LogTable key={scenario} sheet={sheet} claim={claim} {...props} />;
 }
 
 /** A selector whose result stays the same object until the picture changes. */
@@ -46,14 +49,14 @@ function steadySheet(): (state: Player) => Sheet | null {
   };
 }
 
-interface LogTableProps extends Marking {
+interface LogTableProps extends LogsPictureProps {
   readonly sheet: Sheet;
   readonly claim: Claim | undefined;
 }
 
 const unmeasured = { width: 760, height: 260, textSize: 18 };
 
-const LogTable = memo(function LogTable({ sheet, claim, marked = null, quotes = [] }: LogTableProps) {
+const LogTable = memo(function LogTable({ sheet, claim, marked = null, quotes = [], leastLabel = 0 }: LogTableProps) {
   const t = useWords();
   const frame = useRef<HTMLElement>(null);
   const room = useRoom(frame) ?? unmeasured;
@@ -73,7 +76,7 @@ const LogTable = memo(function LogTable({ sheet, claim, marked = null, quotes = 
     frame.current?.focus({ preventScroll: true });
   };
   return (
-    <div className="logs">
+    <div className="logs" style={{ '--least-label': leastLabel } as CSSProperties}>
       <section
         ref={frame}
         className="logs-frame"
@@ -108,15 +111,11 @@ function Foot({ answering, fold }: { readonly answering: Answering; readonly fol
   return (
     <div className="logs-foot" data-open={isOpen}>
       {isOpen && <Summary answering={answering} />}
-      {fold && (
-        <button type="button" onClick={fold}>
-          {t('logs.fold')}
-        </button>
-      )}
+      {fold && <Button onClick={fold}>{t('logs.fold')}</Button>}
       {isOffered && (
-        <button type="button" aria-expanded={isOpen} data-testid="toggle-answers" onClick={toggle}>
+        <Button aria-expanded={isOpen} data-testid="toggle-answers" onClick={toggle}>
           {t(isOpen ? 'logs.hide' : 'logs.answers')}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -1,6 +1,10 @@
 import type { JSX } from 'react';
 import type { ViewProps } from '../../band/box';
+import { textSizeIn } from '../text-size';
+import { sizes } from './cell-text';
 import { LogsPicture } from './log-table';
 
 /** The logs of all servers, slot under slot. */
-export const LogsView = (_: ViewProps): JSX.Element => <LogsPicture />;
+export const LogsView = ({ box }: ViewProps): JSX.Element => (
+  <LogsPicture leastLabel={(textSizeIn(box, 0) * sizes.label) / sizes.noOp} />
+);
