@@ -67,6 +67,8 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/lessons/read-stop': [...engine('scenario questions'), 'mdast'],
   'engine/lessons/reading': [...engine('scenario questions'), 'mdast'],
   'engine/lessons/read-choices': ['mdast'],
+  'engine/lessons/heading-notes': ['mdast'],
+  'engine/lessons/latex-brackets': ['mdast'],
   'engine/lessons/sections': ['mdast'],
   'engine/lessons/markdown-syntax': [
     ...['from-markdown', 'gfm-strikethrough', 'gfm-table', 'math'].map((name) => `mdast-util-${name}`),
@@ -122,7 +124,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
     'valibot',
     'ts-fsrs',
   ],
-  'features/practice/model/read-workbook': [...engine('kernel questions'), 'fflate'],
+  'features/practice/model/read-workbook': [...engine('kernel questions'), 'fflate', 'read-excel-file'],
   'features/practice/ui': [...belowFeatureUi, 'valibot'],
   'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice')],
   'features/course/ui/lesson/typeset': ['temml'],

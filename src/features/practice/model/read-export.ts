@@ -24,7 +24,7 @@ export async function readExport(bytes: Uint8Array, file: string): Promise<ReadD
 
 async function readSheets(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {
   const reader = await import('./read-workbook').catch(() => null);
-  const read = reader?.readWorkbook(bytes) ?? refuse('study.noArchive');
+  const read = (await reader?.readWorkbook(bytes)) ?? refuse('study.noArchive');
   if (!read.ok) return read;
   const filled = read.value.filter(({ rows }) => rows.length > 0);
   if (!filled.some(mayHaveCodes)) return { ok: true, value: [] };
