@@ -76,7 +76,7 @@ function readPhrase(node: PhrasingContent, reading: Reading, around: Manner): re
   const url = 'url' in node ? node.url : 'identifier' in node ? (reading.definitions.get(node.identifier) ?? '') : '';
   switch (node.type) {
     case 'text':
-      if (/(?<!\\)<!--/.test(reading.sourceOf(node))) reading.note('text', node, '<!--');
+      if (/(?:^|[^\\])<!--/.test(reading.sourceOf(node))) reading.note('text', node, '<!--');
       return [{ ...around, text: inOneLine(node.value) }];
     case 'html': {
       const isOpen = node.value.lastIndexOf('<!--') > node.value.lastIndexOf('-->');
