@@ -50,7 +50,7 @@ describe('practice', () => {
     expect(subjects.map(frontOf).filter((front) => /\b(?:this|these|here)\b|这[些段个里]/i.test(front))).toEqual([]);
     const drawn = subjects.filter(({ source }) => source.draw?.text);
     expect(drawn.map(frontOf).filter((front) => !/^(?:How do you tell|怎么判断)/.test(front))).toEqual([]);
-    for (const id of ['how-many-acks', 'who-leads'])
+    for (const id of ['how-many-acks', 'read-the-past', 'who-leads'])
       expect(frontOf(subjects.find((subject) => subject.id === id)).match(/ZooKeeper/g)).toHaveLength(1);
   });
 

@@ -1,4 +1,3 @@
-import type { Part } from '../../../engine/lessons/lesson';
 import type { KeyPoints } from '../../../engine/lessons/stop-text';
 import { keyPointsIn, type Subject } from './subjects';
 
@@ -18,18 +17,16 @@ export function ankiDeck(subjects: readonly Subject[], language: string): string
   return `${[...headers.map((header) => `#${header}`), ...notes].join('\n')}\n`;
 }
 
-const systems: Readonly<Partial<Record<Part, string>>> = {
-  paxos: 'Paxos',
-  raft: 'Raft',
-  zookeeper: 'ZooKeeper',
-  'using-zookeeper': 'ZooKeeper',
-};
+/** The first is that of a setup without a protocol. */
+const systems = ['ZooKeeper', 'Raft', 'Paxos'] as const;
 
 /** On the page, the run of a question shows which system “When is a write committed?” is about. Anki shows only the front. */
-function frontOf({ source, lesson }: Subject, { title }: KeyPoints): string {
-  const system = source.kind === 'card' || !lesson?.part ? undefined : systems[lesson.part];
-  const namesSystem = Object.values(systems).some((name) => title.includes(name));
-  return system === undefined || namesSystem ? title : `${title} (${system})`;
+function frontOf({ source }: Subject, { title }: KeyPoints): string {
+  // A flash card has no run, and a drawn history does not show its run.
+  if (source.kind === 'card' || source.draw.text !== '' || systems.some((name) => title.includes(name))) return title;
+  const protocol = String(source.setup.protocol ?? systems[0]).toLowerCase();
+  const system = systems.find((name) => protocol.includes(name.toLowerCase()));
+  return system === undefined ? title : `${title} (${system})`;
 }
 
 const backOf = ({ points, followUp, notes }: KeyPoints): string =>
