@@ -1,5 +1,13 @@
 import { createTranslator, type Translate } from '../engine/i18n/translator';
-import { booted, impossibleEnd, type Report, type Topic } from '../engine/kernel/answers';
+import {
+  type Answers,
+  booted,
+  judgeEnd,
+  type Origin,
+  originTopics,
+  type Report,
+  type Topic,
+} from '../engine/kernel/answers';
 import { nameIn } from '../engine/kernel/world';
 import type { AnyTrace } from '../engine/runs/any-trace';
 import type { Source } from '../engine/scenario/cut';
@@ -43,18 +51,23 @@ export async function explain(request: ExplainRequest): Promise<Answer> {
     const unanswered = t('cli.rule.noAnswers');
     return printed(request, {
       impossible: [],
-      facts: { ...answers.noFacts, unanswered },
+      facts: { ...answers.noFacts, ...originFacts(answers, false, null), unanswered },
       paragraphs: [unanswered],
       notes: [],
     });
   }
   const trace = booted(performance.trace);
   const { topics, facts, obstacle } = answers.ask(trace.head.world);
-  const impossible = impossibleEnd(answers, trace).map(({ reason }) => t(reason));
+  const { impossible: reasons, origin } = judgeEnd(answers, trace);
+  const impossible = reasons.map(({ reason }) => t(reason));
   return printed(request, {
     impossible,
-    facts: obstacle === undefined ? facts : { ...facts, unanswered: t(obstacle) },
-    paragraphs: topics.map((topic) => paragraphOf(topic, trace, t)),
+    facts: {
+      ...facts,
+      ...originFacts(answers, impossible.length > 0, origin),
+      ...(obstacle && { unanswered: t(obstacle) }),
+    },
+    paragraphs: [...topics, ...originTopics(origin)].map((topic) => paragraphOf(topic, trace, t)),
     notes: impossible.length > 0 ? [] : await impossibleNotes(script, t),
   });
 }
@@ -75,10 +88,19 @@ async function explainRefusal(
     return { status: 2, output: [], errors: firstOf(problems, t) };
   return printed(request, {
     impossible: problems.map((each) => placed(each, t)),
-    facts: answers.noFacts,
+    facts: { ...answers.noFacts, ...originFacts(answers, true, null) },
     paragraphs: [],
     notes: [],
   });
+}
+
+/** A protocol that can search for the origin of a state always has these fields. */
+function originFacts(answers: Answers, isImpossible: boolean, origin: Origin | null): Report['facts'] {
+  if (answers.origin === undefined) return {};
+  return {
+    canOccur: isImpossible ? 'no' : (origin?.verdict ?? null),
+    origin: origin?.verdict === 'yes' ? origin.steps.map(({ facts }) => facts) : [],
+  };
 }
 
 function printed({ format, language }: ExplainRequest, { impossible, facts, paragraphs, notes }: Explained): Answer {

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { impossibleEnd, impossibleStart } from '../../src/engine/kernel/answers';
+import { impossibleStart, judgeEnd } from '../../src/engine/kernel/answers';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import type { Trace } from '../../src/engine/kernel/trace';
 import { type Performance, perform } from '../../src/engine/scenario/play';
@@ -129,7 +129,7 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
   if (entry.answers)
     it('begins and ends with disks that can occur', async () => {
       const [answers, { trace }] = [await entry.answers(), performance];
-      expect([...impossibleStart(answers, trace.setup), ...impossibleEnd(answers, trace)]).toEqual([]);
+      expect([...impossibleStart(answers, trace.setup), ...judgeEnd(answers, trace).impossible]).toEqual([]);
     });
 
   if (entry.story.logs)

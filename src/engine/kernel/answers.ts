@@ -16,6 +16,11 @@ export interface Answers<P extends ProtocolTypes = ProtocolTypes> {
   readonly noFacts: Report['facts'];
   /** Why no run with all rules on leaves these disks. The checks are not complete, so an empty list proves nothing. */
   impossible(setup: Setup<P>): readonly Impossibility[];
+  /**
+   * Searches for a run that leaves disks which have passed `impossible`. Null if the search does not cover the setting.
+   * If the disks are from a run, `world` is their moment.
+   */
+  origin?(setup: Setup<P>, world: World<P> | null): Origin | null;
   /** The ids of the texts with which the reader of setups refuses disks that are well formed, but cannot occur. */
   readonly refusals: readonly string[];
 }
@@ -33,6 +38,8 @@ export interface Topic<P extends ProtocolTypes = ProtocolTypes> {
   readonly question: Sentence;
   /** One for each log, or a list that names no process. */
   readonly findings: readonly Finding<P>[];
+  /** The findings are whole sentences, to be read in order. */
+  readonly isSequence?: true;
   readonly summary: Sentence;
   /** The slots that the summary speaks of. They count from 0, and `to` is not among them. */
   readonly slots?: { readonly from: number; readonly to: number };
@@ -56,20 +63,54 @@ export interface LogCell {
   readonly slot: number;
 }
 
-/** Why a run cannot start with these disks. The reasons rely on the rules, so there are none if a rule is off. */
+/** Whether some run leaves a state. A Yes lists the terms or ballots of such a run. */
+export type Origin =
+  | { readonly verdict: 'yes'; readonly steps: readonly OriginStep[]; readonly summary: Sentence }
+  | { readonly verdict: 'no'; readonly impossibility: Impossibility }
+  | { readonly verdict: 'not decided' };
+
+export interface OriginStep {
+  readonly says: Sentence;
+  readonly facts: Report['facts'];
+}
+
+/** What is known about whether disks can occur. */
+export interface Judgement {
+  readonly impossible: readonly Impossibility[];
+  /** Null if there was no search. */
+  readonly origin: Origin | null;
+}
+
+const unjudged: Judgement = { impossible: [], origin: null };
+
+/** The reasons rely on the rules, so there are none if a rule is off. */
+function judge<P extends ProtocolTypes>(answers: Answers<P>, setup: Setup<P>, world: World<P> | null): Judgement {
+  if (!isShipped(setup)) return unjudged;
+  const impossible = answers.impossible(setup);
+  const origin = impossible.length > 0 ? null : (answers.origin?.(setup, world) ?? null);
+  return { impossible: origin?.verdict === 'no' ? [origin.impossibility] : impossible, origin };
+}
+
+/** Why a run cannot start with these disks. */
 export const impossibleStart = <P extends ProtocolTypes>(
   answers: Answers<P>,
   setup: Setup<P>,
-): readonly Impossibility[] => (!isShipped(setup) ? [] : answers.impossible(setup));
+): readonly Impossibility[] => judge(answers, setup, null).impossible;
 
-/** The same for the disks at the end of a run. A wiped disk breaks the promises on which the reasons rely. */
-export const impossibleEnd = <P extends ProtocolTypes>(
-  answers: Answers<P>,
-  trace: Trace<P>,
-): readonly Impossibility[] =>
-  toArray(trace.interventions).some(({ act }) => act.type === 'wipe')
-    ? []
-    : impossibleStart(answers, setupWith(trace.head.world));
+/** Judges the disks at the end of a run. A wiped disk breaks the promises on which the reasons rely. */
+export const judgeEnd = <P extends ProtocolTypes>(answers: Answers<P>, { interventions, head }: Trace<P>): Judgement =>
+  toArray(interventions).some(({ act }) => act.type === 'wipe')
+    ? unjudged
+    : judge(answers, setupWith(head.world), head.world);
+
+/** "Can this state occur?" A No has no topic, because its reason is shown with every question. */
+export function originTopics<P extends ProtocolTypes>(origin: Origin | null): readonly Topic<P>[] {
+  if (origin === null || origin.verdict === 'no') return [];
+  const question: Sentence = { id: 'logs.canOccur', values: {} };
+  return origin.verdict === 'yes'
+    ? [{ question, findings: origin.steps.map(({ says }) => ({ says })), summary: origin.summary, isSequence: true }]
+    : [{ question, findings: [], summary: { id: 'logs.notDecided', values: {} } }];
+}
 
 /** The setup of a world, with the disks that its processes have now. */
 export const setupWith = <P extends ProtocolTypes>(

@@ -1,5 +1,5 @@
 import { use, useMemo, useState } from 'react';
-import { booted, type Impossibility, impossibleEnd, type Topic } from '../../../engine/kernel/answers';
+import { booted, type Impossibility, judgeEnd, originTopics, type Topic } from '../../../engine/kernel/answers';
 import { rewind } from '../../../engine/kernel/run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
@@ -40,7 +40,8 @@ export function useAnswers(): Answering {
   const found = useMemo(() => {
     if (answers === null || trace === null) return null;
     const past = booted(rewind(trace, step));
-    return { topics: answers.ask(past.head.world).topics, impossibility: impossibleEnd(answers, past)[0] };
+    const { impossible, origin } = judgeEnd(answers, past);
+    return { topics: [...answers.ask(past.head.world).topics, ...originTopics(origin)], impossibility: impossible[0] };
   }, [answers, trace, step]);
   const topic = found?.topics.find((each) => keyOf(each) === chosen) ?? found?.topics[0];
   const shown = found && topic ? { ...found, topic, choose } : null;

@@ -1,11 +1,12 @@
-import { type Answers, type Report, setupWith, unanswered } from '../../../../engine/kernel/answers';
+import { type Answers, type Origin, type Report, setupWith, unanswered } from '../../../../engine/kernel/answers';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
-import { isRunning, type Setup, type World } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, type Setup, type World } from '../../../../engine/kernel/world';
 import type { Paxos } from '../../model/state';
 import { contextOf, hasRole, phaseOf, stableOf } from '../group';
 import { impossibleIn, refusals } from './impossible';
 import { type Instance, instanceOf } from './instance';
+import { isSearchable, originOf } from './origin';
 import { ignoresVotes, reportOn } from './report-on';
 import { say } from './say';
 import { showPhaseOne } from './show-phase-one';
@@ -14,10 +15,17 @@ export const answers: Answers<Paxos> = {
   ask,
   noFacts: { held: null, quorums: [] },
   impossible: (setup) => impossibleIn(instanceIn(setup)),
+  origin,
   refusals,
 };
 
 const instanceIn = (setup: Setup<Paxos>): Instance => instanceOf(setup, null, ({ stable }) => stable.accepted);
+
+function origin(setup: Setup<Paxos>, world: World<Paxos> | null): Origin | null {
+  // A vote in ballot 0 at the start of a run can pass its value on, and then vanish from all disks.
+  if (!isSearchable(instanceIn(world?.setup ?? setup))) return null;
+  return originOf(instanceIn(setup), (id) => nameIn({ setup }, id));
+}
 
 function ask(world: World<Paxos>): Report<Paxos> {
   if (ignoresVotes(world)) return unanswered(say('whichValue', { index: null }), say('ruleOff'), answers.noFacts);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { impossibleEnd } from '../../../../engine/kernel/answers';
+import { judgeEnd } from '../../../../engine/kernel/answers';
 import { effectsAfter, momentsOf } from '../../../shared/test/answers';
 import { answers as basic } from '../../explain/answers/basic';
 import { answers as multi } from '../../explain/answers/multi';
@@ -9,7 +9,7 @@ import { chaos } from '../setup-fixture';
 
 it.each(seedsOf(35))('accuses no state of run %i of Paxos, and each quorum leads to its value', (seed) => {
   const moments = momentsOf(chaos(seed), 12);
-  expect(moments.flatMap((past) => impossibleEnd(basic, past))).toEqual([]);
+  expect(moments.flatMap((past) => judgeEnd(basic, past).impossible)).toEqual([]);
   for (const past of moments.slice(0, 2)) {
     const { topics, facts } = basic.ask(past.head.world);
     for (const [i, { value }] of facts.quorums.entries()) {
@@ -23,7 +23,7 @@ it.each(seedsOf(35))('accuses no state of run %i of Paxos, and each quorum leads
 
 it.each(seedsOf(35))('accuses no state of run %i of Multi-Paxos, and each quorum leads to its values', (seed) => {
   const moments = momentsOf(multiChaos(seed), 12);
-  expect(moments.flatMap((past) => impossibleEnd(multi, past))).toEqual([]);
+  expect(moments.flatMap((past) => judgeEnd(multi, past).impossible)).toEqual([]);
   for (const past of moments.slice(0, 2)) {
     const { topics, facts } = multi.ask(past.head.world);
     const { slot, quorums } = facts.slots.at(-1);

@@ -2,10 +2,12 @@ import type { Answers } from '../../../../engine/kernel/answers';
 import type { Raft } from '../../model/state';
 import { ask } from './ask';
 import { impossible } from './impossible';
+import { origin } from './origin';
 
 export const answers: Answers<Raft> = {
   ask,
   noFacts: { canWin: [], keptThrough: 0 },
   impossible,
+  origin,
   refusals: ['raft.scenario.termFalls', 'raft.scenario.termOfLog'],
 };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { impossibleEnd } from '../../../../engine/kernel/answers';
+import { judgeEnd } from '../../../../engine/kernel/answers';
 import { isRunning, processOf } from '../../../../engine/kernel/world';
 import { momentsOf } from '../../../shared/test/answers';
 import { answers } from '../../explain/answers';
@@ -11,7 +11,7 @@ import { chaos } from './chaos';
 
 it.each(seedsOf(40))('accuses no state of run %i, and elects exactly the servers that can win', (seed) => {
   const moments = momentsOf(chaos(seed), 12);
-  expect(moments.flatMap((past) => impossibleEnd(answers, past))).toEqual([]);
+  expect(moments.flatMap((past) => judgeEnd(answers, past).impossible)).toEqual([]);
   for (const past of moments.slice(0, 3)) {
     const { topics, facts } = answers.ask(past.head.world);
     for (const { process, show } of topics[0].findings.filter((each) => each.show)) {

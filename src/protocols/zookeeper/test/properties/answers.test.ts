@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { impossibleEnd } from '../../../../engine/kernel/answers';
+import { judgeEnd } from '../../../../engine/kernel/answers';
 import { toArray } from '../../../../engine/kernel/vector';
 import { processOf } from '../../../../engine/kernel/world';
 import { hasReached, steer } from '../../../shared/steer';
@@ -18,7 +18,7 @@ const modeFor = (id, past, trace) =>
 
 it.each(seedsOf(40))('accuses no state of run %i, and each winner synchronizes as foretold', (seed) => {
   const moments = momentsOf(chaos(zookeeper, seed), 12);
-  expect(moments.flatMap((past) => impossibleEnd(answers, past))).toEqual([]);
+  expect(moments.flatMap((past) => judgeEnd(answers, past).impossible)).toEqual([]);
   for (const past of moments.slice(0, 2)) {
     const { topics, facts } = answers.ask(past.head.world);
     for (const { process, show } of topics[0].findings.filter((each) => each.show)) {
