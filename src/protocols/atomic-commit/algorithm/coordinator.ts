@@ -70,7 +70,7 @@ const asking: Part = {
       id: 'begin.collecting',
       rules: ['collecting-before-query'],
       uses: ['log'],
-      source: mohan('3.2'),
+      source: mohan('4'),
       isIn: only('presumed-commit'),
       ran: (step) => did(step, 'writeCollecting') && writes(step, 'askEveryone'),
     },
@@ -190,7 +190,7 @@ const announcing: Part = {
   lines: [
     { ...record('record.both', 'decideCommit', 'decideAbort'), isIn: only('presumed-nothing') },
     { ...record('record.commit', 'decideCommit'), isIn: except('presumed-nothing') },
-    { id: 'record.noAbort', source: mohan('3.1'), isIn: only('presumed-abort'), ran: doing('decideAbort') },
+    { id: 'record.noAbort', source: mohan('3'), isIn: only('presumed-abort'), ran: doing('decideAbort') },
     { id: 'record.lazyAbort', isIn: except('presumed-nothing', 'presumed-abort'), ran: doing('decideAbort') },
     {
       id: 'decide.send',
@@ -214,8 +214,8 @@ const ending: Part = {
   source: mohan('2'),
   when: doing('countAck', 'repeatDecision', 'stopWaiting', 'forget'),
   lines: [
-    { ...presumed('end.abort'), source: mohan('3.1'), isIn: only('presumed-abort') },
-    { ...presumed('end.commit'), source: mohan('3.2'), isIn: only('presumed-commit') },
+    { ...presumed('end.abort'), source: mohan('3'), isIn: only('presumed-abort') },
+    { ...presumed('end.commit'), source: mohan('4'), isIn: only('presumed-commit') },
     { ...presumed('end.early'), source: textbook, isIn: only('book') },
     {
       id: 'end.count',
@@ -246,7 +246,7 @@ const onAsked: Part = {
       id: 'asked.abort',
       rules: ['presumes-abort', 'recovers-undecided'],
       uses: ['tx', 'log'],
-      source: mohan('3.1'),
+      source: mohan('3'),
       isIn: except('presumed-commit'),
       ran: (step) => posts(step, 'ROLLBACK', 'Abort'),
     },
@@ -254,7 +254,7 @@ const onAsked: Part = {
       id: 'asked.commit',
       rules: ['presumes-commit'],
       uses: ['tx', 'log'],
-      source: mohan('3.2'),
+      source: mohan('4'),
       isIn: only('presumed-commit'),
       ran: (step) => posts(step, 'COMMIT'),
     },

@@ -17,7 +17,7 @@ const safetyOfTwoPhase = {
   'decision-before-ack':
     'R* 1986, section 2 (commit record on disk before the acknowledgement; presumed commit: abort)',
   'acks-before-forgetting': 'R* 1986, section 2 (end record only after all acknowledgements)',
-  'collecting-before-query': 'R* 1986, section 3.2 (presumed commit: collecting record)',
+  'collecting-before-query': 'R* 1986, section 4 (presumed commit: collecting record)',
   'in-doubt-waits': 'BHG 7.4 (uncertainty period); XA specification, XA_HEURCOM and XA_HEURRB',
 } as const;
 
@@ -49,7 +49,7 @@ const decisionsOfBoth = {
   'repeats-decision': 'Gray 1978, section 5.8.3 (the coordinator repeats until all have acknowledged)',
   'ack-counted': 'R* 1986, section 2',
   'all-acknowledged': 'R* 1986, section 2 (end record)',
-  forgets: 'R* 1986, sections 3.1 and 3.2',
+  forgets: 'R* 1986, sections 3 and 4',
   'recovers-decision': 'BHG 7.4 (recovery of the coordinator)',
   'recovers-undecided': 'BHG 7.4 (no decision record: abort)',
   'recovers-in-doubt': 'BHG 7.4 (recovery of a participant with a yes record)',
@@ -58,8 +58,8 @@ const decisionsOfBoth = {
 } as const;
 
 const decisionsOfTwoPhase = {
-  'presumes-abort': 'R* 1986, section 3.1; BHG 7.4 (no record means abort)',
-  'presumes-commit': 'R* 1986, section 3.2',
+  'presumes-abort': 'R* 1986, section 3; BHG 7.4 (no record means abort)',
+  'presumes-commit': 'R* 1986, section 4',
   'decides-alone': 'XA specification, XA_HEURCOM and XA_HEURRB',
 } as const;
 

@@ -11,7 +11,7 @@ import type { Returned } from './total-failure';
  */
 export type Variant = TwoPhaseVariant | ThreePhaseVariant;
 /**
- * What a coordinator answers about a transaction that it has no record of (R* 1986, section 3). `presumed-nothing`
+ * What a coordinator answers about a transaction that it has no record of (R* 1986, sections 3 and 4). `presumed-nothing`
  * answers abort too, but it logs both decisions and waits for acknowledgements of both.
  */
 export type TwoPhaseVariant = 'presumed-nothing' | 'presumed-abort' | 'presumed-commit';

@@ -193,7 +193,7 @@ export const accept: readonly Line<Paxos>[] = [
   {
     id: 'accept.promise',
     partOf: 'onAccept',
-    source: 'The Part-Time Parliament, §2.3',
+    source: 'Fast Paxos, §2.2.1',
     rules: ['accepting-promises'],
     ran: (step) => isOn(step, 'accepting-promises') && { value: contextAfter(step).stable.promised },
   },

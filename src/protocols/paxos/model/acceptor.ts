@@ -47,7 +47,7 @@ export function answerAccept(turn: Turn, { from, message }: Arrival<'Accept'>): 
   accept(turn, { ballot, value }, [from, ...config.learners.slice(0, config.told)], answer.promised);
 }
 
-/** To accept is also to promise. Otherwise a late older proposal could replace the newer one (Lamport 1998, section 2.3). */
+/** To accept is also to promise. Otherwise a late older proposal could replace the newer one (Lamport 2006, section 2.2.1, phase 2b). */
 const promiseWith = ({ stable, rulesOff }: PaxosContext, ballot: number): number =>
   holds(rulesOff, 'accepting-promises') ? Math.max(stable.promised, ballot) : stable.promised;
 

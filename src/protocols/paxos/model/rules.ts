@@ -1,10 +1,10 @@
 import type { RuleId } from '../../../engine/kernel/protocol';
 import { rulesOf } from '../../shared/rules';
 
-/** Lamport 2001: "Paxos Made Simple", with the names of its requirements. Lamport 1998: "The Part-Time Parliament". */
+/** Lamport 2001: "Paxos Made Simple", with the names of its requirements. Lamport 2006: "Fast Paxos". */
 export const safety = {
   'keeps-promise': 'Lamport 2001, P1a: an acceptor accepts nothing older than what it has promised',
-  'accepting-promises': 'Lamport 1998, section 2.3: a vote in a ballot is also a promise',
+  'accepting-promises': 'Lamport 2006, section 2.2.1, phase 2b: a vote in a ballot is also a promise',
   'reports-accepted': 'Lamport 2001, section 2.2: the answer to a prepare request',
   'takes-newest-value': 'Lamport 2001, P2c: the value of the highest-numbered proposal among the responses',
   'quorums-meet': 'Howard, Malkhi, Spiegelman 2016: each quorum that promises meets each quorum that accepts',

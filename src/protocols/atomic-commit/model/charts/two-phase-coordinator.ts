@@ -31,7 +31,7 @@ export const twoPhaseCoordinator = chartOf({
       },
       initial: { meta: { source: 'BHG 7.4: no transaction yet' }, on: takingInto('collecting') },
       collecting: {
-        meta: { source: 'R* 1986, section 3.2: presumed commit must know of the transaction before anybody asks' },
+        meta: { source: 'R* 1986, section 4: presumed commit must know of the transaction before anybody asks' },
         entry: 'writeCollecting',
         // Only presumed commit waits here. The other variants continue in the same step.
         always: [{ guard: 'isCollectingDurable', target: 'waiting' }],
