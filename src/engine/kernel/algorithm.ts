@@ -63,6 +63,8 @@ export interface Handler<P extends ProtocolTypes = ProtocolTypes> extends Part<P
 export interface Line<P extends ProtocolTypes = ProtocolTypes> extends Part<P> {
   /** The rules that it stands for. If one is off, the line is struck out, or only the part of its text ~between tildes~. */
   readonly rules?: readonly RuleId[];
+  /** Whether a setting turns it off, although its source has it. Then it is struck out, and never runs. */
+  isOff?(setup: Setup<P>): boolean;
   /** The rule that the user can write in its place. Then the protocol's text `own.RULE.line` and the function replace it. */
   readonly writable?: string;
   /** The user's function for this rule does its work too, so a run with that function does not have the line. */

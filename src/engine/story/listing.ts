@@ -51,9 +51,10 @@ function listingOf(handler: Handler, setup: AnySetup, step: Handling | null): Li
   const add = (lines: readonly Line[], depth: number, isReached: boolean): void => {
     for (const line of partsIn(lines, setup)) {
       if (setup.code && line.partOf === setup.code.rule) continue;
-      const ran = step !== null && isReached && !hasEnded && line.ran(step);
+      const isOff = line.isOff?.(setup) ?? false;
+      const ran = step !== null && isReached && !isOff && !hasEnded && line.ran(step);
       const outcome = ran === true ? {} : ran || null;
-      rows.push({ line, depth, outcome, isStruck: setup.rulesOff.some((rule) => line.rules?.includes(rule)) });
+      rows.push({ line, depth, outcome, isStruck: isOff || setup.rulesOff.some((rule) => line.rules?.includes(rule)) });
       add(line.body ?? [], depth + 1, takesEffect({ outcome }));
       if (line.ends && takesEffect({ outcome })) hasEnded = true;
     }

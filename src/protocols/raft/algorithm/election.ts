@@ -101,7 +101,8 @@ const onPreVote: RaftHandler = {
   source: dissertation('9.6'),
   isIn: hasPreVote,
   lines: [
-    protection,
+    // Section 9.6 needs this condition. As in etcd, it comes with another setting.
+    { ...protection, source: dissertation('9.6'), isIn: hasPreVote, isOff: (setup) => !hasCheckQuorum(setup) },
     {
       id: 'preVote.late',
       rules: ['older-term'],

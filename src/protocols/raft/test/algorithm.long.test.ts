@@ -4,11 +4,14 @@ import { openAlgorithm, rowsIn } from '../../../../test/algorithms/open-algorith
 import { processId } from '../../../engine/kernel/ids';
 import { actorOf } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
+import { allListings } from '../../../engine/story/listing';
 import { currentScene } from '../../../state/player/told-run';
 import { codeWidth, joined, layoutOf, scrollOf } from '../../../ui/views/algorithm/layout';
 import { sheetOf } from '../../../ui/views/algorithm/sheet';
 import { shownStep } from '../../../ui/views/algorithm/steps';
 import { raft } from '..';
+import { algorithms } from '../algorithm';
+import { played } from './played';
 import { chaos } from './properties/chaos';
 
 describeAlgorithms(raft, () => [
@@ -17,6 +20,12 @@ describeAlgorithms(raft, () => [
 ]);
 
 describe('the view Algorithm', () => {
+  it.each([['off', true], ['on', false]])('lists both halves of pre-vote with checkQuorum %s', (setting, isStruck) => {
+    const { world } = played(`---\nprotocol: raft\nconfig: {preVote: on, checkQuorum: ${setting}}\n---\n`).head;
+    const { rows } = allListings(algorithms.raft, world).find(({ handler }) => handler.id === 'preVote');
+    expect(rows[0]).toMatchObject({ line: { id: 'vote.protected' }, isStruck });
+  });
+
   it('shows why a follower refuses, and stops there', async () => {
     const sheet = (await openAlgorithm(raft, 'raft-log-repair')).firstWith('append.check');
     expect([sheet.title, sheet.source]).toEqual([
