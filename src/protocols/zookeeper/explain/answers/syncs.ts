@@ -1,8 +1,9 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import { toArray } from '../../../../engine/kernel/vector';
 import { snapshotNow } from '../../model/data/database';
 import { cutFiles, oldestCut } from '../../model/data/log-files';
-import type { ServerContext, SyncMode } from '../../model/state';
+import type { ServerContext, Stable, SyncMode } from '../../model/state';
 import { syncFor } from '../../model/synchronization/leader';
 import type { SyncChoice } from '../../model/synchronization/sync-choice';
 import { type Zxid, zxidOf } from '../../model/zxid';
@@ -20,19 +21,23 @@ export interface Sync {
   readonly exits: boolean;
 }
 
+// Both read a whole log, and every possible winner needs them for every learner.
+const oldestCutOf = oncePer(oldestCut);
+const zxidsOf = oncePer(({ history }: Stable): readonly Zxid[] => toArray(history).map(({ zxid }) => zxid));
+
 /** For all other running servers. Those that have not voted for the leader join it afterwards. */
 export function syncsAfter({ server, voters }: Chance, servers: readonly ServerContext[]): readonly Sync[] {
   const epoch =
     1 + Math.max(...servers.filter(({ self }) => voters.includes(self)).map(({ stable }) => stable.acceptedEpoch));
   const elected: ServerContext = { ...server, stable: { ...server.stable, snapshot: snapshotNow(server) } };
   const serving: ServerContext = { ...elected, lastProcessed: zxidOf(epoch, 0) };
-  const kept = new Set(toArray(server.stable.history).map(({ zxid }) => zxid));
+  const kept = new Set(zxidsOf(server.stable));
   return servers
     .filter((each) => each !== server)
     .map((learner) => {
       const { self: id, stable, lastProcessed } = learner;
       if (stable.acceptedEpoch > epoch) return { id, mode: null, lateMode: null, dropped: [], exits: false };
-      const reported = { lastZxid: lastProcessed, oldestCut: oldestCut(stable) };
+      const reported = { lastZxid: lastProcessed, oldestCut: oldestCutOf(stable) };
       const late = syncFor(serving, reported);
       const choice = voters.includes(id) ? syncFor(elected, reported) : late;
       const truncates = choice.mode === 'TRUNC' && !learner.rulesOff.includes('truncate-divergent');
@@ -44,6 +49,6 @@ export function syncsAfter({ server, voters }: Chance, servers: readonly ServerC
 
 /** TRUNC cannot take a write out of a snapshot (ZOOKEEPER-1549). */
 function erasedBy({ mode, zxid: cut }: SyncChoice, { stable }: ServerContext): readonly Zxid[] {
-  const zxids = toArray(stable.history).map(({ zxid }) => zxid);
+  const zxids = zxidsOf(stable);
   return mode === 'SNAP' ? zxids : zxids.slice(stable.snapshot.length).filter((zxid) => zxid > cut);
 }

@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import { at, slice, vectorOf } from '../../../../engine/kernel/vector';
 import { nodes } from '../data/data-tree';
 import { shipment } from '../data/database';
@@ -106,17 +107,18 @@ function committedLogOf({ stable, applied, committedFrom, uncached }: ServerCont
 function transactionLogFrom({ stable, config }: ServerContext, zxid: Zxid): (() => Iterable<Transaction>) | null {
   if (config.snapshotSizeFactor < 0) return null;
   const files = filesFrom(stable, zxid);
-  const limit = snapshotSize(stable.snapshot) * config.snapshotSizeFactor;
+  // The newest file does not count, so a single one is never too large.
+  const limit = files.length > 1 ? snapshotSize(stable.snapshot) * config.snapshotSizeFactor : 0;
   const isTooLarge = limit > 0 && (files.length - 1) * logFileSize > limit;
   return files.length === 0 || isTooLarge ? null : () => entriesOf(stable, files);
 }
 
 /** The approximate size of a snapshot file in bytes (FileSnap). */
-function snapshotSize({ tree }: ServerContext['stable']['snapshot']): number {
+const snapshotSize = oncePer(({ tree }: ServerContext['stable']['snapshot']): number => {
   let bytes = 0;
   for (const { path, stat } of nodes(tree)) bytes += path.length + stat.dataLength + 80;
   return bytes;
-}
+});
 
 function explain(turn: Turn, { sid, lastZxid }: LearnerHandler, choice: SyncChoice): void {
   const { minCommitted, maxCommitted, lastProcessed } = syncInput(turn.context, lastZxid);
