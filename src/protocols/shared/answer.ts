@@ -1,5 +1,5 @@
 import type { Finding } from '../../engine/kernel/describe';
-import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
 import type { Tally } from '../../engine/kernel/story';
 import { together } from '../../engine/kernel/together';
 import { nameIn, type World } from '../../engine/kernel/world';
@@ -7,8 +7,18 @@ import { nameIn, type World } from '../../engine/kernel/world';
 /** The claim, the reason, and a few more. */
 const mostFindings = 5;
 
-/** Makes an answer short enough to read aloud. */
-export const brief = (findings: readonly Finding[]): readonly Finding[] => together(findings).slice(0, mostFindings);
+/** Makes an answer short enough to read aloud. A rule that is off explains nothing, so the answer does not quote it. */
+export function brief(
+  findings: readonly Finding[],
+  { rulesOff }: { readonly rulesOff: readonly RuleId[] },
+): readonly Finding[] {
+  const inForce = findings.map((finding) =>
+    rulesOff.some((rule) => finding.sentence.id.endsWith(`.rule.${rule}`))
+      ? { ...finding, sentence: { id: 'why.ruleIsOff', values: {} } }
+      : finding,
+  );
+  return together(inForce).slice(0, mostFindings);
+}
 
 /** Joins equal reasons. The one that holds for most processes comes first. */
 export const commonFirst = (reasons: readonly Finding[]): readonly Finding[] =>

@@ -59,7 +59,7 @@ const mustWait = (process: Process<AtomicCommit>): boolean => {
 };
 
 export const answer = (trace: CommitTrace, world: CommitWorld, question: Question): readonly Finding[] =>
-  brief(findingsFor(trace, world, question));
+  brief(findingsFor(trace, world, question), world.setup);
 
 function findingsFor(trace: CommitTrace, world: CommitWorld, { kind, about }: Question): readonly Finding[] {
   if (about.type === 'process')

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
-import { textOf } from './ballots';
+import { mayAccept, textOf } from './ballots';
 import { holds } from './rules';
 import type { Arrival, PaxosContext, PaxosMessage, Proposal } from './state';
 import { because, reach, send, sendOnceSaved, type Turn, write } from './turn';
@@ -33,9 +33,8 @@ export function answerPrepare(turn: Turn, { from, message }: Arrival<'Prepare'>)
 export function answerAccept(turn: Turn, { from, message }: Arrival<'Accept'>): void {
   const { stable, config, rulesOff } = turn.context;
   const { ballot, value } = message;
-  const mayAccept = ballot >= stable.promised || !holds(rulesOff, 'keeps-promise');
   const answer = written.acceptance(
-    { accept: mayAccept, promised: promiseWith(turn.context, ballot) },
+    { accept: mayAccept(ballot, stable, rulesOff), promised: promiseWith(turn.context, ballot) },
     stable,
     message,
   );

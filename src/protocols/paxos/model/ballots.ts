@@ -1,5 +1,7 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { Proposal } from './state';
+import type { RuleId } from '../../../engine/kernel/protocol';
+import { holds } from './rules';
+import type { Proposal, Stable } from './state';
 
 /**
  * The first ballot of this process after `newest`. Each process has its own ballots, so no ballot gets two values
@@ -9,6 +11,13 @@ export function ballotAfter(newest: number, self: ProcessId, all: readonly Proce
   const first = all.indexOf(self) + 1;
   return first + Math.max(0, Math.ceil((newest - first + 1) / all.length)) * all.length;
 }
+
+/** Whether the promise of an acceptor lets it vote in a ballot (P1a). */
+export const mayAccept = (
+  ballot: number,
+  { promised }: Pick<Stable, 'promised'>,
+  rulesOff: readonly RuleId[],
+): boolean => ballot >= promised || !holds(rulesOff, 'keeps-promise');
 
 /** The vote with the newest ballot. Its value may already be chosen. */
 export const newestOf = <V extends { readonly ballot: number }>(votes: readonly V[]): V | null =>

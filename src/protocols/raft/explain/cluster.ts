@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { isRunning, type Process, positionOf, processOf, type World } from '../../../engine/kernel/world';
-import { membersIn } from '../model/log';
+import { acceptsLog } from '../model/election';
+import { lastPosition, membersIn } from '../model/log';
 import type { Members } from '../model/members';
 import type { Raft, RaftContext, Stable } from '../model/state';
 
@@ -23,6 +24,23 @@ export const stableOf = (server: Server): Stable => contextOf(server)?.stable ??
 export const stateOf = (server: Server | undefined): string => (isRunning(server) ? server.state.value : 'down');
 
 export const termOf = (server: Server): number => stableOf(server).term;
+
+/**
+ * Whether the logs let one server vote for another, by the rules of this run. In the next election, the candidate may first have to
+ * pass a pre-vote. In its current one, it is past that.
+ */
+export function wouldVote(
+  { setup }: World<Raft>,
+  { voter, candidate }: Readonly<Record<'voter' | 'candidate', Server>>,
+  election: 'current' | 'next',
+): boolean {
+  const type = election === 'next' && setup.config.preVote ? 'PreVote' : 'RequestVote';
+  return acceptsLog(
+    setup.rulesOff,
+    { type, last: lastPosition(stableOf(candidate).log) },
+    lastPosition(stableOf(voter).log),
+  );
+}
 
 /** The newest term comes first. If disks were lost, a term can have several leaders. Then the first one reaches the most servers. */
 export function leaders(world: World<Raft>): readonly ProcessId[] {

@@ -7,14 +7,16 @@ import { type ClientRequest, nameIn, processOf, type World } from '../../../engi
 import { brief, counted } from '../../shared/answer';
 import { isWrite } from '../model/commands';
 import { mayCampaign } from '../model/election';
-import { agreeAt, isUpToDate, lastPosition, termAt } from '../model/log';
+import { agreeAt, termAt } from '../model/log';
 import { votersOf } from '../model/members';
+import { holds } from '../model/rules';
 import type { Raft } from '../model/state';
 import { clientName } from '../model/state-machine';
-import { contextOf, isOpen, leaderOf, membersOf, stableOf, stateOf } from './cluster';
+import { grantsVote, winsElection } from '../model/written';
+import { contextOf, isOpen, leaderOf, membersOf, stableOf, stateOf, wouldVote } from './cluster';
 import { entryName } from './story/entry-name';
 import { copyFirst } from './story/newcomer-claims';
-import { areEnough, committedIn, isUp, overviewOf, reachesMajority } from './story/overview';
+import { areEnough, areLinked, committedIn, isUp, overviewOf, reachesMajority } from './story/overview';
 import { amongVoters, findingOf } from './story/say';
 import { rulingOf } from './story/session-claims';
 import { oldEntry, tooFew, whyCutOff, whyMajority, whyVain } from './story/situation';
@@ -78,7 +80,8 @@ function hasLeader(world: World<Raft>): boolean {
   return leader !== null && reachesMajority(world, leader.id);
 }
 
-export const answer: Explainer<Raft>['answer'] = (trace, world, { about }) => brief(findings(trace, world, about));
+export const answer: Explainer<Raft>['answer'] = (trace, world, { about }) =>
+  brief(findings(trace, world, about), world.setup);
 
 const finding = (id: string, values: Facts = {}, holds: boolean | null = null): Finding =>
   findingOf({ id: `raft.${id}`, values }, holds);
@@ -162,20 +165,24 @@ function whyNotLeading(world: World<Raft>, id: ProcessId): readonly Finding[] {
   const voters = votersOf(members);
   if (!mayCampaign(context)) return [finding('answer.noVote', {}, false), finding('answer.onlyVoters')];
   if (vain !== null) return [findingOf(vain), findingOf(whyMajority(world, members))];
-  const own = lastPosition(stableOf(server).log);
-  const willing = world.processes.flatMap((each) =>
-    voters.includes(each.id) && isUpToDate(own, lastPosition(stableOf(each).log)) ? [each.id] : [],
-  );
-  return areEnough(members, willing)
-    ? [finding('answer.notAsked', {}, false), finding('story.because.opening')]
-    : [
-        finding(
-          'answer.olderLog',
-          { count: voters.length - willing.length, ...amongVoters(world.processes, voters) },
-          false,
-        ),
-        finding('rule.newer-log-wins'),
-      ];
+  const reached = world.processes.filter((each) => voters.includes(each.id) && areLinked(world, id, each.id));
+  const willing = reached
+    .filter((voter) => wouldVote(world, { voter, candidate: server }, 'next'))
+    .map((voter) => voter.id);
+  // Only a real election shows what the user's own function answers.
+  const isOwnRule = [grantsVote, winsElection].some(({ name }) => name === world.setup.code?.rule);
+  if (isOwnRule || willing.length === reached.length || areEnough(members, willing))
+    return [finding('answer.notAsked', {}, false), finding('story.because.opening')];
+  const absent = voters.filter((voter) => !areLinked(world, id, voter)).map((voter) => nameIn(world, voter));
+  return [
+    finding(
+      'answer.olderLog',
+      { count: reached.length - willing.length, ...amongVoters(world.processes, voters) },
+      false,
+    ),
+    finding(holds(world.setup.rulesOff, 'newer-log-wins') ? 'rule.newer-log-wins' : 'answers.preVoteCompares'),
+    ...(absent.length > 0 ? [finding('answer.cannotAnswer', { names: absent }, false)] : []),
+  ];
 }
 
 function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number): readonly Finding[] {
@@ -188,7 +195,7 @@ function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number):
   if (server === undefined || !agreeAt(stableOf(server).log, log, index))
     return [finding('answer.leaderLacks', { name }, false), finding('rule.cuts-only-conflicts')];
   const copies = tallies(world).filter(({ slot }) => slot !== null);
-  const isOld = own !== null && own < term;
+  const isOld = own !== null && own < term && holds(world.setup.rulesOff, 'commits-own-term');
   const claim = finding(isOld ? 'rule.commits-own-term' : 'answer.tooFewCopies', {}, false);
   const terms = isOld ? [finding('story.because.oldEntry', { term: own, now: term })] : [];
   // The leader counts only for the first entry that is not committed.

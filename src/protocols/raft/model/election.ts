@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
+import type { RuleId } from '../../../engine/kernel/protocol';
 import { staysPromised } from './lease';
 import { isUpToDate, lastPosition, membersIn, newestMembership, type Position } from './log';
 import { isVoter, poll } from './members';
@@ -54,12 +55,23 @@ export const isProtected = ({ config, hearsLeader, leader, role }: RaftContext, 
 export const asksFirst = (knows: RaftContext): boolean => knows.config.preVote && mayCampaign(knows);
 
 /** A server that was removed may be the only one who knows, so it campaigns until the removal is committed (section 4.2.2). */
-export function mayCampaign({ self, stable, commitIndex }: RaftContext): boolean {
+export function mayCampaign({
+  self,
+  stable,
+  commitIndex,
+}: Pick<RaftContext, 'self' | 'stable' | 'commitIndex'>): boolean {
   const { log } = stable;
   if (isVoter(membersIn(log), self)) return true;
   const before = log.memberships.at(-2);
   return before !== undefined && newestMembership(log).index > commitIndex && isVoter(before.members, self);
 }
+
+/** Whether the log of a candidate is new enough for a voter (section 3.6.1). No switch turns that off for a pre-vote. */
+export const acceptsLog = (
+  rulesOff: readonly RuleId[],
+  { type, last }: { readonly type: 'RequestVote' | 'PreVote'; readonly last: Position },
+  own: Position,
+): boolean => isUpToDate(last, own) || (type === 'RequestVote' && !holds(rulesOff, 'newer-log-wins'));
 
 export const hasMajority = (knows: RaftContext): boolean => written.victory(resultOf(knows) === 'won', knows);
 /** Only for the question before an election. A candidate that has lost waits for its timeout, as in section 3.4. */
@@ -141,7 +153,7 @@ export function answerVote(turn: Turn, { from, message }: Arrival<'RequestVote'>
   const own = lastPosition(log);
   // The answer may have been lost, so the same candidate gets the same vote again.
   const isFree = votedFor === null || votedFor === from || !holds(rulesOff, 'one-vote-a-term');
-  const deserves = isFree && (isUpToDate(message.last, own) || !holds(rulesOff, 'newer-log-wins'));
+  const deserves = isFree && acceptsLog(rulesOff, message, own);
   const granted = written.vote(deserves, turn.context, from, message.last);
   because(turn, granted ? 'vote-granted' : isFree ? 'vote-refused' : 'vote-given', {
     from,
@@ -161,7 +173,7 @@ export function answerPreVote(turn: Turn, { from, message }: Arrival<'PreVote'>)
   const own = lastPosition(log);
   // This term has already begun here. The sender learns that from the refusal, and later asks about the next term.
   const isLate = message.term <= term;
-  const granted = !isLate && isUpToDate(message.last, own);
+  const granted = !isLate && acceptsLog(turn.context.rulesOff, message, own);
   // PreVote names the next term of the sender, so its own term is one less.
   if (isLate) because(turn, 'older-term', { term: message.term - 1, own: term, from });
   else

@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { answerTo } from '../../../../test/command-line';
 import { explained, numbered, scenarioFile } from '../../../../test/explained';
+import { rewind } from '../../../engine/kernel/run';
 import { answers } from '../explain/answers';
 import { played } from './played';
 
@@ -20,6 +22,9 @@ it('answers figure 7 of the paper', async () => {
     impossible: [],
     canWin: ['S2', 'S4', 'S5'],
     keptThrough: 9,
+    afterRestart: [{ winner: 'S1', restarts: ['S1'], keptThrough: 9 }],
+    canOccur: 'yes',
+    origin: [1, 2, 3, 4, 5, 6, 7].map((term) => expect.objectContaining({ term })),
   });
   const { output } = await answerTo(['explain', scenarioFile(figure7, 'run 1ms\ncrash S1')]);
   expect(output).toContain('S2  can win: 4 votes\n  S3  2 votes');
@@ -35,6 +40,9 @@ it('answers question 2 of Ongaro’s quiz', async () =>
     impossible: [],
     canWin: ['S2', 'S5'],
     keptThrough: 2,
+    afterRestart: [{ winner: 'S1', restarts: ['S1'], keptThrough: 2 }],
+    canOccur: 'yes',
+    origin: expect.any(Array),
   }));
 
 it.each([
@@ -49,6 +57,9 @@ it.each([
     impossible: [expect.stringMatching(reason)],
     canWin: expect.any(Array),
     keptThrough: expect.any(Number),
+    afterRestart: [],
+    canOccur: 'no',
+    origin: [],
   });
 });
 
@@ -75,4 +86,12 @@ it('shows a win among 25 servers', () => {
   expect(answers.ask(past.head.world).topics[0].findings[24].show(past).head.world.processes[24].state.value).toBe(
     'leader',
   );
+});
+
+it('says in figure 8 (c) that S5 can restart, win and erase entry 2', () => {
+  const past = rewind(played(readFileSync(new URL('../scenarios/raft-figure-8.txt', import.meta.url), 'utf8')), 92);
+  const { findings, summary } = answers.ask(past.head.world).topics[0];
+  expect(findings[4].says).toMatchObject({ id: 'raft.answers.afterRestart', values: { who: 'self', from: 2, to: 2 } });
+  expect(summary).toEqual({ id: 'raft.answers.keptUnless', values: { count: 2, names: ['S5'] } });
+  expect(findings[4].show(past).head.world.processes[4].state.value).toBe('leader');
 });

@@ -66,7 +66,7 @@ it.each([
   [
     'crash S2\nleader set x 1\nrun settled\ncrash leader\nstart S2',
     2,
-    ['6 servers have a newer log.', 'No vote for a candidate with an older log.'],
+    ['5 servers have a newer log.', 'No vote for a candidate with an older log.', 'S7 cannot answer.'],
   ],
   ['isolate S2', 2, ['S7 leads term 1.', 'No term has two leaders.']],
 ])('says why a server does not lead: %s, S%i', (commands, id, answer) => {
@@ -106,4 +106,18 @@ it.each([
     'S1 is still a leader, but can commit nothing new.',
     reason,
   ]);
+});
+
+it.each([
+  ['', '', ['answer.olderLog', 'rule.newer-log-wins']],
+  ['rules: {newer-log-wins: off}', '', ['answer.notAsked', 'story.because.opening']],
+  ['rules: {newer-log-wins: off}\nconfig: {preVote: on}', '', ['answer.olderLog', 'answers.preVoteCompares']],
+  ['  S4: {}\n  S5: {}', 'crash S5', ['answer.olderLog', 'rule.newer-log-wins', 'answer.cannotAnswer']],
+  ['rules: {one-vote-a-term: off}', 'timer S1 electionTimeout in 0ms\nrun 1ms', ['answer.needsVotes', 'why.ruleIsOff']],
+])('explains by the rules in force why S1 does not lead, with %j', (fields, commands, ids) => {
+  const disks = 'disks:\n  S1: {log: [1]}\n  S2: {log: [1, 1]}\n  S3: {log: [1, 1]}';
+  const servers = fields.includes('S5') ? 5 : 3;
+  const trace = played(`---\nprotocol: raft\nservers: ${servers}\n${disks}\n${fields}\n---\nrun 1ms\n${commands}\n`);
+  const found = explanations.raft.explainer.answer(trace, trace.head.world, { about: { type: 'process', id: 1 } });
+  expect(found.map(({ sentence }) => sentence.id.replace('raft.', ''))).toEqual(expect.arrayContaining(ids));
 });

@@ -39,7 +39,7 @@ export const explainer: Explainer<Service> = {
     if (kind === 'noLeader') return ensemble.answer(withServersOnly(trace), serversIn(world), question);
     const request = about.type === 'request' ? at(world.requests, about.id) : undefined;
     if (request !== undefined) return aboutRequest(world, request);
-    return about.type === 'process' ? brief(answers[kind]?.(trace, world, about.id) ?? []) : [];
+    return about.type === 'process' ? brief(answers[kind]?.(trace, world, about.id) ?? [], world.setup) : [];
   },
 };
 

@@ -1,5 +1,7 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { RuleId } from '../../../../engine/kernel/protocol';
 import { isRunning, type Process, type Reached, type World } from '../../../../engine/kernel/world';
+import { mayAccept } from '../../model/ballots';
 import { isEnough } from '../../model/is-enough';
 import { type Command, type Vote, voteIn } from '../../model/multi/slots';
 import type { MultiContext, MultiPaxos, MultiStable } from '../../model/multi/state';
@@ -14,8 +16,12 @@ export const stableOf = (server: Server): MultiStable => contextOf(server)?.stab
 export const stateOf = (server: Server | undefined): string => (isRunning(server) ? server.state.value : 'down');
 
 /** Whether a quorum has promised a newer ballot, so that this leader can no longer get a value chosen. */
-export function isReplaced({ processes, setup }: World<MultiPaxos>, ballot: number): boolean {
-  const left = processes.filter(({ disk }) => disk.stable.promised > ballot).map(({ id }) => id);
+export function isReplaced(
+  { processes, setup }: World<MultiPaxos>,
+  ballot: number,
+  rulesOff: readonly RuleId[] = [],
+): boolean {
+  const left = processes.filter(({ disk }) => !mayAccept(ballot, disk.stable, rulesOff)).map(({ id }) => id);
   return isEnough(setup.config, 'promise', left);
 }
 

@@ -212,7 +212,7 @@ function tallies(world: World<MultiPaxos>): readonly Tally[] {
   const counting = (ids: typeof acceptors) => ids.filter((id) => acceptors.includes(id));
   return world.processes.flatMap((server) => {
     const context = contextOf(server);
-    if (context?.lead == null || isReplaced(world, context.lead.ballot)) return [];
+    if (context?.lead == null || isReplaced(world, context.lead.ballot, world.setup.rulesOff)) return [];
     const { ballot, promises, accepted } = context.lead;
     if (context.leader !== server.id)
       return tallyOf(

@@ -1,8 +1,9 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { RuleId } from '../../../../engine/kernel/protocol';
 import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
 import type { Process, World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
-import { textOf } from '../../model/ballots';
+import { mayAccept, textOf } from '../../model/ballots';
 import { isQuorum, quorumsIn } from '../../model/quorums';
 import type { Paxos, Proposal } from '../../model/state';
 import { contextOf, hasRole, type Member, phaseOf } from '../group';
@@ -45,11 +46,11 @@ function countVotes({ processes, setup }: World<Paxos>, value: string): number |
 }
 
 /** Whether so many acceptors have promised a newer ballot that this one can no longer be accepted. */
-function isOvertaken(member: Member, { processes, setup }: World<Paxos>): boolean {
+function isOvertaken(member: Member, { processes, setup }: World<Paxos>, rulesOff: readonly RuleId[] = []): boolean {
   const ballot = contextOf(member)?.proposer.ballot ?? 0;
   const { quorums, acceptors } = setup.config;
   const left = acceptors.filter((id) =>
-    processes.some((each) => each.id === id && each.disk.stable.promised <= ballot),
+    processes.some((each) => each.id === id && mayAccept(ballot, each.disk.stable, rulesOff)),
   );
   return ballot > 0 && !isQuorum(quorumsIn(quorums, ballot), acceptors, 'accept', left);
 }
@@ -58,7 +59,9 @@ function isOvertaken(member: Member, { processes, setup }: World<Paxos>): boolea
 export function canSucceed(id: ProcessId | 'nobody', world: World<Paxos>): boolean {
   const member = world.processes.find((each) => each.id === id);
   if (member?.status !== 'up') return false;
-  return !isOvertaken(member, world) || isChosen(contextOf(member)?.proposer.proposal ?? null, world);
+  // Acceptors that break their promises still refuse an old Prepare.
+  const rulesOff = phaseOf(member, 'proposer') === 'preparing' ? [] : world.setup.rulesOff;
+  return !isOvertaken(member, world, rulesOff) || isChosen(contextOf(member)?.proposer.proposal ?? null, world);
 }
 
 /** A proposer in these phases has its promises. */

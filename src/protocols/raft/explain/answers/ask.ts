@@ -1,8 +1,10 @@
 import type { Finding, Report } from '../../../../engine/kernel/answers';
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
+import { holds } from '../../model/rules';
 import type { Raft } from '../../model/state';
-import { type Chance, chancesIn, sharedThrough } from './chances';
+import type { Server } from '../cluster';
+import { type Chance, type Comeback, chancesIn, comebacksIn, sharedThrough } from './chances';
 import { say } from './say';
 import { showElection } from './show-election';
 
@@ -10,30 +12,73 @@ export function ask(world: World<Raft>): Report<Raft> {
   const chances = chancesIn(world);
   const winners = chances.filter(({ canWin }) => canWin);
   const keptThrough = sharedThrough(winners.map(({ log }) => log));
-  const findingsWith = (sayOf: (chance: Chance) => Sentence): readonly Finding<Raft>[] =>
-    world.processes.map((server) => {
-      const process = server.id;
-      const chance = chances.find(({ id }) => id === process);
-      if (chance === undefined) return { process, says: say(isRunning(server) ? 'noVoter' : 'stopped') };
-      return { process, says: sayOf(chance), ...(chance.canWin && { show: (past) => showElection(past, process) }) };
-    });
+  const comebacks = comebacksIn(world).map((each) => ({
+    ...each,
+    keptThrough: Math.min(keptThrough, sharedThrough([each, ...winners].map(({ log }) => log))),
+  }));
+  const findingOf = (server: Server, sayOf: (chance: Chance) => Sentence): Finding<Raft> => {
+    const process = server.id;
+    const chance = chances.find(({ id }) => id === process);
+    if (chance === undefined) return { process, says: say(isRunning(server) ? 'noVoter' : 'stopped') };
+    return { process, says: sayOf(chance), ...(chance.canWin && { show: (past) => showElection(past, process) }) };
+  };
+  const prospectOf = (server: Server): Finding<Raft> => {
+    const comeback = comebacks.find(({ id }) => id === server.id);
+    // A running server shows its votes, unless its win would change which entries stay.
+    if (comeback === undefined || (isRunning(server) && comeback.keptThrough === keptThrough))
+      return findingOf(server, ({ canWin, voters }) => say(canWin ? 'canWin' : 'votes', { count: voters.length }));
+    return comebackFinding(world, comeback, { from: comeback.keptThrough + 1, to: keptThrough });
+  };
+  const namesOf = (servers: readonly Chance[]): readonly string[] => servers.map(({ id }) => nameIn(world, id));
+  const erasers = namesOf(comebacks.filter((each) => each.keptThrough < keptThrough));
+  const kept =
+    erasers.length > 0
+      ? say('keptUnless', { count: keptThrough, names: erasers })
+      : say('kept', { count: keptThrough });
   return {
-    facts: { canWin: winners.map(({ id }) => nameIn(world, id)), keptThrough },
+    facts: {
+      canWin: namesOf(winners),
+      keptThrough,
+      afterRestart: comebacks.map((each) => ({
+        winner: nameIn(world, each.id),
+        restarts: each.restarts.map((id) => nameIn(world, id)),
+        keptThrough: each.keptThrough,
+      })),
+    },
     topics: [
       {
         question: say('whoCanWin'),
-        findings: findingsWith(({ canWin, voters }) => say(canWin ? 'canWin' : 'votes', { count: voters.length })),
-        summary:
-          winners.length === 0
-            ? say('noWinner')
-            : say('kept', { count: keptThrough, allRun: world.processes.every(isRunning) }),
+        findings: world.processes.map(prospectOf),
+        summary: winners.length === 0 ? say('noWinner') : kept,
         ...(keptThrough > 0 && { slots: { from: 0, to: keptThrough } }),
       },
       {
         question: say('whoseVotes'),
-        findings: findingsWith(({ voters }) => say('voters', { names: voters.map((id) => nameIn(world, id)) })),
-        summary: say(world.setup.rulesOff.includes('newer-log-wins') ? 'ruleOff' : 'rule'),
+        findings: world.processes.map((server) =>
+          findingOf(server, ({ voters }) => say('voters', { names: voters.map((id) => nameIn(world, id)) })),
+        ),
+        summary: votingRule(world),
       },
     ],
   };
+}
+
+/** `lost` has the indexes that every running winner has, and this server lacks. */
+function comebackFinding(
+  world: World<Raft>,
+  { id, restarts }: Comeback,
+  lost: Readonly<Record<'from' | 'to', number>>,
+): Finding<Raft> {
+  const names = restarts.map((each) => nameIn(world, each));
+  const who = restarts.length > 1 ? 'several' : restarts[0] === id ? 'self' : 'one';
+  return {
+    process: id,
+    says: say('afterRestart', { ...lost, count: lost.to - lost.from + 1, who, names }),
+    show: (past) => showElection(past, id, restarts),
+  };
+}
+
+function votingRule({ setup: { rulesOff, config } }: World<Raft>): Sentence {
+  if (holds(rulesOff, 'newer-log-wins')) return say('rule');
+  return say(config.preVote ? 'preVoteCompares' : 'ruleOff');
 }

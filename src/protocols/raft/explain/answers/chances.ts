@@ -1,10 +1,10 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { isRunning, type World } from '../../../../engine/kernel/world';
 import { mayCampaign } from '../../model/election';
-import { agreeAt, isUpToDate, type Log, lastIndex, lastPosition, membersIn } from '../../model/log';
+import { agreeAt, type Log, lastIndex, membersIn } from '../../model/log';
 import { isVoter, poll } from '../../model/members';
-import { holds } from '../../model/rules';
 import type { Raft } from '../../model/state';
+import { contextOf, type Server, stableOf, wouldVote } from '../cluster';
 
 /** What a server gets if it is the only candidate of a new term, and all running servers answer. */
 export interface Chance {
@@ -14,18 +14,47 @@ export interface Chance {
   readonly canWin: boolean;
 }
 
-/** One for each running server that may campaign. It counts the votes by the members in its own log. */
-export function chancesIn({ processes, setup }: World<Raft>): readonly Chance[] {
-  const running = processes.filter(isRunning).map(({ state }) => state.context);
-  const comparesLogs = holds(setup.rulesOff, 'newer-log-wins') || setup.config.preVote;
-  return running.filter(mayCampaign).map(({ self: id, stable: { log } }) => {
-    const members = membersIn(log);
-    const voters = running
-      .filter(({ stable }) => !comparesLogs || isUpToDate(lastPosition(log), lastPosition(stable.log)))
-      .map(({ self }) => self)
-      .filter((voter) => isVoter(members, voter));
-    return { id, log, voters, canWin: poll(members, Object.fromEntries(voters.map((each) => [each, true]))) === 'won' };
+/** One for each running server that may campaign. */
+export function chancesIn(world: World<Raft>): readonly Chance[] {
+  const running = world.processes.filter(isRunning);
+  return running.flatMap((candidate) => chanceOf(world, candidate, running) ?? []);
+}
+
+/** A server that can win only if stopped servers come back. */
+export interface Comeback extends Chance {
+  /** The stopped servers that it needs, which may include itself. */
+  readonly restarts: readonly ProcessId[];
+}
+
+export function comebacksIn(world: World<Raft>): readonly Comeback[] {
+  return world.processes.flatMap((candidate) => {
+    const chanceWith = (restarts: readonly ProcessId[]): Chance | null =>
+      chanceOf(
+        world,
+        candidate,
+        world.processes.filter((each) => isRunning(each) || restarts.includes(each.id)),
+      );
+    let restarts = world.processes.filter((each) => !isRunning(each)).map(({ id }) => id);
+    for (const id of restarts.toReversed()) {
+      const fewer = restarts.filter((other) => other !== id);
+      if (id !== candidate.id && chanceWith(fewer)?.canWin) restarts = fewer;
+    }
+    const chance = chanceWith(restarts);
+    return chance?.canWin && restarts.length > 0 ? { ...chance, restarts } : [];
   });
+}
+
+/** Null if the server may not campaign. It counts the votes by the members in its own log. */
+function chanceOf(world: World<Raft>, candidate: Server, answering: readonly Server[]): Chance | null {
+  const { id } = candidate;
+  const stable = stableOf(candidate);
+  const { log } = stable;
+  if (!mayCampaign(contextOf(candidate) ?? { self: id, stable, commitIndex: log.base.index })) return null;
+  const members = membersIn(log);
+  const voters = answering
+    .filter((voter) => isVoter(members, voter.id) && wouldVote(world, { voter, candidate }, 'next'))
+    .map((voter) => voter.id);
+  return { id, log, voters, canWin: poll(members, Object.fromEntries(voters.map((each) => [each, true]))) === 'won' };
 }
 
 /** The last index up to which all these logs are equal. A snapshot has only entries on which the servers agree. */

@@ -6,7 +6,7 @@ import { origin } from './origin';
 
 export const answers: Answers<Raft> = {
   ask,
-  noFacts: { canWin: [], keptThrough: 0 },
+  noFacts: { canWin: [], keptThrough: 0, afterRestart: [] },
   impossible,
   origin,
   refusals: ['raft.scenario.termFalls', 'raft.scenario.termOfLog'],

@@ -10,7 +10,11 @@ const questions: readonly RaftMessage['type'][] = ['RequestVote', 'PreVote'];
 const votes: readonly RaftMessage['type'][] = ['Vote', 'PreVoteReply'];
 
 /** Lets only this server campaign, until it leads. All other messages get lost, so that no log changes before that. */
-export function showElection(past: Trace<Raft>, id: ProcessId): Trace<Raft> | null {
+export function showElection(
+  past: Trace<Raft>,
+  id: ProcessId,
+  restarts: readonly ProcessId[] = [],
+): Trace<Raft> | null {
   const disturbs: Disturbs<Raft> = ({ process, event }, world) => {
     if (event.kind === 'timer')
       return event.timer === 'electionTimeout' && (process !== id || awaitsAnswer(world, id, [...questions, ...votes]));
@@ -19,7 +23,7 @@ export function showElection(past: Trace<Raft>, id: ProcessId): Trace<Raft> | nu
       ? !votes.includes(event.message.type)
       : event.from !== id || !questions.includes(event.message.type);
   };
-  const free = unhindered(past);
+  const free = withActs(unhindered(past), ...restarts.map((process) => ({ type: 'start', process }) as const));
   // A leader has no election timer.
   const ready = stateOf(processOf(free.head.world, id)) === 'leader' ? restarted(free, id, disturbs) : free;
   const due = withActs(ready, { type: 'timer', process: id, timer: 'electionTimeout', after: duration(0) });

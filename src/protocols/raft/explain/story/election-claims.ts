@@ -11,7 +11,7 @@ import { about } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
 import { everyone, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
-import { contextOf, isOpen, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
+import { contextOf, isOpen, membersOf, type Server, stableOf, stateOf, termOf, wouldVote } from '../cluster';
 import { entryOn } from './entry-name';
 import { type Event, isOneLeaderATerm, unlessOff } from './event';
 import type { Claim } from './kinds';
@@ -233,7 +233,7 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
   const server = processOf(world, candidate);
   const own = contextOf(server)?.stable;
   const isCounted = rivalsIn(world).some(({ by }) => by === candidate);
-  if (stateOf(server) !== 'candidate' || own?.term !== term || !isCounted) return null;
+  if (server === undefined || stateOf(server) !== 'candidate' || own?.term !== term || !isCounted) return null;
   const members = membersOf(world, candidate);
   const given = world.processes.flatMap(({ id, disk: { stable } }) =>
     id !== candidate && isVoter(members, id) && stable.term === term && stable.votedFor === candidate ? [id] : [],
@@ -241,9 +241,11 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
   const others = given.filter((id) => id !== actor);
   // A newer log, a crash or a cut keeps the rest from voting for it.
   const willing = world.processes.flatMap((each) => {
-    const { log, term: newest, votedFor } = stableOf(each);
+    const { term: newest, votedFor } = stableOf(each);
     const hasVoted = newest > term || (newest === term && votedFor !== null && votedFor !== candidate);
-    return areLinked(world, each.id, candidate) && !hasVoted && isUpToDate(lastPosition(own.log), lastPosition(log))
+    return areLinked(world, each.id, candidate) &&
+      !hasVoted &&
+      wouldVote(world, { voter: each, candidate: server }, 'current')
       ? [each.id]
       : [];
   });

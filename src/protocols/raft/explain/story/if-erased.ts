@@ -1,9 +1,9 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { WhatIf } from '../../../../engine/kernel/story';
 import { hasCutLink, isRunning, nameIn, type World } from '../../../../engine/kernel/world';
-import { isUpToDate, type Log, lastPosition, type Position, termAt } from '../../model/log';
+import { type Log, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
-import { type Server, stableOf } from '../cluster';
+import { type Server, stableOf, wouldVote } from '../cluster';
 import { areEnough, overviewOf } from './overview';
 import { say } from './say';
 
@@ -15,7 +15,7 @@ export function ifErased(world: World<Raft>, leader: ProcessId, { index, term }:
   const logOf = (server: Server): Log => stableOf(server).log;
   const others = world.processes.filter(({ id }) => id !== leader);
   const winner = others.find((rival) => {
-    const voters = others.filter((each) => isUpToDate(lastPosition(logOf(rival)), lastPosition(logOf(each))));
+    const voters = others.filter((voter) => wouldVote(world, { voter, candidate: rival }, 'next'));
     const ids = voters.map(({ id }) => id);
     // In a term that the voters have seen, they have voted already.
     const isNext = voters.every((each) => stableOf(each).term <= stableOf(rival).term);

@@ -2,6 +2,7 @@ import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import { processOf, type World } from '../../../../engine/kernel/world';
+import { acceptsLog } from '../../model/election';
 import {
   agreeAt,
   isUpToDate,
@@ -131,7 +132,7 @@ interface OldEntry {
 }
 
 /** Whether a majority has an entry on disk, and no server without it can win an election. */
-function isNeeded({ processes }: World<Raft>, members: Members, { log, index, now }: OldEntry): boolean {
+function isNeeded({ processes, setup }: World<Raft>, members: Members, { log, index, now }: OldEntry): boolean {
   const lastOld = (other: Log): Position => {
     let end = lastIndex(other);
     while (end > other.base.index && termAt(other, end) === now) end--;
@@ -145,7 +146,9 @@ function isNeeded({ processes }: World<Raft>, members: Members, { log, index, no
   return processes.every((server) => {
     if (has(stableOf(server))) return true;
     const last = lastOld(stableOf(server).log);
-    const voters = processes.filter(({ disk }) => isUpToDate(last, lastOld(disk.stable.log)));
+    const voters = processes.filter(({ disk }) =>
+      acceptsLog(setup.rulesOff, { type: 'RequestVote', last }, lastOld(disk.stable.log)),
+    );
     // While the members change, each candidate counts those in its own log.
     return !areEnough(membersIn(stableOf(server).log), idsOf(voters));
   });

@@ -7,11 +7,11 @@ import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../.
 import { majority } from '../../../shared/quorum';
 import { about, ifDies } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
-import { entryAt, isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
+import { entryAt, lastIndex, termAt } from '../../model/log';
 import { everyone, isJoint, isVoter, type Members, votersOf } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft, Read } from '../../model/state';
-import { contextOf, isOpen, leaders, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
+import { contextOf, isOpen, leaders, membersOf, type Server, stateOf, termOf, wouldVote } from '../cluster';
 import { entryName } from './entry-name';
 import { unlessOff } from './event';
 import { ifErased } from './if-erased';
@@ -184,8 +184,7 @@ function split(world: World<Raft>): Claim | null {
   const need = majority(voters.length);
   const count = (isMeant: (voter: Server) => boolean): number =>
     world.processes.filter((each) => voters.includes(each.id) && isMeant(each)).length;
-  const endOf = (server: Server) => lastPosition(stableOf(server).log);
-  const newer = count((voter) => !rivals.some((rival) => isUpToDate(endOf(rival), endOf(voter))));
+  const newer = count((voter) => !rivals.some((candidate) => wouldVote(world, { voter, candidate }, 'current')));
   const isTooOld = voters.length - newer < need;
   // If too few servers have voted at all, the votes are not split. Then messages were lost.
   const voted = count(({ disk: { stable } }) => stable.term === term && stable.votedFor !== null);
