@@ -59,7 +59,8 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
   const { draft, typed, note } = drafts;
   const { board } = draft.offer.form;
   const read = useMemo(() => readStart(draft, titles), [draft, titles]);
-  const remarks = remarksOn(read, board?.log, answers[offers.indexOf(draft.offer)], t);
+  const ownAnswers = answers[offers.indexOf(draft.offer)];
+  const remarks = useMemo(() => remarksOn(read, board?.log, ownAnswers, t), [read, board, ownAnswers, t]);
   const [chosen, choosePane] = useState<(typeof panes)[number]>(typed === null ? 'logs' : 'text');
   const offered = panes.filter((each) => each !== 'logs' || board?.log !== undefined);
   // The cards cannot follow a text with a mistake, so a change to them would lose that text.

@@ -15,6 +15,11 @@ it('gives each majority its value', async () =>
   expect(await explained(withVotes('1x', '2y', ''))).toEqual({
     status: 0,
     impossible: [],
+    canOccur: 'yes',
+    origin: [
+      { ballot: 1, promised: ['A1', 'A2', 'A3'], value: 'x', accepted: ['A1'] },
+      { ballot: 2, promised: ['A2', 'A3'], value: 'y', accepted: ['A2'] },
+    ],
     held: null,
     quorums: [
       { acceptors: ['A1', 'A2'], value: 'y' },
@@ -51,3 +56,23 @@ it('says when it has no answer', async () => {
   );
   expect((await explained({ protocol: 'fast-paxos' })).status).toBe(2);
 });
+
+it('refutes a value that no majority could allow', async () =>
+  expect(await explained(withVotes('1x', '2x', '3y'))).toMatchObject({
+    status: 1,
+    canOccur: 'no',
+    impossible: [expect.stringContaining('“y” in ballot 3')],
+  }));
+
+it('tries ballots that no disk shows', async () => {
+  const { status, origin } = await explained(withVotes('1x', '3x', '4y'));
+  expect([status, origin[1]]).toEqual([0, { ballot: 2, promised: ['A2', 'A3'], value: 'y', accepted: ['A3'] }]);
+});
+
+it.each([
+  ['ballot 0', withVotes('0x', '2x', '3y')],
+  ['other quorums', { ...withVotes('1x', '2x', '3y'), quorums: { promise: 1, accept: 3 } }],
+  ['a rule off', { ...withVotes('1x', '2x', '3y'), rules: { 'keeps-promise': 'off' } }],
+])('does not search with %s', async (_, fields) =>
+  expect(await explained(fields)).toMatchObject({ status: 0, canOccur: null }),
+);

@@ -20,7 +20,10 @@ describeAlgorithms(raft, () => [
 ]);
 
 describe('the view Algorithm', () => {
-  it.each([['off', true], ['on', false]])('lists both halves of pre-vote with checkQuorum %s', (setting, isStruck) => {
+  it.each([
+    ['off', true],
+    ['on', false],
+  ])('lists both halves of pre-vote with checkQuorum %s', (setting, isStruck) => {
     const { world } = played(`---\nprotocol: raft\nconfig: {preVote: on, checkQuorum: ${setting}}\n---\n`).head;
     const { rows } = allListings(algorithms.raft, world).find(({ handler }) => handler.id === 'preVote');
     expect(rows[0]).toMatchObject({ line: { id: 'vote.protected' }, isStruck });

@@ -8,7 +8,7 @@ import { grants, type Logs, receive, type Terms } from './paper-raft';
 import { setupOf } from './setup-fixture';
 
 export function setupWithLogs(logs: Logs): Setup<Raft> {
-  const setup = setupOf(logs.length);
+  const setup = setupOf(logs.length, {});
   const processes = setup.processes.map((server, i) => {
     const terms = logs[i] ?? [];
     const log = terms.reduce((all, term) => append(all, { term, command: { type: 'none' } }), server.stable.log);

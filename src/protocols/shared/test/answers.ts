@@ -11,3 +11,9 @@ export function momentsOf(trace, count: number) {
 
 /** The effects of the steps that `shown` adds to `past`. */
 export const effectsAfter = (past, shown) => toArray(shown.steps, past.steps.length).flatMap(({ effects }) => effects);
+
+export const subsetsOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
+  items.reduce<readonly T[][]>((sets, item) => sets.flatMap((set) => [set, [...set, item]]), [[]]);
+
+export const majoritiesOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
+  subsetsOf(items).filter((set) => 2 * set.length > items.length);

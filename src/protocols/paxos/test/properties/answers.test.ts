@@ -36,3 +36,10 @@ it.each(seedsOf(35))('accuses no state of run %i of Multi-Paxos, and each quorum
     }
   }
 });
+
+it.each(seedsOf(60))('finds an origin for the disks throughout run %i, if its quorums are majorities', (seed) => {
+  const trace = chaos(seed);
+  const { quorums, acceptors } = trace.setup.config;
+  const verdicts = momentsOf(trace, 20).map((past) => judgeEnd(basic, past).origin?.verdict ?? null);
+  expect([...new Set(verdicts)]).toEqual([quorums.type === 'majority' || acceptors.length === 1 ? 'yes' : null]);
+});

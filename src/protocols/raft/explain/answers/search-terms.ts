@@ -14,7 +14,7 @@ export interface TermState {
 }
 
 /** The number of states times the number of servers. The page searches while the user types, so it must stay small. */
-const budgets = { direct: 100_000, complete: 500_000 } as const;
+const budgets = { direct: 100_000, complete: 300_000 } as const;
 
 /**
  * Looks for a run that leaves the logs of the tree, in any order of the servers. The term of a server never falls, and it takes
@@ -39,7 +39,7 @@ interface Moves {
 }
 
 function search(tree: LogTree, kind: keyof typeof budgets, moves: Moves): PathResult<TermState> {
-  const inOrder = (logs: readonly LogNode[]): string => logs.map(({ id }) => id).join();
+  const inOrder = (logs: readonly LogNode[]): string => String.fromCodePoint(...logs.map(({ id }) => id));
   const sorted = (logs: readonly LogNode[]): string => inOrder(logs.toSorted((a, b) => a.id - b.id));
   const keyOfLogs = kind === 'direct' ? inOrder : sorted;
   const goal = keyOfLogs(tree.logs);
@@ -110,11 +110,12 @@ function directMoves({ logs: goal, terms, empty }: LogTree): Moves {
 /**
  * All runs. The leader's own disk gets a prefix like any other, since it may write while it sends (section 10.2.1 of the dissertation).
  *
- * An entry that is erased later matters if it lets an older log overtake a newer one and win again. That takes an unused term after
- * two that the logs show. From there to the last term, each leader appends such an entry. More than one would compare in the same way.
+ * An entry that is erased later matters if it lets a log overtake a conflicting one and win again. That takes an unused term after
+ * the logs have forked. From there to the last term, each leader appends such an entry. More than one would compare in the same way.
  */
 function allMoves({ terms, empty, withErased }: LogTree): Moves {
-  const beforeGap = terms.find(({ term }, i) => i > 0 && (terms[i + 1]?.term ?? 0) > term + 1);
+  const fork = terms.findIndex(({ base }, i) => base !== (terms[i - 1]?.tip ?? empty));
+  const beforeGap = terms.find(({ term }, i) => fork !== -1 && i >= fork && (terms[i + 1]?.term ?? 0) > term + 1);
   const lastTerm = terms.at(-1)?.term ?? 0;
   const extended = (log: LogNode, term: number): LogNode =>
     beforeGap !== undefined && term >= beforeGap.term && term <= lastTerm ? withErased(log, term) : log;

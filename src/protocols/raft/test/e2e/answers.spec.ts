@@ -26,3 +26,13 @@ test('a lesson offers answers, but not during a question', async ({ page }) => {
   await expect(page.getByTestId('toggle-answers')).toBeHidden();
   await expect(page.getByTestId('answers')).toBeHidden();
 });
+
+test('the answers for figure 8 name the stopped rival, and the terms that lead there', async ({ page }) => {
+  await page.goto('/#scenario=raft-figure-8&step=92&view=logs');
+  await page.getByTestId('toggle-answers').click();
+  const answers = page.getByTestId('answers');
+  await expect(answers.getByRole('button', { name: /^S5: can win once it restarts: entry 2 goes/ })).toBeVisible();
+  await answers.getByRole('combobox').selectOption({ label: 'Can this state occur?' });
+  await expect(answers).toContainText('Term 3: S5 wins');
+  await expect(page.getByTestId('answers-summary')).toContainText('without a no-op');
+});
