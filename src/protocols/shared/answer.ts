@@ -7,18 +7,16 @@ import { nameIn, type World } from '../../engine/kernel/world';
 /** The claim, the reason, and a few more. */
 const mostFindings = 5;
 
-/** Makes an answer short enough to read aloud. A rule that is off explains nothing, so the answer does not quote it. */
-export function brief(
-  findings: readonly Finding[],
-  { rulesOff }: { readonly rulesOff: readonly RuleId[] },
-): readonly Finding[] {
-  const inForce = findings.map((finding) =>
-    rulesOff.some((rule) => finding.sentence.id.endsWith(`.rule.${rule}`))
-      ? { ...finding, sentence: { id: 'why.ruleIsOff', values: {} } }
-      : finding,
-  );
-  return together(inForce).slice(0, mostFindings);
-}
+/** Makes an answer short enough to read aloud. */
+export const brief = (findings: readonly Finding[]): readonly Finding[] => together(findings).slice(0, mostFindings);
+
+/** A rule as a reason. One that is off explains nothing, so the answer only says that it is off. */
+export const quoteRule = <P extends ProtocolTypes>({ setup }: World<P>, catalogue: string, rule: RuleId): Finding => ({
+  sentence: { id: setup.rulesOff.includes(rule) ? 'why.ruleIsOff' : `${catalogue}.rule.${rule}`, values: {} },
+  holds: null,
+  count: null,
+  step: null,
+});
 
 /** Joins equal reasons. The one that holds for most processes comes first. */
 export const commonFirst = (reasons: readonly Finding[]): readonly Finding[] =>

@@ -5,7 +5,7 @@ import { actorOf, stepAt } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import { at } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, processOf, type World } from '../../../engine/kernel/world';
-import { brief } from '../../shared/answer';
+import { brief, quoteRule } from '../../shared/answer';
 import {
   askedBy,
   canReach,
@@ -59,7 +59,7 @@ const mustWait = (process: Process<AtomicCommit>): boolean => {
 };
 
 export const answer = (trace: CommitTrace, world: CommitWorld, question: Question): readonly Finding[] =>
-  brief(findingsFor(trace, world, question), world.setup);
+  brief(findingsFor(trace, world, question));
 
 function findingsFor(trace: CommitTrace, world: CommitWorld, { kind, about }: Question): readonly Finding[] {
   if (about.type === 'process')
@@ -167,7 +167,7 @@ function whyUnanswered(trace: CommitTrace, world: CommitWorld, id: RequestId): r
   const missing = config.participants.filter((each) => votes[each] === undefined);
   return [
     { ...finding('finding.votes', { have, need, name }, missing.length === 0), count: { have, need } },
-    finding(have < need ? 'rule.commit-needs-all-yes' : 'finding.decides', {}),
+    have < need ? quoteRule(world, 'atomic-commit', 'commit-needs-all-yes') : finding('finding.decides', {}),
     ...missing.map((each) => finding('finding.noVote', { who: [nameIn(trace, each)] }, false)),
   ];
 }

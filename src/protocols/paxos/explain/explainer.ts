@@ -53,6 +53,6 @@ export const explainerOf = <P extends ProtocolTypes>({ portrait, reasons, waits 
   },
   answer(_trace, world, question) {
     const sentence = { id: `paxos.answer.${question.kind}`, values: {} };
-    return brief([findingOf(sentence), ...reasons(world, question)], world.setup);
+    return brief([findingOf(sentence), ...reasons(world, question)]);
   },
 });

@@ -4,7 +4,7 @@ import type { Facts } from '../../../engine/kernel/protocol';
 import type { Trace } from '../../../engine/kernel/trace';
 import { at } from '../../../engine/kernel/vector';
 import { type ClientRequest, nameIn, processOf, type World } from '../../../engine/kernel/world';
-import { brief, counted } from '../../shared/answer';
+import { brief, counted, quoteRule } from '../../shared/answer';
 import { isWrite } from '../model/commands';
 import { mayCampaign } from '../model/election';
 import { agreeAt, termAt } from '../model/log';
@@ -80,8 +80,7 @@ function hasLeader(world: World<Raft>): boolean {
   return leader !== null && reachesMajority(world, leader.id);
 }
 
-export const answer: Explainer<Raft>['answer'] = (trace, world, { about }) =>
-  brief(findings(trace, world, about), world.setup);
+export const answer: Explainer<Raft>['answer'] = (trace, world, { about }) => brief(findings(trace, world, about));
 
 const finding = (id: string, values: Facts = {}, holds: boolean | null = null): Finding =>
   findingOf({ id: `raft.${id}`, values }, holds);
@@ -136,7 +135,7 @@ function whyNoLeader(world: World<Raft>): readonly Finding[] {
   }
   return asking.length === 0
     ? [finding('answer.waiting'), finding('story.because.opening')]
-    : [finding('rule.one-vote-a-term'), ...asking.flatMap((tally) => counted(tally, world))];
+    : [quoteRule(world, 'raft', 'one-vote-a-term'), ...asking.flatMap((tally) => counted(tally, world))];
 }
 
 function whyNotElected(world: World<Raft>, id: ProcessId): readonly Finding[] {
@@ -144,7 +143,7 @@ function whyNotElected(world: World<Raft>, id: ProcessId): readonly Finding[] {
   return [
     finding('answer.needsVotes', {}, false),
     ...own.flatMap((tally) => counted(tally, world)),
-    finding('rule.one-vote-a-term'),
+    quoteRule(world, 'raft', 'one-vote-a-term'),
   ];
 }
 
@@ -193,7 +192,7 @@ function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number):
   const own = server === undefined ? null : termAt(stableOf(server).log, index);
   const name = nameIn(world, leader.id);
   if (server === undefined || !agreeAt(stableOf(server).log, log, index))
-    return [finding('answer.leaderLacks', { name }, false), finding('rule.cuts-only-conflicts')];
+    return [finding('answer.leaderLacks', { name }, false), quoteRule(world, 'raft', 'cuts-only-conflicts')];
   const copies = tallies(world).filter(({ slot }) => slot !== null);
   const isOld = own !== null && own < term && holds(world.setup.rulesOff, 'commits-own-term');
   const claim = finding(isOld ? 'rule.commits-own-term' : 'answer.tooFewCopies', {}, false);
@@ -231,6 +230,6 @@ function whyNoAnswer(world: World<Raft>, request: ClientRequest<Raft>): readonly
     return [says, because ?? says].map((sentence) => findingOf(sentence, false));
   }
   return context.reads.length > 0
-    ? [finding('answer.confirming', { name }, false), finding('rule.reads-confirm-leader')]
+    ? [finding('answer.confirming', { name }, false), quoteRule(world, 'raft', 'reads-confirm-leader')]
     : whyNotCommitted(world, server.id, context.commitIndex + 1);
 }

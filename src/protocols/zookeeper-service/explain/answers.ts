@@ -7,7 +7,8 @@ import { serversIn } from '../model/servers-only';
 import type { Service } from '../model/state';
 
 export const answers: Answers<Service> = {
-  ...plain,
+  noFacts: plain.noFacts,
+  refusals: plain.refusals,
   ask: (world) => ask(world, serversIn),
   impossible: (setup) => plain.impossible(serversIn(begin(service, setup).head.world).setup),
 };

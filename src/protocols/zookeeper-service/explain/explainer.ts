@@ -39,7 +39,7 @@ export const explainer: Explainer<Service> = {
     if (kind === 'noLeader') return ensemble.answer(withServersOnly(trace), serversIn(world), question);
     const request = about.type === 'request' ? at(world.requests, about.id) : undefined;
     if (request !== undefined) return aboutRequest(world, request);
-    return about.type === 'process' ? brief(answers[kind]?.(trace, world, about.id) ?? [], world.setup) : [];
+    return about.type === 'process' ? brief(answers[kind]?.(trace, world, about.id) ?? []) : [];
   },
 };
 
@@ -151,7 +151,7 @@ const answers: Readonly<Record<string, Answer>> = {
             ? 'cut'
             : !serves(process)
               ? 'looking'
-              : isBehind
+              : isBehind && obeys(world.setup, 'refuses-newer-client')
                 ? 'behind'
                 : 'next';
       return finding(`answer.host.${why}`, { name: nameIn(world, host), count: 1 });
@@ -203,7 +203,7 @@ function aboutRequest(world: World<Service>, request: ClientRequest<Service>): r
     const own = process?.status === 'paused' ? 'Paused' : client !== null && !isConnected(client) ? 'Offline' : null;
     const why =
       own === null
-        ? effect === 'reads' && isBehindWrite
+        ? effect === 'reads' && isBehindWrite && obeys(world.setup, 'reads-wait-for-writes')
           ? rule('reads-wait-for-writes')
           : way
         : finding(`answer.pending${own}`);

@@ -30,7 +30,7 @@ export const explainer: Explainer<MultiPaxos> = {
             },
           ],
   answer: (trace, world, question) =>
-    question.kind === 'noLeader' ? brief(whyNoLeader(world), world.setup) : plain.answer(trace, world, question),
+    question.kind === 'noLeader' ? brief(whyNoLeader(world)) : plain.answer(trace, world, question),
 };
 
 const finding = (id: string, values: Facts = {}): Finding => findingOf({ id: `paxos.${id}`, values }, false);

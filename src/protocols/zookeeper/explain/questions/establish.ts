@@ -1,5 +1,6 @@
 import type { Finding } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { quoteRule } from '../../../shared/answer';
 import { hasEpochQuorum } from '../../model/leader-role';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { LeaderRole, LearnerRole, ServerContext } from '../../model/state';
@@ -119,7 +120,7 @@ export function whyNotUpToDate(inquiry: Inquiry, id: ProcessId): readonly Findin
       ? [finding('join.notConnected', { who: [id], leader }, { holds: false }), general('question.join.tries')]
       : writes === null
         ? [finding('join.awaits', { name: id, leader, message }, { holds: false }), general(`question.join.${message}`)]
-        : [writes, general(`rule.${accepted ? 'sync-on-disk-first' : 'accepted-epoch-on-disk'}`)];
+        : [writes, quoteRule(inquiry.world, 'zookeeper', accepted ? 'sync-on-disk-first' : 'accepted-epoch-on-disk')];
   return [
     ...next,
     ...whatTheLeaderAwaits(inquiry, id, role),

@@ -49,7 +49,7 @@ function questionsAbout(world: World<ZooKeeper>, about: Subject): readonly Quest
 }
 
 export const answer: Explainer<ZooKeeper>['answer'] = (trace, world, question) =>
-  brief(answerTo(inquiryInto(trace, world), question), world.setup).map((found) => ({
+  brief(answerTo(inquiryInto(trace, world), question)).map((found) => ({
     ...found,
     sentence: withNames(world, found.sentence),
   }));
