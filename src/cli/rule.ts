@@ -1,4 +1,5 @@
 import { examine } from '../engine/exam/examine';
+import { missedSentence } from '../engine/exam/missed-sentence';
 import type { Verdict } from '../engine/exam/verdict';
 import { createTranslator, type Translate } from '../engine/i18n/translator';
 import { assert } from '../engine/kernel/assert';
@@ -23,7 +24,7 @@ interface Listed {
 }
 
 /** With these, the file has no function to examine. */
-const wrongFile: readonly Failure['kind'][] = ['tooLong', 'syntax', 'noFunction'];
+const wrongFile: readonly Failure['kind'][] = ['tooLong', 'syntax', 'typeScript', 'noFunction'];
 
 /** Lists the rules, prints one, or examines the user's version of it. The status is 1 if that does harm. */
 export async function rule(request: RuleRequest): Promise<Answer> {
@@ -86,7 +87,7 @@ async function examineFile({ exam, rule }: Listed, file: string, { format, langu
   const report = reportOf(verdict, t);
   const status = report.scenario === null ? 0 : 1;
   if (format === 'json') return { status, output: [asJson(report)], errors: [] };
-  const lines = linesOf(report, entry, t);
+  const lines = linesOf(verdict, entry, t);
   // Standard output has only the scenario of a finding, so that `ensemble run -` can read it.
   return report.scenario === null
     ? done(`${lines.join('\n')}\n`)
@@ -108,11 +109,14 @@ function reportOf({ rule, verdict, what, foundBy, call, scenario, cases, stopped
   };
 }
 
-function linesOf(report: ReturnType<typeof reportOf>, { portrait }: ProtocolEntry, t: Translate): readonly string[] {
+function linesOf(result: Verdict, entry: ProtocolEntry, t: Translate): readonly string[] {
+  const report = reportOf(result, t);
   const { verdict, foundBy, call, cases, stopped } = report;
-  const what = verdict === 'unsafe' ? t(`${portrait.catalogue}.invariant.${report.what}.name`) : report.what;
+  const failure = verdict === 'different' && result.call?.failure;
+  const what = verdict === 'unsafe' ? t(`${entry.portrait.catalogue}.invariant.${report.what}.name`) : report.what;
   return [
-    t(`cli.rule.${verdict}`, { what, cases }),
+    t(`cli.rule.${verdict}`, { what: verdict === 'stuck' ? t(missedSentence(result, entry)) : what, cases }),
+    ...(failure ? [t(failureSentence(failure))] : []),
     ...Object.entries(call ?? {}).map(
       ([part, value]) => `  ${t(`cli.rule.${part}`, { value: JSON.stringify(value) })}`,
     ),

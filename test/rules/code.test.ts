@@ -119,7 +119,7 @@ describe('an exam', () => {
   it('reports each test, and skips those that a function answers alike', () => {
     const tests = [];
     expect(examine(candidateOf('winsElection'), ({ test }) => tests.push(test)).verdict).toBe('same');
-    expect(tests).toHaveLength(23);
+    expect(tests).toHaveLength(28);
   });
 
   it('demands a leader for the last write, but not for a command that prepares', () => {
@@ -135,7 +135,7 @@ describe('an exam', () => {
   });
 
   it('gives a run for a call that fails in a search', () => {
-    const { entry, exam, code } = candidateOf('promises', written('promises', 'if (ballot > promised) return true;'));
+    const { entry, exam, code } = candidateOf('promises', written('promises', "return ballot > promised || 'no';"));
     const { trace } = runSearch(entry, code, exam.model, {}, () => {});
     expect(failedCall(trace)).toMatchObject({ input: { ballot: 1, promised: 2 }, failure: { kind: 'type' } });
   });

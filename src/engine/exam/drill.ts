@@ -24,8 +24,12 @@ export function runDrill(entry: ProtocolEntry, code: Code, drill: Drill): Harm |
     if (harm?.verdict !== 'stuck') return harm;
     stuck ??= harm;
   }
-  return stuck;
+  return stuck && { ...stuck, isLeaderless: lacksLeader(entry, stuck.trace, drill) };
 }
+
+const lacksLeader = (entry: ProtocolEntry, trace: AnyTrace, { demands }: Drill): boolean =>
+  demands.some((line) => line.startsWith('leader ')) &&
+  ![...play(entry, trace, ['expect no leader'])].some(({ outcome }) => hasMissed(outcome));
 
 function attempt(entry: ProtocolEntry, setup: Setup<ProtocolTypes>, { prepares, demands }: Drill): Harm | null {
   const lines: string[] = [];

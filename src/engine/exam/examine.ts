@@ -2,12 +2,13 @@ import { recipeOf } from '../checker/check';
 import { foundParts } from '../findings/found-text';
 import { assert } from '../kernel/assert';
 import { type Call, type Code, callsIn, type RunCode } from '../kernel/code';
-import { judged } from '../kernel/decision';
+import { callRule } from '../kernel/decision';
 import type { ProtocolEntry } from '../kernel/entry';
-import type { Exam, KnownCases } from '../kernel/exam';
+import type { Exam, KnownCases, WritableRule } from '../kernel/exam';
 import { rewind } from '../kernel/run';
 import { toArray } from '../kernel/vector';
 import { runDrill } from './drill';
+import { generatedCases } from './generated-cases';
 import type { Harm } from './harm';
 import { runSearch } from './search';
 import type { ExamProgress, Verdict } from './verdict';
@@ -24,21 +25,24 @@ interface Test {
   take(onProgress: () => void): Harm | 'stopped' | null;
 }
 
-/** The drills, then the searches. */
+/** The drills, the searches, and then the drills that come last. */
 export function testsOf({ entry: shipped, exam, code, run }: Candidate): readonly Test[] {
   const protocol = { ...shipped.protocol, sandbox: () => run };
   const entry = { ...shipped, protocol };
   const model = { ...exam.model, protocol };
+  const drills = (areLast: boolean): readonly Test[] =>
+    Object.entries(exam.drills)
+      .filter(([, { isLast = false }]) => isLast === areLast)
+      .map(([id, drill]) => ({ id: `drill:${id}`, take: () => runDrill(entry, code, drill) }));
   return [
-    ...Object.entries(exam.drills).map(
-      ([id, drill]): Test => ({ id: `drill:${id}`, take: () => runDrill(entry, code, drill) }),
-    ),
+    ...drills(false),
     ...Object.entries(exam.searches).map(
       ([id, plan]): Test => ({
         id: `search:${id}`,
         take: (onProgress) => runSearch(entry, code, model, plan, onProgress),
       }),
     ),
+    ...drills(true),
   ];
 }
 
@@ -57,7 +61,7 @@ export function examine(candidate: Candidate, onProgress?: (progress: ExamProgre
   let ignored: Call | null = null;
   const differenceIn = (test: string): Call | null => {
     for (const [input, shipped] of known.cases.filter((_, i) => known.tests[test]?.includes(i))) {
-      const [call] = judged(rule, input, shipped, run(JSON.stringify(input)));
+      const [call] = callRule(rule, input, shipped, run);
       if (call.differs) return call;
       if (typeof shipped === 'number' && call.yours !== shipped) ignored ??= call;
     }
@@ -79,8 +83,8 @@ export function examine(candidate: Candidate, onProgress?: (progress: ExamProgre
     else if (result !== null)
       return { rule: rule.name, ...findingOf(entry, result), foundBy: id, cases: inputs.size, stopped };
   }
-  call ??= ignored;
-  const nothing = { what: null, foundBy: null, run: null, scenario: null };
+  call ??= generatedDifference(rule, run) ?? ignored;
+  const nothing = { what: null, isLeaderless: false, foundBy: null, run: null, scenario: null };
   return {
     rule: rule.name,
     verdict: call === null ? 'same' : 'different',
@@ -91,16 +95,25 @@ export function examine(candidate: Candidate, onProgress?: (progress: ExamProgre
   };
 }
 
+function generatedDifference(rule: WritableRule, run: RunCode): Call | null {
+  for (const [input, shipped] of generatedCases(rule)) {
+    const [call] = callRule(rule, input, shipped, run);
+    if (call.differs) return call;
+  }
+  return null;
+}
+
 function findingOf(
   entry: ProtocolEntry,
-  { verdict, what, trace, lines }: Harm,
-): Pick<Verdict, 'verdict' | 'what' | 'call' | 'run' | 'scenario'> {
+  { verdict, what, trace, lines, isLeaderless = false }: Harm,
+): Pick<Verdict, 'verdict' | 'what' | 'isLeaderless' | 'call' | 'run' | 'scenario'> {
   const parts = foundParts(entry, lines === undefined ? trace : rewind(trace, -1), '', null);
   const { title: _, ...fields } = parts.fields;
   const calls = toArray(trace.steps).flatMap(callsIn);
   return {
     verdict,
     what,
+    isLeaderless,
     call: calls.findLast(({ differs }) => differs) ?? null,
     run: recipeOf(trace),
     scenario: { ...parts, fields, lines: lines ?? parts.lines },

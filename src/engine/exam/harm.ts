@@ -7,6 +7,7 @@ import type { AnyTrace } from '../runs/any-trace';
 export interface Harm {
   readonly verdict: 'unsafe' | 'stuck' | 'invalid';
   readonly what: string | null;
+  readonly isLeaderless?: boolean;
   readonly trace: AnyTrace;
   /** The commands of a stuck run. Those of other runs follow from their acts. */
   readonly lines?: readonly string[];

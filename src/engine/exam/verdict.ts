@@ -9,6 +9,8 @@ export interface Verdict {
   readonly verdict: 'unsafe' | 'stuck' | 'invalid' | 'different' | 'same';
   /** The id of the broken invariant, or the command that a stuck run fails. For `invalid`, see the failure of `call`. */
   readonly what: string | null;
+  /** Whether a stuck run needs a leader, and ends without one. */
+  readonly isLeaderless: boolean;
   /** `drill:ID` or `search:ID`. */
   readonly foundBy: string | null;
   /** The last call that differs from the shipped rule. */

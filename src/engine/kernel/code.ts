@@ -28,7 +28,8 @@ export interface Writable<P extends ProtocolTypes> {
 /** Why a call has no valid answer. The text `scenario.callFailure` has a case for each kind. */
 export interface Failure {
   readonly kind:
-    | ('notAllowed' | 'tooLong' | 'syntax' | 'noFunction')
+    | ('notAllowed' | 'tooLong' | 'syntax' | 'typeScript' | 'noFunction')
+    | ('positional' | 'chance' | 'clock')
     | ('thrown' | 'unknownInput' | 'endless' | 'recursion' | 'memory' | 'hangs')
     | ('type' | 'outsideLog' | 'gap' | 'foreignEntry' | 'thirdNumber' | 'waits');
   /** What was there: an exception, a name or an answer. */
@@ -51,7 +52,12 @@ export interface Call {
   readonly failure: Failure | null;
 }
 
-export type Returned = { readonly answer: unknown } | { readonly failure: Failure };
+export type Returned = ({ readonly answer: unknown } | { readonly failure: Failure }) & {
+  /** How the call fails in a run with the earlier behaviour `strict-code`. */
+  readonly strictFailure?: Failure;
+  /** A mistake in the source. It fails the call only if the answer is not the shipped one. */
+  readonly likelyCause?: Failure;
+};
 /** Calls the user's function with an input in JSON. Without an input, it only checks that the source defines the function. */
 export type RunCode = (input: string | null) => Returned;
 /** Null if this code may not run. */

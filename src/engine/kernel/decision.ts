@@ -6,6 +6,8 @@ export interface Decision<I extends Call['input'] = Call['input'], A = unknown> 
   readonly name: string;
   /** The answer as the machine takes it, or why it is invalid. */
   read(answer: unknown, input: I): { readonly answer: A } | { readonly failure: Failure };
+  /** Turns what JavaScript treats alike into the answer that `read` takes, such as `null` into `false`. */
+  coerce?(answer: unknown, run: RunCode): unknown;
 }
 
 let provided: Sandbox = () => null;
@@ -18,7 +20,12 @@ export function provideSandbox(sandbox: Sandbox): void {
 export const mayRun = (code: Code): boolean => provided(code) !== null;
 
 /** The step in progress, if its run has code. Guards have no effects, so their calls could not be recorded otherwise. */
-let current: { readonly rule: string; readonly run: RunCode; readonly calls: Map<string, Call> } | null = null;
+let current: {
+  readonly rule: string;
+  readonly run: RunCode;
+  readonly isStrict: boolean;
+  readonly calls: Map<string, Call>;
+} | null = null;
 
 export const isWritten = ({ name }: Pick<Decision, 'name'>): boolean => current !== null && current.rule === name;
 
@@ -26,13 +33,34 @@ export const isWritten = ({ name }: Pick<Decision, 'name'>): boolean => current 
 export function ask<I extends Call['input'], A>(decision: Decision<I, A>, input: I, shipped: A): A {
   if (current === null) return shipped;
   const text = JSON.stringify(input);
-  const [call, answer] = judged(decision, input, shipped, current.run(text));
+  const [call, answer] = (current.isStrict ? callStrictly : callRule)(decision, input, shipped, current.run);
   current.calls.set(text, call);
   return answer;
 }
 
+/** Calls the user's function. The machine takes its answer if that is valid, and otherwise the shipped one. */
+export function callRule<I extends Call['input'], A>(
+  decision: Decision<I, A>,
+  input: I,
+  shipped: A,
+  run: RunCode,
+): readonly [call: Call, taken: A] {
+  const returned = run(JSON.stringify(input));
+  const coerced =
+    'answer' in returned && decision.coerce ? { answer: decision.coerce(returned.answer, run) } : returned;
+  const [call, taken] = judged(decision, input, shipped, coerced);
+  const failure = call.differs && returned.likelyCause;
+  return failure ? [{ ...call, failure }, shipped] : [call, taken];
+}
+
+/** A failed call is a step, so an old run must fail where it did, and with the same words. */
+const callStrictly: typeof callRule = (decision, input, shipped, run) => {
+  const returned = run(JSON.stringify(input));
+  return judged(decision, input, shipped, returned.strictFailure ? { failure: returned.strictFailure } : returned);
+};
+
 /** Validates what a function has returned, and compares it with the shipped answer. */
-export function judged<I extends Call['input'], A>(
+function judged<I extends Call['input'], A>(
   decision: Decision<I, A>,
   input: I,
   shipped: A,
@@ -47,11 +75,15 @@ export function judged<I extends Call['input'], A>(
 const notAllowed: RunCode = () => ({ failure: { kind: 'notAllowed' } });
 
 /** The step of a protocol with one decision replaced. A step with a failed call changes nothing, and has only that effect. */
-export function stepWith<P extends ProtocolTypes>(protocol: Protocol<P>, code: Code): Protocol<P>['step'] {
+export function stepWith<P extends ProtocolTypes>(
+  protocol: Protocol<P>,
+  code: Code,
+  isStrict: boolean,
+): Protocol<P>['step'] {
   const run = (protocol.sandbox ?? provided)(code) ?? notAllowed;
   const effectOf = (call: Call): Effect<P> => ({ type: 'call', call });
   return (state, event, now) => {
-    current = { rule: code.rule, run, calls: new Map() };
+    current = { rule: code.rule, run, isStrict, calls: new Map() };
     try {
       const [next, effects] = protocol.step(state, event, now);
       const calls = [...current.calls.values()];

@@ -10,7 +10,13 @@ export interface WritableRule extends Decision {
   readonly returns: string;
   /** The lines of the body of the shipped function. */
   readonly body: readonly string[];
+  /** An input that can occur with the shipped rule, and its answer. Numbers and clusters grow with `size`, from 1 to 12. */
+  drawCase(draw: Draw, size: number): Case;
 }
+
+export type Case = readonly [input: Call['input'], answer: unknown];
+/** A seeded random integer, including both ends. */
+export type Draw = (low: number, high: number) => number;
 
 /** Plain texts, without values. */
 export interface RuleTexts {
@@ -21,7 +27,7 @@ export interface RuleTexts {
 
 /** The inputs that a shipped rule gets in an exam, with its answers. Each test lists the positions of its own. */
 export interface KnownCases {
-  readonly cases: readonly (readonly [input: Call['input'], answer: unknown])[];
+  readonly cases: readonly Case[];
   readonly tests: Readonly<Record<string, readonly number[]>>;
 }
 
@@ -31,6 +37,8 @@ export interface Drill {
   /** If one of these commands is impossible, the drill gives no verdict. */
   readonly prepares: readonly string[];
   readonly demands: readonly string[];
+  /** It comes after the searches, whose findings are easier to read. */
+  readonly isLast?: true;
 }
 
 /** The rules of one protocol, and the tests for all of them, in their order. */

@@ -11,6 +11,8 @@ export interface EarlierBehaviour {
   /** The text `earlier.ID` says what was wrong with it. */
   readonly id: string;
   readonly lastRevision: number;
+  /** Only a setup with code gets it. */
+  readonly needsCode?: true;
 }
 
 /** The earlier behaviours of a protocol. */
@@ -34,6 +36,8 @@ export const kernelBehaviours = [
   { id: 'request-outlives-crash', lastRevision: 1 },
   // An act could duplicate a message on a stream. A factor could be tiny, and any number of requests could wait.
   { id: 'unchecked-acts', lastRevision: 1 },
+  // The user's function failed with `console`, with `export`, or with `undefined` for false.
+  { id: 'strict-code', lastRevision: 3, needsCode: true },
 ] as const satisfies readonly EarlierBehaviour[];
 
 export const hasEarlier = <P extends ProtocolTypes>(
@@ -50,8 +54,10 @@ export function atRevision<P extends ProtocolTypes>(
   setup: Setup<P>,
   revision: number,
 ): Setup<P> {
-  const known = [...kernelBehaviours, ...(protocol.earlier?.list ?? [])];
-  const behaviours = known.filter(({ lastRevision }) => revision <= lastRevision).map(({ id }) => id);
+  const known: readonly EarlierBehaviour[] = [...kernelBehaviours, ...(protocol.earlier?.list ?? [])];
+  const behaviours = known
+    .filter(({ lastRevision, needsCode }) => revision <= lastRevision && (!needsCode || setup.code !== undefined))
+    .map(({ id }) => id);
   return behaviours.length === 0 ? onTodaysEngine(setup) : { ...setup, earlierEngine: { revision, behaviours } };
 }
 
@@ -72,12 +78,12 @@ export function refuseEarlyCode<P extends ProtocolTypes>(setup: Read<Setup<P>>, 
 export const onTodaysEngine = <P extends ProtocolTypes>({ earlierEngine: _, ...setup }: Setup<P>): Setup<P> => setup;
 
 /** The protocol with the machines that a setup asks for. `given` can come from a run of any revision. */
-export function protocolFor<P extends ProtocolTypes>(
-  given: Protocol<P>,
-  { earlierEngine, code }: Setup<P>,
-): Protocol<P> {
+export function protocolFor<P extends ProtocolTypes>(given: Protocol<P>, setup: Setup<P>): Protocol<P> {
+  const { earlierEngine, code } = setup;
   const today = given.today ?? given;
   const machines = earlierEngine && today.earlier?.machinesWith(earlierEngine.behaviours);
   const shipped = machines === undefined ? today : { ...today, ...machines, today };
-  return code === undefined ? shipped : { ...shipped, step: stepWith(shipped, code), today };
+  return code === undefined
+    ? shipped
+    : { ...shipped, step: stepWith(shipped, code, hasEarlier(setup, 'strict-code')), today };
 }

@@ -18,4 +18,18 @@ export const choice = <I extends Call['input'], const A>(name: string, answers: 
   },
 });
 
-export const yesOrNo = <I extends Call['input']>(name: string): Decision<I, boolean> => choice(name, [true, false]);
+/** What `log[i] && …`, `accepted && …` or `count && …` gives instead of false. */
+export const standsForFalse = (answer: unknown): boolean => answer === undefined || answer === null || answer === 0;
+
+/**
+ * Every right function says yes to the input `plainYes`. One that has no value for that either has forgotten its `return`,
+ * so its missing answers stay invalid.
+ */
+export const yesOrNo = (name: string, plainYes: Call['input']): Required<Decision<Call['input'], boolean>> => ({
+  ...choice(name, [true, false]),
+  coerce(answer, run) {
+    if (!standsForFalse(answer)) return answer;
+    const probe = run(JSON.stringify(plainYes));
+    return 'answer' in probe && standsForFalse(probe.answer) ? answer : false;
+  },
+});

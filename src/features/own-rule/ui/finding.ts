@@ -1,3 +1,4 @@
+import { missedSentence } from '../../../engine/exam/missed-sentence';
 import type { Verdict } from '../../../engine/exam/verdict';
 import { foundId } from '../../../engine/findings/found-id';
 import { type Replay, replayOf, toldTrace } from '../../../engine/findings/replay';
@@ -19,7 +20,7 @@ export interface Finding {
 
 /** The run of a verdict, ready to play. Null if it has none. */
 export function findingOf(
-  { rule, verdict, what, call, run, scenario, foundBy }: Verdict,
+  { rule, verdict, what, isLeaderless, call, run, scenario, foundBy }: Verdict,
   { entry, exam }: Task,
   t: Translate,
 ): Finding | null {
@@ -40,7 +41,7 @@ export function findingOf(
   // The summary stands at the end of the run, where the facts of that step no longer hold.
   const summary = step && blame ? t('own-rule.run.blame', { step: step.index + 1, blame }) : '';
   if (verdict !== 'stuck') return { opening: { found, title, summary }, blame, shipped: null };
-  const answer = `${t('own-rule.stuck')} ${missedText(what, entry, t)}`;
+  const answer = `${t('own-rule.stuck')} ${t(missedSentence({ what, isLeaderless }, entry))}`;
   const { code: _, ...fields } = scenario.fields;
   const drill = exam.drills[foundBy?.replace('drill:', '') ?? ''];
   const lines = drill ? [...drill.prepares, ...drill.demands] : scenario.lines;
@@ -58,12 +59,4 @@ const mostSentencesAfterCall = 16;
 function withoutRetries(replay: Replay, call: number): Replay {
   const end = replay.scenes.filter(({ step }) => step > call)[mostSentencesAfterCall];
   return end ? toldTrace(replay.entry, rewind(replay.trace, end.step)) : replay;
-}
-
-/** Tells the command that a stuck run fails, such as `expect P1 committed`. */
-export function missedText(command: string | null, { portrait }: Task['entry'], t: Translate): string {
-  const [verb, name = '', kind, first = '', second = ''] = command?.split(' ') ?? [];
-  if (verb !== 'expect') return t('own-rule.stuck.restless');
-  const defaultText = t('own-rule.stuck.because', { what: command });
-  return t({ id: `${portrait.catalogue}.own.missed.${kind}`, values: { name, first, second }, defaultText });
 }

@@ -1,4 +1,5 @@
 import { type JSX, useMemo } from 'react';
+import { missedSentence } from '../../../engine/exam/missed-sentence';
 import type { Verdict } from '../../../engine/exam/verdict';
 import { invariantText } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
@@ -7,7 +8,7 @@ import { valueText } from '../../../engine/story/call-text';
 import type { Workshop } from '../../../state/page/compare/second-run';
 import { Button } from '../../../ui/controls';
 import { useOpenFinding } from '../../check/ui/use-open-finding';
-import { findingOf, missedText } from './finding';
+import { findingOf } from './finding';
 import type { Task } from './task';
 
 interface VerdictProps {
@@ -23,7 +24,7 @@ export function VerdictView({ verdict, task, workshop }: VerdictProps): JSX.Elem
   const { verdict: kind, what, call, cases, stopped } = verdict;
   const property = kind === 'unsafe' ? t(invariantText(task.entry, what ?? '')) : '';
   const reason =
-    kind === 'stuck' ? missedText(what, task.entry, t) : t(`own-rule.${kind}.because`, { property, cases });
+    kind === 'stuck' ? t(missedSentence(verdict, task.entry)) : t(`own-rule.${kind}.because`, { property, cases });
   const beside = finding?.shipped;
   return (
     <div className="rule-verdict" data-verdict={kind}>

@@ -42,6 +42,12 @@ export const twoPhaseDrills: Exam['drills'] = {
     ],
     demands: ['expect P3 aborted'],
   },
+  'one-of-five-is-down': {
+    isLast: true,
+    fields: { participants: 5 },
+    prepares: ['run 1ms', 'crash P5', 'C transfer 10', 'run 2s'],
+    demands: ['expect P1 aborted'],
+  },
 };
 
 export const threePhaseDrills: Exam['drills'] = {

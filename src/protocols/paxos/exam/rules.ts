@@ -1,21 +1,25 @@
 import type { WritableRule } from '../../../engine/kernel/exam';
 import * as written from '../model/written';
+import * as cases from './cases';
 
 export const rules: readonly WritableRule[] = [
   {
     ...written.promises,
+    drawCase: cases.promises,
     inputs: { ballot: 'number', promised: 'number', accepted: '{ballot, value} | null' },
     returns: 'boolean',
     body: ['return ballot > promised;'],
   },
   {
     ...written.onAccept,
+    drawCase: cases.onAccept,
     inputs: { ballot: 'number', value: 'string', promised: 'number', accepted: '{ballot, value} | null' },
     returns: '{accept: boolean, promised: number}',
     body: ['if (ballot < promised) return { accept: false, promised };', 'return { accept: true, promised: ballot };'],
   },
   {
     ...written.pickValue,
+    drawCase: cases.pickValue,
     inputs: { own: 'string', reports: '({ballot, value} | null)[]', acceptors: 'number' },
     returns: 'string',
     body: [

@@ -1,6 +1,6 @@
 import type { Writable } from '../../../engine/kernel/code';
 import { ask, type Decision, isWritten } from '../../../engine/kernel/decision';
-import { invalid, yesOrNo } from '../../shared/decisions';
+import { invalid, standsForFalse, yesOrNo } from '../../shared/decisions';
 import { isRecord } from '../../shared/fields';
 import type { Paxos, PaxosContext, Proposal, Stable } from './state';
 
@@ -11,13 +11,15 @@ interface Acceptance {
   readonly promised: number;
 }
 
-export const promises = yesOrNo('promises');
+export const promises = yesOrNo('promises', { ballot: 2, promised: 1, accepted: { ballot: 1, value: 'x' } });
 
 export const onAccept: Decision<
   { ballot: number; value: string; promised: number; accepted: Proposal | null },
   Acceptance
 > = {
   name: 'onAccept',
+  coerce: (answer) =>
+    isRecord(answer) && 'accept' in answer && standsForFalse(answer.accept) ? { ...answer, accept: false } : answer,
   read(answer, input) {
     if (!isRecord(answer) || typeof answer.accept !== 'boolean' || typeof answer.promised !== 'number')
       return invalid('type', answer, '{accept: boolean, promised: number}');

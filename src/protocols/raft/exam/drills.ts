@@ -1,5 +1,7 @@
 import type { Exam } from '../../../engine/kernel/exam';
 
+const alike = (disk: object): object => ({ S1: disk, S2: disk, S3: disk });
+
 export const drills: Exam['drills'] = {
   calm: {
     fields: { servers: 3 },
@@ -138,5 +140,88 @@ export const drills: Exam['drills'] = {
     },
     prepares: ['start S1 S2', 'run 3s'],
     demands: ['leader set x 9', 'run 1s', 'expect S1 value x 9', 'expect S2 value x 9'],
+  },
+  'late-first-message': {
+    isLast: true,
+    fields: { servers: 3, start: 'none' },
+    prepares: [
+      'start S1 S2',
+      'run 1ms',
+      'timer S1 electionTimeout in 0ms',
+      'run until S1 sends AppendEntries',
+      'delay all AppendEntries S1 -> S2 by 200ms',
+      'S1 set a 1',
+      'run 150ms',
+      'crash S1',
+      'run 60ms',
+      'start S3',
+      'run 1s',
+    ],
+    demands: ['leader set x 9', 'run 1s', 'expect S2 value x 9', 'expect S3 value x 9'],
+  },
+  'nine-entries-against-ten': {
+    isLast: true,
+    fields: { servers: 3, disks: alike({ log: Array(8).fill(1) }) },
+    prepares: [
+      'run 1ms',
+      'timer S1 electionTimeout in 0ms',
+      'run 100ms',
+      'isolate S3',
+      'S1 set a 1',
+      'run 30ms',
+      'crash S1',
+      'heal',
+      'timer S3 electionTimeout in 0ms',
+      'run 30ms',
+      'timer S3 electionTimeout in 0ms',
+      'run 1s',
+    ],
+    demands: ['leader set x 9', 'run 1s', 'expect S2 value x 9', 'expect S3 value x 9'],
+  },
+  'term-nine-against-ten': {
+    isLast: true,
+    fields: { servers: 3, start: 'none', disks: alike({ log: [9] }) },
+    prepares: [
+      'start S1 S2',
+      'run 1ms',
+      'timer S1 electionTimeout in 0ms',
+      'run 100ms',
+      'crash S1',
+      'start S3',
+      'timer S3 electionTimeout in 0ms',
+      'run 30ms',
+      'timer S3 electionTimeout in 0ms',
+      'run 1s',
+    ],
+    demands: ['leader set x 9', 'run 1s', 'expect S2 value x 9', 'expect S3 value x 9'],
+  },
+  'three-and-four': {
+    isLast: true,
+    fields: { servers: 7 },
+    prepares: [
+      'run 1ms',
+      'partition S1 S2 S3 / S4 S5 S6 S7',
+      'timer S1 electionTimeout in 0ms',
+      'timer S4 electionTimeout in 0ms',
+      'run 100ms',
+      'heal',
+      'run 1s',
+    ],
+    demands: ['leader set x 9', 'run 1s', 'expect S2 value x 9', 'expect S3 value x 9'],
+  },
+  'leader-among-three-of-seven': {
+    isLast: true,
+    fields: { servers: 7 },
+    prepares: [
+      'run 1ms',
+      'timer S1 electionTimeout in 0ms',
+      'run 100ms',
+      'partition S1 S2 S3 / S4 S5 S6 S7',
+      'S1 set a 1',
+      'run 1s',
+      'heal',
+      'run 500ms',
+    ],
+    demands: ['leader set x 9', 'run 1s', 'expect S2 value x 9', 'expect S3 value x 9'],
   },
 };

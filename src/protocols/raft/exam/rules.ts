@@ -1,9 +1,11 @@
 import type { WritableRule } from '../../../engine/kernel/exam';
 import * as written from '../model/written';
+import * as cases from './cases';
 
 export const rules: readonly WritableRule[] = [
   {
     ...written.grantsVote,
+    drawCase: cases.grantsVote,
     inputs: { candidate: 'number', votedFor: 'number | null', theirs: '{index, term}', mine: '{index, term}' },
     returns: 'boolean',
     body: [
@@ -14,18 +16,21 @@ export const rules: readonly WritableRule[] = [
   },
   {
     ...written.winsElection,
+    drawCase: cases.winsElection,
     inputs: { votes: 'number', servers: 'number' },
     returns: 'boolean',
     body: ['return votes > servers / 2;'],
   },
   {
     ...written.acceptsEntries,
+    drawCase: cases.acceptsEntries,
     inputs: { log: '{index, term}[]', prevLogIndex: 'number', prevLogTerm: 'number', entries: '{index, term}[]' },
     returns: 'boolean',
     body: ['if (prevLogIndex >= log.length) return false;', 'return log[prevLogIndex].term === prevLogTerm;'],
   },
   {
     ...written.mergeLog,
+    drawCase: cases.mergeLog,
     inputs: { log: '{index, term}[]', prevLogIndex: 'number', entries: '{index, term}[]' },
     returns: '{index, term}[]',
     body: [
@@ -38,6 +43,7 @@ export const rules: readonly WritableRule[] = [
   },
   {
     ...written.followerCommit,
+    drawCase: cases.followerCommit,
     inputs: {
       commitIndex: 'number',
       leaderCommit: 'number',
@@ -50,12 +56,14 @@ export const rules: readonly WritableRule[] = [
   },
   {
     ...written.newMatchIndex,
+    drawCase: cases.newMatchIndex,
     inputs: { confirmed: 'number', matchIndex: 'number', nextIndex: 'number', lastIndex: 'number' },
     returns: 'number',
     body: ['return Math.max(matchIndex, confirmed);'],
   },
   {
     ...written.leaderCommit,
+    drawCase: cases.leaderCommit,
     inputs: { log: '{index, term}[]', currentTerm: 'number', commitIndex: 'number', matchIndex: 'number[]' },
     returns: 'number',
     body: [

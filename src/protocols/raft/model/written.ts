@@ -26,11 +26,28 @@ type Positions = readonly Position[];
 type Appending = { log: Positions; prevLogIndex: number; prevLogTerm?: number; entries: Positions };
 type Indexes<Name extends string> = Readonly<Record<Name | 'lastIndex', number>>;
 
-export const grantsVote = yesOrNo('grantsVote');
-export const winsElection = yesOrNo('winsElection');
+const firstEntry: Position = { index: 1, term: 1 };
+const secondEntry: Position = { index: 2, term: 2 };
 
+export const grantsVote = yesOrNo('grantsVote', {
+  candidate: 1,
+  votedFor: null,
+  theirs: secondEntry,
+  mine: firstEntry,
+});
+export const winsElection = yesOrNo('winsElection', { votes: 2, servers: 3 });
+
+const anyAcceptance = yesOrNo('acceptsEntries', {
+  log: [{ index: 0, term: 0 }, firstEntry],
+  prevLogIndex: 1,
+  prevLogTerm: 1,
+  entries: [secondEntry],
+});
 export const acceptsEntries: Decision<Appending, boolean> = {
-  name: 'acceptsEntries',
+  name: anyAcceptance.name,
+  // `log.find(…)` says yes with an entry.
+  coerce: (answer, run) =>
+    (isRecord(answer) && 'index' in answer && 'term' in answer) || anyAcceptance.coerce(answer, run),
   read(answer, { log, prevLogIndex }) {
     if (typeof answer !== 'boolean') return invalid('type', answer, 'true | false');
     return answer && prevLogIndex >= log.length ? invalid('gap', answer) : { answer };

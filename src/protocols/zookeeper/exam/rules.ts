@@ -1,9 +1,11 @@
 import type { WritableRule } from '../../../engine/kernel/exam';
 import * as written from '../model/written';
+import * as cases from './cases';
 
 export const rules: readonly WritableRule[] = [
   {
     ...written.voteBeats,
+    drawCase: cases.voteBeats,
     inputs: { theirs: '{epoch, zxid, id}', mine: '{epoch, zxid, id}' },
     returns: 'boolean',
     body: [
@@ -14,6 +16,7 @@ export const rules: readonly WritableRule[] = [
   },
   {
     ...written.commitsProposal,
+    drawCase: cases.commitsProposal,
     inputs: { acks: 'number[]', leader: 'number', voters: 'number' },
     returns: 'boolean',
     body: ['return acks.length > voters / 2;'],

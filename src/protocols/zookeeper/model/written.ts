@@ -7,8 +7,11 @@ import type { ServerContext, ZooKeeper } from './state';
 
 // The decisions that the user can write. Each function below gets the machine's own answer, and returns it in a run without code.
 
-export const voteBeats = yesOrNo('voteBeats');
-export const commitsProposal = yesOrNo('commitsProposal');
+export const voteBeats = yesOrNo('voteBeats', {
+  theirs: { epoch: 2, zxid: 2 ** 33 + 2, id: 2 },
+  mine: { epoch: 1, zxid: 2 ** 32 + 1, id: 1 },
+});
+export const commitsProposal = yesOrNo('commitsProposal', { acks: [1, 2], leader: 1, voters: 3 });
 
 export const writable: Writable<ZooKeeper> = {
   rules: [voteBeats.name, commitsProposal.name],
