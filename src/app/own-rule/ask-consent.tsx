@@ -3,7 +3,7 @@ import { loadTexts } from '../../engine/i18n/load-texts';
 import { createTranslator } from '../../engine/i18n/translator';
 import { WordsContext } from '../../engine/i18n/use-words';
 import type { Code } from '../../engine/kernel/code';
-import type { Carrier } from '../../features/own-rule/order';
+import type { Carrier } from '../../engine/lessons/carrier';
 import { ConsentDialog } from '../../features/own-rule/ui/consent-dialog';
 import type { PageStore } from '../../state/page/contract';
 

@@ -2,8 +2,8 @@ import { createStore, useStore } from 'zustand';
 import type { Code } from '../../engine/kernel/code';
 import { provideSandbox } from '../../engine/kernel/decision';
 import type { Sentence } from '../../engine/kernel/describe';
+import { type Carrier, currentCarrier } from '../../engine/lessons/carrier';
 import { gate, keyOfCode } from '../../engine/runs/consent';
-import type { Carrier } from '../../features/own-rule/order';
 import type { PageStore } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import { placeOf } from '../../state/page/routes';
@@ -19,8 +19,15 @@ export const useReopenings = (): number => useStore(reopenings);
 /** Puts the gate before all code. If a screen meets code, such as a lecture, the page asks once there and then opens the screen again. */
 export function guardCode(page: PageStore): void {
   const asked = new Set<string>();
-  provideSandbox(gate.sandbox);
-  gate.askWith((code) => ask(page, code, null));
+  // The dialog can open after the carrier has been read.
+  const carriers = new WeakMap<Code, Carrier | null>();
+  provideSandbox((code) => {
+    carriers.set(code, currentCarrier());
+    return gate.sandbox(code);
+  });
+  gate.askWith((code, text) =>
+    ask(page, code, text === undefined ? (carriers.get(code) ?? null) : { type: 'scenario', text }),
+  );
   gate.onRefusal(async (code) => {
     const { route } = page.getState().where;
     const key = placeOf(route) + keyOfCode(code);

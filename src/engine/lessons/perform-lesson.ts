@@ -1,6 +1,7 @@
 import { newStepCount } from '../questions/limits';
 import { fail, succeed, type Tried, tryEach } from '../questions/mistake';
 import type { Question } from '../questions/question';
+import { carrierOf, carrying } from './carrier';
 import { type Lesson, lacksRun, noRun, type Stop } from './lesson';
 import {
   type Goal,
@@ -50,7 +51,11 @@ type Sequel =
 const emptyStage: Stage = { cursor: null, picture: 'disks', values: {}, marks: new Map(), replays: new Map() };
 
 /** Makes the runs of a lesson. It fails at the first moment, value or expectation that is not there. */
-export function performLesson({ stops, ...head }: Lesson, library: Library): Tried<PerformedLesson> {
+export function performLesson(lesson: Lesson, library: Library): Tried<PerformedLesson> {
+  return carrying(carrierOf([lesson], library), () => performStops(lesson, library));
+}
+
+function performStops({ stops, ...head }: Lesson, library: Library): Tried<PerformedLesson> {
   const means = { library, count: newStepCount() };
   let stage = emptyStage;
   const performed = tryEach(stops, (stop) => {

@@ -4,14 +4,15 @@ import type { Code, RunCode, Sandbox } from '../kernel/code';
 export interface Gate {
   readonly sandbox: Sandbox;
   isAdmitted(code: Code): boolean;
+  admittedCodes(): readonly Code[];
   /** Call it only after a click of the user, and after a worker has survived the code. It holds until the page closes. */
   admit(code: Code, run: RunCode): void;
   /** The result of `open`, and the first code that was refused in it. Nobody is asked. */
   attempt<T>(open: () => T): Attempt<T>;
   /** Repeats `open` until it meets no code that is not admitted. Null if `ask` does not admit one. */
   opening<T>(open: () => T, ask: (code: Code) => Promise<void>): Promise<T | null>;
-  /** Shows the code to the user, who may admit it. */
-  ask(code: Code): Promise<void>;
+  /** Shows the code to the user, who may admit it. `scenario` is the text in which the user has typed it. */
+  ask(code: Code, scenario?: string): Promise<void>;
   askWith(dialog: Gate['ask']): void;
   /** The listener gets the code that is refused outside of `attempt` and `opening`. */
   onRefusal(listener: (code: Code) => void): void;
@@ -25,7 +26,7 @@ interface Attempt<T> {
 export const keyOfCode = ({ rule, source }: Code): string => JSON.stringify([rule, source]);
 
 export function createGate(): Gate {
-  const admitted = new Map<string, RunCode>();
+  const admitted = new Map<string, { readonly code: Code; readonly run: RunCode }>();
   let report = (_code: Code): void => {};
   let showDialog: Gate['ask'] = async () => {};
   const isAdmitted = (code: Code): boolean => admitted.has(keyOfCode(code));
@@ -44,12 +45,13 @@ export function createGate(): Gate {
 
   return {
     isAdmitted,
+    admittedCodes: () => [...admitted.values()].map(({ code }) => code),
     attempt,
     sandbox(code) {
       if (!isAdmitted(code)) report(code);
-      return admitted.get(keyOfCode(code)) ?? null;
+      return admitted.get(keyOfCode(code))?.run ?? null;
     },
-    admit: (code, run) => void admitted.set(keyOfCode(code), run),
+    admit: (code, run) => void admitted.set(keyOfCode(code), { code, run }),
     async opening(open, ask) {
       for (;;) {
         const { result, refused } = attempt(open);
@@ -58,7 +60,7 @@ export function createGate(): Gate {
         if (!isAdmitted(refused)) return null;
       }
     },
-    ask: (code) => showDialog(code),
+    ask: (code, scenario) => showDialog(code, scenario),
     askWith(dialog) {
       showDialog = dialog;
     },

@@ -1,7 +1,8 @@
 import type { Code } from '../../engine/kernel/code';
+import type { Carrier } from '../../engine/lessons/carrier';
 import { gate } from '../../engine/runs/consent';
 import { rulesToWrite } from '../../protocols/rules-to-write';
-import type { Carrier, Order, Report, WorkerMessage } from './order';
+import type { Order, Report, WorkerMessage } from './order';
 
 /** A call takes about a millisecond. Only a loop inside a built-in function escapes the sandbox's count of steps. */
 export const longestCallMs = 5000;
@@ -29,7 +30,7 @@ export function startExam(code: Code, carrier: Carrier | null, report: (report: 
   worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => take(data);
   worker.onerror = () => take({ type: 'unavailable' });
   const folder = rulesToWrite.find(({ name }) => name === code.rule)?.folder ?? '';
-  worker.postMessage({ code, carrier, folder } satisfies Order);
+  worker.postMessage({ code, carrier, admitted: gate.admittedCodes(), folder } satisfies Order);
   return stop;
 }
 

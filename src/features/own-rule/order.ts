@@ -1,15 +1,12 @@
 import type { ExamProgress, Verdict } from '../../engine/exam/verdict';
 import type { Code, Failure } from '../../engine/kernel/code';
-import type { SavedRun } from '../../engine/sharing/saved-run';
-
-/** The run that has brought some code. Its inputs need not be among those of the exam. */
-export type Carrier =
-  | { readonly type: 'saved'; readonly saved: SavedRun }
-  | { readonly type: 'scenario' | 'trace'; readonly text: string };
+import type { Carrier } from '../../engine/lessons/carrier';
 
 export interface Order {
   readonly code: Code;
   readonly carrier: Carrier | null;
+  /** The user has allowed these before. A carrier can need them to get to `code`. */
+  readonly admitted: readonly Code[];
   /** That of the protocol. */
   readonly folder: string;
 }

@@ -1,14 +1,19 @@
 import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { Carrier } from '../../engine/lessons/carrier';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { finish } from '../../engine/runs/finish';
 import { openScenario } from '../../engine/runs/opening';
+import type { Parts } from '../../engine/scenario/parts';
 import { reopen } from '../../engine/sharing/reopen';
 import { readTrace } from '../../engine/trace-formats/read-trace';
-import type { Carrier } from './order';
+import { lastUnnamedRevision } from '../../engine/trace-formats/version';
 
 /** Computes what the page will play. Only the calls matter: the page reports the mistakes of a file itself. */
-export async function rehearse(carrier: Carrier, entry: ProtocolEntry): Promise<void> {
-  for (const trace of await tracesOf(carrier, [entry])) finish(trace, entry);
+export async function rehearse(carrier: Carrier, entries: readonly ProtocolEntry[]): Promise<void> {
+  for (const trace of await tracesOf(carrier, entries)) {
+    const entry = entries.find(({ protocol }) => protocol.id === trace.protocol.id);
+    if (entry && trace.setup.code) finish(trace, entry);
+  }
 }
 
 async function tracesOf(carrier: Carrier, entries: readonly ProtocolEntry[]): Promise<readonly AnyTrace[]> {
@@ -27,8 +32,31 @@ async function tracesOf(carrier: Carrier, entries: readonly ProtocolEntry[]): Pr
     case 'scenario': {
       const { cutScenario } = await import('../../engine/scenario/front-matter');
       const cut = cutScenario({ file: '', text: carrier.text });
-      const opened = cut.ok ? openScenario({ id: '', parts: cut.parts }, { entries }) : cut;
-      return opened.ok ? [opened.trace] : [];
+      return cut.ok ? runOf(cut.parts, entries) : [];
+    }
+    case 'tasks': {
+      const { cutScenario } = await import('../../engine/scenario/front-matter');
+      return carrier.tasks.flatMap(({ scenario: text, revision = null }) => {
+        const cut = text === undefined ? null : cutScenario({ file: '', text }, { revision });
+        if (!cut?.ok || cut.parts.fields.code === undefined) return [];
+        const { fields } = cut.parts;
+        const named = String(revision ?? fields.revision ?? lastUnnamedRevision);
+        return runOf({ ...cut.parts, fields: { ...fields, revision: named } }, entries);
+      });
+    }
+    case 'lessons': {
+      const { performLesson } = await import('../../engine/lessons/perform-lesson');
+      const { lessons, protocols, scenarios, questions } = carrier;
+      const ordered = protocols.flatMap((id) => entries.filter(({ protocol }) => protocol.id === id));
+      return lessons
+        .map((lesson) => performLesson(lesson, { entries: ordered, scenarios, questions }))
+        .flatMap((performed) => (performed.ok ? performed.value.stops : []))
+        .flatMap((stop) => ('second' in stop ? [stop.stretch.trace, stop.second.trace] : [stop.stretch.trace]));
     }
   }
+}
+
+function runOf(parts: Parts, entries: readonly ProtocolEntry[]): readonly AnyTrace[] {
+  const opened = openScenario({ id: '', parts }, { entries });
+  return opened.ok ? [opened.trace] : [];
 }

@@ -15,7 +15,7 @@ const send = (message: WorkerMessage): void => self.postMessage(message);
 
 self.onmessage = ({ data }: MessageEvent<Order>) => carryOut(data).then(send, reportError);
 
-async function carryOut({ code, carrier, folder }: Order): Promise<Result> {
+async function carryOut({ code, carrier, admitted, folder }: Order): Promise<Result> {
   const home = `../../protocols/${folder}`;
   const [sandbox, exams, entries] = await Promise.all([
     loadSandbox(),
@@ -28,8 +28,17 @@ async function carryOut({ code, carrier, folder }: Order): Promise<Result> {
   const run = announced(sandbox(code));
   const compiled = run(null);
   if ('failure' in compiled) return { type: 'rejected', failure: compiled.failure, input: null };
-  provideSandbox((other) => (keyOfCode(other) === keyOfCode(code) ? run : null));
-  if (carrier !== null) await (await import('./rehearse')).rehearse(carrier, entry);
+  const allowed = new Map(admitted.map((each) => [keyOfCode(each), announced(sandbox(each))])).set(
+    keyOfCode(code),
+    run,
+  );
+  provideSandbox((other) => allowed.get(keyOfCode(other)) ?? null);
+  if (carrier !== null) {
+    // A lesson ends at the first stop whose protocol is missing.
+    const needed =
+      carrier.type === 'lessons' ? await Promise.all(Object.values(allEntries).map((load) => load())) : [entry];
+    await (await import('./rehearse')).rehearse(carrier, needed.flat());
+  }
   const verdict = examine({ entry, exam, code, run }, (progress) => send({ type: 'progress', progress }));
   return { type: 'verdict', verdict };
 }

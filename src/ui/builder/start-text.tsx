@@ -35,7 +35,7 @@ export function StartText({
         onChange={({ target }) => write(readText(target.value, offers, titles))}
       />
       {refused && (
-        <Button kind="primary" onClick={() => gate.ask(refused).then(reread)}>
+        <Button kind="primary" onClick={() => gate.ask(refused, text).then(reread)}>
           {t('own-rule.consent.review')}
         </Button>
       )}

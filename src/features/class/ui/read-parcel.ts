@@ -1,3 +1,4 @@
+import { carrierOf, carrying } from '../../../engine/lessons/carrier';
 import type { Lesson } from '../../../engine/lessons/lesson';
 import { type PerformedStop, performLesson } from '../../../engine/lessons/perform-lesson';
 import { readLesson } from '../../../engine/lessons/read-lesson';
@@ -11,7 +12,8 @@ export function readParcel(text: string): Lesson | null {
 
 /** Each stop of a parcel opens its own run, so a phone computes only the one that it shows. */
 export function stopOfParcel(lesson: Lesson, at: number, library: Library): PerformedStop | null {
-  const stop = lesson.stops[at];
-  const performed = stop && performLesson({ ...lesson, stops: [stop] }, library);
+  const lessons = lesson.stops.map((stop) => ({ ...lesson, stops: [stop] }));
+  const shown = lessons[at];
+  const performed = shown && carrying(carrierOf(lessons, library), () => performLesson(shown, library));
   return performed?.ok ? (performed.value.stops[0] ?? null) : null;
 }

@@ -1,9 +1,10 @@
 import { type JSX, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Code } from '../../../engine/kernel/code';
+import type { Carrier } from '../../../engine/lessons/carrier';
 import { Button } from '../../../ui/controls';
 import { showModal } from '../../../ui/modal/show-modal';
-import type { Carrier, Result } from '../order';
+import type { Result } from '../order';
 import { Problem, Progress } from './exam-status';
 import styles from './own-rule.css?url';
 import { useExam } from './use-exam';

@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Code } from '../../../engine/kernel/code';
+import type { Carrier } from '../../../engine/lessons/carrier';
 import { admit, startExam } from '../client';
-import type { Carrier, Report, Result } from '../order';
+import type { Report, Result } from '../order';
 
 export type Running = Extract<Report, { readonly type: 'progress' }> | { readonly type: 'starting' };
 

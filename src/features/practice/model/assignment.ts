@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { assert } from '../../../engine/kernel/assert';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { carrying } from '../../../engine/lessons/carrier';
 import { atQuestion, beginCourse, follow } from '../../../engine/questions/course';
 import { isOverLimit, newStepCount, studyLimits } from '../../../engine/questions/limits';
 import { type Failed, fail, succeed, type Tried, tooMuch, tryEach } from '../../../engine/questions/mistake';
@@ -76,7 +77,7 @@ export function tooManyHoursIn(tasks: readonly Task[], library: Library, file: s
   );
   let time = 0;
   for (const { id, scenario, revision } of goals.length > 1 ? goals : []) {
-    const read = readGoal(scenario, library, `${file}: ${id}`, revision);
+    const read = carrying({ type: 'tasks', tasks }, () => readGoal(scenario, library, `${file}: ${id}`, revision));
     for (const command of read.ok ? read.value.script.commands : []) {
       if (command.verb === 'run' && command.until.type === 'duration') time += command.until.span;
       if (time > studyLimits.hours * hour) return tooMuch(command.place, command.text, 'hours');
@@ -110,7 +111,8 @@ export function poseGoal(
   revision?: number,
   count = newStepCount(),
 ): Tried<Exercise> {
-  const read = readGoal(text, library, file, revision);
+  const tasks = [{ scenario: text, revision }];
+  const read = carrying({ type: 'tasks', tasks }, () => readGoal(text, library, file, revision));
   if (!read.ok) return read;
   const { commands, question, title, summary } = read.value.script;
   const shown = commands.findLastIndex(({ verb }) => verb !== 'expect') + 1;

@@ -14,7 +14,7 @@ export function marksOf(homework: Titled, blank: Grades, handedIn: HandedIn, lib
     const values = handedIn.answers[i] ?? [];
     if (values.length === 0) return null;
     const shared = task.scenario === undefined ? undefined : blank.rows[i]?.exercise;
-    const posed = shared ? succeed(shared) : poseHomework(task, library);
+    const posed = shared ? succeed(shared) : poseHomework(task, library, homework.tasks);
     if (!posed.ok) return null;
     const mark = markOf(posed.value, decodedAnswers(posed.value, values), count);
     return shared ? mark : { ...mark, hasOwnNumbers: true, exercise: withoutRuns(posed.value) };

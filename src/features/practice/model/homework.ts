@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { carrying } from '../../../engine/lessons/carrier';
 import { succeed, type Tried } from '../../../engine/questions/mistake';
 import { crc32 } from '../../../engine/trace-formats/crc32';
 import { type Assignment, assignmentSchema, poseTask } from './assignment';
@@ -57,9 +58,9 @@ export function tasksFor(homework: Titled, student: string): readonly Task[] {
   );
 }
 
-/** A later decision of a server shows the answer to the earlier ones. So homework asks only one of them. */
-export function poseHomework(task: Task, library: Library): Tried<Exercise> {
-  const posed = poseTask(task, library, '');
+/** A later decision of a server shows the answer to the earlier ones. So homework asks only one of them. `tasks` is the whole homework. */
+export function poseHomework(task: Task, library: Library, tasks: readonly Task[] = [task]): Tried<Exercise> {
+  const posed = carrying({ type: 'tasks', tasks }, () => poseTask(task, library, ''));
   if (!posed.ok || posed.value.kind !== 'server') return posed;
   const { prompts } = posed.value;
   return succeed({ ...posed.value, prompts: [prompts[(task.ownSeed ?? 0) % prompts.length] ?? prompts[0]] });

@@ -23,7 +23,7 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
   const tasks = JSON.stringify(tasksFor(homeworkIn(round), student));
   const exercises = useMemo(
     (): readonly (Exercise | null)[] =>
-      Array.from(JSON.parse(tasks), (task: Item) => poseHomework(task, library)).map((posed) =>
+      Array.from(JSON.parse(tasks), (task: Item) => poseHomework(task, library, JSON.parse(tasks))).map((posed) =>
         posed.ok ? posed.value : null,
       ),
     [tasks, library],

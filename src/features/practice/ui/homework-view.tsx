@@ -67,9 +67,12 @@ function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): 
   const { store } = useStudy();
   const { items, position } = round;
   const { given } = item;
-  const task = JSON.stringify(tasksFor(homeworkIn(round), round.assignment?.student ?? '')[position]);
+  const tasks = JSON.stringify(tasksFor(homeworkIn(round), round.assignment?.student ?? ''));
   const library = useLibraryFor([item]);
-  const posed = useMemo(() => poseHomework(JSON.parse(task), library), [task, library]);
+  const posed = useMemo(() => {
+    const all = JSON.parse(tasks);
+    return poseHomework(all[position], library, all);
+  }, [tasks, position, library]);
   const isHandedIn = codeOf(round) !== null;
   const onward = (
     <div className="study-onward">

@@ -4,6 +4,7 @@ import type { LanguageTag } from '../../../engine/i18n/languages';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
+import { carrying } from '../../../engine/lessons/carrier';
 import { madeRunOf } from '../../../engine/runs/made-run';
 import { usePage } from '../../../state/page/use-page';
 import { toldRun } from '../../../state/player/told-run';
@@ -28,7 +29,7 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
   const speech = useSpeech();
   const library = useLibraryFor(assignment.tasks);
   const exercises = assignment.tasks.flatMap((task) => {
-    const posed = poseTask(task, library, '');
+    const posed = carrying({ type: 'tasks', tasks: assignment.tasks }, () => poseTask(task, library, ''));
     return posed.ok && fitsOnPaper(posed.value) ? [{ exercise: posed.value, ...sheetItem(posed.value, speech) }] : [];
   });
   usePrint(done);

@@ -1,5 +1,6 @@
-import { type JSX, type ReactNode, useMemo } from 'react';
+import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { carrying } from '../../../engine/lessons/carrier';
 import type { FlashCard } from '../../../engine/lessons/flash-cards';
 import { problemText } from '../../../engine/scenario/transcript';
 import { playRoute } from '../../../state/page/route';
@@ -62,7 +63,12 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
   const { items, position } = round;
   const task = JSON.stringify(taskOf(item));
   const library = useLibraryFor([item]);
-  const posed = useMemo(() => poseTask(JSON.parse(task), library, ''), [task, library]);
+  // The answers in `items` change, and must not pose the task again.
+  const [tasks] = useState(items);
+  const posed = useMemo(
+    () => carrying({ type: 'tasks', tasks }, () => poseTask(JSON.parse(task), library, '')),
+    [task, tasks, library],
+  );
   const goOn = (more: readonly Item[] = []): void =>
     changeRound(study.store, name, {
       ...round,

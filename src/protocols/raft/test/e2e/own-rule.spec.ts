@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { openPage } from '../../../../../e2e/ensemble-page';
+import { packLecture } from '../../../../features/lecture/model/lecture-link';
 
 const vote = (line) => `function grantsVote({ candidate, votedFor, theirs, mine }) {
   if (votedFor !== null && votedFor !== candidate) return false;
@@ -93,4 +94,14 @@ test('a text area stands in for the editor, names the line of an error, and keep
   await expect(page.getByTestId('rule-answer')).toContainText('Line 3 of the code: Syntax error');
   await page.reload();
   await expect(page.locator('textarea')).toHaveValue(vote('return +;'));
+});
+
+test('a lecture is refused if its code hangs in a cluster that the exam does not try', async ({ page }) => {
+  const winsElection = 'function winsElection({ servers }) { return servers !== 11 || Array(4e9).includes(1); }';
+  const stops = [{ protocol: 'paxos' }, { protocol: 'raft', servers: 11, code: { winsElection } }].map(
+    (setup) => `## watch: Who wins?\n\n~~~stage\nopen ${JSON.stringify(setup)}\nrun 1s\n~~~\n`,
+  );
+  await page.goto(`/#lecture=${packLecture(['---\ntitle: Votes\n---\n', ...stops].join('\n'))}`);
+  await press(page, 'Run this code');
+  await expect(consent(page).getByRole('alert')).toContainText('takes too long', { timeout: 30_000 });
 });
