@@ -2,6 +2,7 @@ import type { ChartMove } from './chart-moves';
 import type { Sentence } from './describe';
 import type { Instant, ProcessId } from './ids';
 import type { Effect, ProcessEvent, Protocol, ProtocolTypes, RuleId } from './protocol';
+import type { Claim } from './story';
 import type { Setup } from './world';
 
 /** A protocol as pseudo-code. It decides nothing: each line only reads from a step whether it has run, and with which values. */
@@ -17,6 +18,10 @@ export interface Algorithm<P extends ProtocolTypes = ProtocolTypes> {
    * such as a vote that first goes to disk.
    */
   readonly linesOfClaims?: Readonly<Record<string, readonly string[]>>;
+  /** The same for a claim that something has not happened: the ids of the conditions that prevent it. */
+  readonly obstaclesOfClaims?: Readonly<Record<string, readonly string[]>>;
+  /** False if a step is about another slot, ballot or server than the claim. One write can hold several steps that run the same line. */
+  fitsClaim?(claim: Claim, step: Handling<P>): boolean;
   /** What a process knows, by the names of the paper. */
   variables(state: P['state'], setup: Setup<P>): Readonly<Record<string, Value>>;
 }

@@ -12,7 +12,7 @@ export function readParcel(text: string): Lesson | null {
 
 /** Each stop of a parcel opens its own run, so a phone computes only the one that it shows. */
 export function stopOfParcel(lesson: Lesson, at: number, library: Library): PerformedStop | null {
-  const lessons = lesson.stops.map((stop) => ({ ...lesson, stops: [stop] }));
+  const lessons = lesson.stops.map((stop): Lesson => ({ ...lesson, stops: [stop] }));
   const shown = lessons[at];
   const performed = shown && carrying(carrierOf(lessons, library), () => performLesson(shown, library));
   return performed?.ok ? (performed.value.stops[0] ?? null) : null;

@@ -302,6 +302,11 @@ export const basic: Algorithm<Paxos> = {
     forgotPromise: ['accept.note'],
     goesBack: ['accept.note'],
   },
+  fitsClaim({ says: { values } }, { before, after }) {
+    const { accepted } = after.context.stable;
+    if (accepted === null || accepted === before.context.stable.accepted) return false;
+    return (values.ballot ?? accepted.ballot) === accepted.ballot;
+  },
   variables: ({ places, context: { proposer, stable, learned } }, setup) => ({
     ...(places.proposer && {
       ballot: proposer.ballot,

@@ -1,4 +1,5 @@
 import type { Algorithm, Handler, Handling, Outcome, Value } from '../../../engine/kernel/algorithm';
+import { nameIn } from '../../../engine/kernel/world';
 import {
   asks,
   decidesIf,
@@ -370,8 +371,15 @@ export const commit: Algorithm<PaxosCommit> = {
     saidYes: ['commit.vote.cast'],
     saidNo: ['commit.vote.cast'],
     'fixed.commit': ['commit.take.note', 'commit.accept.note'],
+    'fixed.abort': ['commit.take.note', 'commit.accept.note'],
+    broken: ['commit.take.note', 'commit.accept.note'],
     commits: ['commit.outcome.write'],
     undoes: ['commit.outcome.write'],
+  },
+  fitsClaim({ kind, says: { values } }, step) {
+    const name = kind === 'fixed.abort' ? values.who1 : values.participant;
+    const i = step.setup.config.participants.findIndex((id) => nameIn(step, id) === name);
+    return i < 0 || step.before.context.stable.votes[i] !== step.after.context.stable.votes[i];
   },
   variables({ places, context }, setup) {
     const { stable, ballot, promises, decision } = context;

@@ -196,6 +196,7 @@ const onFastAccept: Handler<FastPaxos> = { ...onAccept, lines: [voteOnce('accept
 
 export const fast: Algorithm<FastPaxos> = {
   catalogue,
+  fitsClaim: (claim, step) => basic.fitsClaim?.(claim, step) ?? true,
   linesOfClaims: {
     ...basic.linesOfClaims,
     chosen: ['accept.note', 'collision.vote'],

@@ -339,6 +339,15 @@ function logText(slots: Slots): Value {
 export const multi: Algorithm<MultiPaxos> = {
   catalogue,
   linesOfClaims: { slotChosen: ['multi.accept', 'multi.vote'] },
+  fitsClaim({ says: { values } }, { before, after }) {
+    if (typeof values.slot !== 'number') return true;
+    const [was, is] = [
+      voteIn(before.context.stable.slots, values.slot),
+      voteIn(after.context.stable.slots, values.slot),
+    ];
+    // A later message can mark the vote as chosen, which is no new vote.
+    return is?.ballot !== was?.ballot && (values.ballot ?? is?.ballot) === is?.ballot;
+  },
   variables: ({ context: { stable, leader, lead } }, setup) => ({
     promised: stable.promised,
     leader: namesOf(setup, leader),

@@ -8,7 +8,7 @@ import { toldStep } from '../../../ui/views/algorithm/told-step';
 import { paxos } from '..';
 import { multi } from '../algorithm/multi';
 
-/** The vote for b comes while the disks still write the vote for a. */
+/** The votes for b and c come while the disks still write the vote for a, so they share the next write. */
 const overlapping = `---
 protocol: multi-paxos
 servers: 3
@@ -21,7 +21,9 @@ run settled
 S1 propose a
 run 2ms
 S1 propose b
-run until request 1 ok
+run 1ms
+S1 propose c
+run settled
 `;
 
 it('shows a vote in the slot that the sentence calls chosen', () => {

@@ -1,5 +1,8 @@
+import type { Handling } from '../../../engine/kernel/algorithm';
 import { algorithmOf, type Value } from '../../../engine/kernel/algorithm';
+import type { Claim } from '../../../engine/kernel/story';
 import type { Setup } from '../../../engine/kernel/world';
+import { nameIn } from '../../../engine/kernel/world';
 import type { TextFiles, Texts } from '../../package';
 import { namesOf } from '../../shared/algorithm';
 import type { ClaimKind } from '../explain/story/kinds';
@@ -49,6 +52,7 @@ const handlers = [
 
 const linesOfClaims = {
   votes: ['vote.grants'],
+  votesIn: ['vote.grants'],
   votesAgain: ['vote.grants'],
   votesForOlder: ['vote.grants'],
   enoughVotes: ['vote.grants'],
@@ -56,4 +60,16 @@ const linesOfClaims = {
   unansweredRead: ['confirm.commit', 'confirm.majority'],
 } satisfies Partial<Record<ClaimKind, readonly string[]>>;
 
-export const algorithms = { raft: algorithmOf<Raft>({ catalogue, handlers, variables, linesOfClaims }) };
+const obstaclesOfClaims = { oldEntry: ['commit.rule'] } satisfies Partial<Record<ClaimKind, readonly string[]>>;
+
+function fitsClaim({ kind, says: { values }, about: [subject] }: Claim, step: Handling<Raft>): boolean {
+  // Its first subject is the leader. A deposed one can still count too.
+  if (kind === 'oldEntry') return subject?.type === 'process' && subject.id === step.self;
+  const { event } = step;
+  if (event?.kind !== 'message' || event.message.type !== 'RequestVote') return true;
+  return nameIn(step, event.from) === values.name && (values.term ?? event.message.term) === event.message.term;
+}
+
+export const algorithms = {
+  raft: algorithmOf<Raft>({ catalogue, handlers, variables, linesOfClaims, obstaclesOfClaims, fitsClaim }),
+};

@@ -3,8 +3,9 @@ import { actorOf } from '../../../engine/kernel/run';
 import { at } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { handlingsFrom } from '../../../engine/story/handling';
-import { listingsOf, takesEffect } from '../../../engine/story/listing';
+import { listingsOf, type Row, takesEffect } from '../../../engine/story/listing';
 import type { Scene } from '../../../engine/story/telling';
+import { stepsOfWrite } from './steps-of-write';
 
 export interface ToldStep {
   readonly index: number;
@@ -26,26 +27,60 @@ export function toldStep(algorithm: Algorithm, trace: AnyTrace, scene: Scene | n
   return told;
 }
 
-/** The last step that has run a line of the claim. For an event, it is one of the process that acts. */
+/** The step that has run a line of the claim, or has made the write that breaks an invariant. */
 function decisionBefore(algorithm: Algorithm, trace: AnyTrace, { claim, step: said }: Scene): ToldStep | undefined {
-  const ids = algorithm.linesOfClaims?.[claim.kind];
-  if (ids === undefined) return undefined;
+  const [lines, obstacles] = [algorithm.linesOfClaims?.[claim.kind], algorithm.obstaclesOfClaims?.[claim.kind]];
   const last = at(trace.steps, claim.step ?? said);
-  const actor = claim.actor ?? (last && actorOf(last));
-  const found: (ToldStep & { readonly isByActor: boolean })[] = [];
-  for (const [{ index }, handling] of handlingsFrom(trace, Math.max(0, said - longestDelay))) {
+  const isBroken = claim.tone === 'broken';
+  if (last === undefined || !(lines || obstacles || isBroken)) return undefined;
+  const written = stepsOfWrite(trace, last);
+  const actor = claim.actor ?? actorOf(last);
+  const steps: Candidate[] = [];
+  const first = Math.min(written[0] ?? said, lines || obstacles ? Math.max(0, said - longestDelay) : said);
+  for (const [{ index }, handling] of handlingsFrom(trace, first)) {
     if (index > said) break;
-    const rows = handling === null ? [] : listingsOf(algorithm, handling).flatMap((listing) => listing.rows);
-    const row = rows.find((each) => ids.includes(each.line.id) && takesEffect(each));
-    if (row !== undefined) found.push({ index, line: row.line, isByActor: handling?.self === actor });
+    if (handling === null) continue;
+    const rows = listingsOf(algorithm, handling).flatMap((listing) => listing.rows);
+    steps.push({
+      index,
+      rows,
+      isByActor: handling.self === actor,
+      fits: algorithm.fitsClaim?.(claim, handling) ?? true,
+    });
   }
-  const own = found.filter(({ isByActor }) => isByActor);
-  // With several writes on their way to the disk, the newest is not the one that has just finished.
-  const cause = own.find(({ index }) => index === last?.cause);
+  if (obstacles)
+    return withLine(steps, ({ line, outcome }) => obstacles.includes(line.id) && outcome?.holds === false).at(-1);
+  const isWritten = ({ index }: ToldStep): boolean => written.includes(index);
+  const isMeant = (row: Row): boolean => (lines ?? []).includes(row.line.id) && takesEffect(row);
+  if (isBroken) {
+    // A process that counts its own disk can decide in the step that ends the write.
+    const decidesNow = steps.at(-1)?.rows.some(({ outcome }) => outcome?.decides && outcome.holds);
+    const index = steps.findLast((each) => each.fits && isWritten(each))?.index ?? written.at(-1);
+    if (decidesNow || index === undefined) return undefined;
+    return withLine(steps, isMeant).findLast(isWritten) ?? { index };
+  }
+  const own = withLine(
+    steps.filter(({ isByActor }) => isByActor),
+    isMeant,
+  );
   return (
-    own.find(({ index }) => index === last?.index) ??
-    cause ??
+    own.findLast(isWritten) ??
+    own.find(({ index }) => index === last.index) ??
+    own.find(({ index }) => index === last.cause) ??
     own.at(-1) ??
-    (claim.step === undefined ? found.at(-1) : undefined)
+    (claim.step === undefined ? withLine(steps, isMeant).at(-1) : undefined)
   );
 }
+
+interface Candidate {
+  readonly index: number;
+  readonly rows: readonly Row[];
+  readonly isByActor: boolean;
+  readonly fits: boolean;
+}
+
+const withLine = (steps: readonly Candidate[], isMeant: (row: Row) => boolean): readonly ToldStep[] =>
+  steps.flatMap(({ index, rows, fits }) => {
+    const row = fits && rows.find(isMeant);
+    return row ? { index, line: row.line } : [];
+  });
