@@ -61,6 +61,8 @@ const table: Readonly<Record<string, readonly string[]>> = {
     'valibot',
   ],
   'engine/questions': [...engine('kernel scenario story runs sharing trace-formats'), 'valibot'],
+  // A saved run is one of the things that can carry code.
+  'engine/lessons/carrier': engine('sharing lessons'),
   'engine/lessons': [...belowPlayer, ...engine('histories questions')],
   // The build reads the shipped lessons, so the page needs no parser for them.
   'engine/lessons/read-lesson': engine('kernel scenario questions'),
