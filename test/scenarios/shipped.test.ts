@@ -14,6 +14,7 @@ import { writeEvents } from '../../src/engine/trace-formats/write-events';
 import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { packages } from '../../src/protocols/packages';
 import { sourceOf } from '../../src/state/player/source-fixture';
+import { problemsOfToldSteps } from '../algorithms/told-steps';
 import { isFullRun, seedsOf } from '../share';
 import { problemsOfAnswers, problemsOfDecisions } from './answers';
 import { problemsOfDiagrams } from './diagrams';
@@ -120,6 +121,9 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
 
   it('can name every decision, and what would happen without its rule', () =>
     expect(problemsOfDecisions(performance.trace, entry)).toEqual([]));
+
+  it('shows the step that has made a write in its algorithm', () =>
+    expect(problemsOfToldSteps(performance.trace)).toEqual([]));
 
   it('has rings that agree with its timers', () => expect(problemsOfRings(performance.trace, entry)).toEqual([]));
 

@@ -84,7 +84,7 @@ const everyProcess: readonly CommitHandler[] = [
 
 const asking = ['doubt.ask', 'doubt.askAll', 'elect.restarted'];
 const linesOfClaims = {
-  commit: ['votes.commit', 'acked.all', 'acked.commit'],
+  commit: ['votes.commit', 'votes.precommit', 'acked.all', 'acked.commit'],
   abort: ['votes.no', 'votes.missing', 'acked.abort', 'start.undecided'],
   spreads: ['backup.rule4'],
   'leads.commit': ['backup.rule2', 'spread.commit'],
