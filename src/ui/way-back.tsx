@@ -3,6 +3,7 @@ import { useWords } from '../engine/i18n/use-words';
 import { usePage } from '../state/page/use-page';
 import { hasMadePoint } from '../state/page/way-back';
 import { usePlayer } from '../state/player/use-player';
+import { Button } from './controls';
 import { useIsOver } from './use-story';
 import { useWayBack } from './use-way-back';
 
@@ -13,8 +14,8 @@ export function WayBack(): JSX.Element | null {
   const origin = usePage(({ where }) => where.origin);
   const isAtPoint = usePlayer((state) => hasMadePoint(state, origin));
   return (useIsOver() || isAtPoint) && way !== null ? (
-    <button type="button" className="presenter-back button primary" onClick={way.go}>
+    <Button kind="primary" className="presenter-back" onClick={way.go}>
       {t(way.labelId === 'check.back' ? 'check.onward' : way.labelId)}
-    </button>
+    </Button>
   ) : null;
 }

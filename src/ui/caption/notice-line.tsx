@@ -48,7 +48,7 @@ export function NoticeLine(): JSX.Element {
           t({ ...shown, defaultText: '' })
         )}{' '}
         {scenario === undefined ? null : (
-          <button type="button" onClick={() => player.getState().command(`open ${scenario}`)}>
+          <button type="button" className="text-link" onClick={() => player.getState().command(`open ${scenario}`)}>
             {t('sharing.open')}
           </button>
         )}
@@ -68,7 +68,7 @@ function ReloadButton({ notice }: { readonly notice: Notice }): JSX.Element {
     if (!(await reloadIfServed(page))) currentState(page).tell({ ...notice, id: 'app.late.offline' });
   };
   return (
-    <button type="button" onClick={reload}>
+    <button type="button" className="text-link" onClick={reload}>
       {t('app.error.reload')}
     </button>
   );

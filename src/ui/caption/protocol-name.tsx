@@ -10,7 +10,10 @@ import { type RunHeading, withoutRepeats } from './run-heading';
 /** The protocol, its variant and the title of the run. */
 export function useRunHeading(): RunHeading {
   const title = usePlayer((state) => state.title);
-  return withoutRepeats({ ...useProtocolName(), title });
+  const isShipped = usePlayer(({ scenario }) => 'covers' in scenario.parts.fields);
+  const heading = { ...useProtocolName(), title };
+  // The question of a shipped run may mention a protocol in passing.
+  return isShipped && !title.startsWith(heading.name) ? heading : withoutRepeats(heading);
 }
 
 /** The name of the protocol. Both commit protocols also name their variant. */

@@ -20,7 +20,9 @@ export function LookFields({
   change,
 }: SettingsFieldsProps & { readonly names: readonly Look[] }): JSX.Element {
   const t = useWords();
-  const views = offeredViews(usePlayer(({ entry }) => entry));
+  const entry = usePlayer((state) => state.entry);
+  // A picture without a view still has the main view of its protocol.
+  const views = entry.mainView ? offeredViews(entry) : [...offeredViews(entry), 'none' as const];
   const choice = <Name extends Look>(
     name: Name,
     values: readonly ExportSettings[Name][],
@@ -39,7 +41,7 @@ export function LookFields({
     );
   return (
     <div className="export-looks">
-      {choice('view', [...views, 'none'], (view) => t(view === 'none' ? 'export.view.none' : `story.view.${view}`))}
+      {choice('view', views, (view) => t(view === 'none' ? 'export.view.none' : `story.view.${view}`))}
       {choice('theme', ['light', 'dark'], (theme) => t(`export.theme.${theme}`))}
       {choice('width', widths, String)}
       {choice('speed', speeds, (speed) => `${speed}×`)}
