@@ -7,7 +7,7 @@ import type { World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { actClaim } from './act-claim';
 import { brokenClaim } from './broken-claim';
-import { electionClaim, misledClaim, openingClaim } from './election-claims';
+import { electionClaim, hasCounted, misledClaim, openingClaim } from './election-claims';
 import type { Claim } from './kinds';
 import { newsWith } from './news';
 import { overviewOf } from './overview';
@@ -75,13 +75,17 @@ function situationIn(past: Past<ZooKeeper>): readonly Claim[] {
   return found.filter((claim) => claim !== null);
 }
 
-/** Whether a situation has followed the latest news, or that news is the count for another candidate. The page must not fall back on it. */
+/** Whether a situation has followed the latest news, or that news is a count that no longer matters. The page must not fall back on it. */
 function isNewsOld(past: Past<ZooKeeper>, candidate?: ProcessId): boolean {
   const news = latestNews(past);
   if (news === null || news.step === past.steps.length - 1) return false;
-  const { kind, candidate: counted } = news.claim;
+  const { kind, actor, candidate: counted } = news.claim;
   const isOther = candidate !== undefined && kind === 'counted' && counted !== candidate;
-  return isOther || situationBefore(past).length > 0;
+  // A better vote ends the final wait, even if the server cannot adopt it.
+  const isInterrupted =
+    kind === 'counted' &&
+    !past.head.world.processes.some(({ id }) => (id === actor || id === counted) && hasCounted(past.head.world, id));
+  return isOther || isInterrupted || situationBefore(past).length > 0;
 }
 
 /** The latest world before an event. Many steps ask for the same one, and replaying it is slow. */

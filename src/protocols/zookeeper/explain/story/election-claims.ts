@@ -6,6 +6,7 @@ import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { lastZxidOf } from '../../model/data/database';
+import { hasQuorumOfVotes } from '../../model/election/election';
 import { isBetter } from '../../model/election/vote';
 import type { Vote } from '../../model/messages';
 import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
@@ -47,7 +48,16 @@ function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): C
   if (winner?.status !== 'up' || placeOf(winner)?.state !== 'LOOKING' || hasCounted(world, winner.id)) return null;
   const followers = votersUp(world).filter((id) => isChosenBy(world, id, winner.id));
   if (followers.length === 0 || !isQuorum(config, votersUp(world))) return null;
-  return claimOf('unled', winner.id, { leader: nameIn(world, winner.id) }, { about: about(winner.id, ...followers) });
+  const values = { leader: nameIn(world, winner.id) };
+  const because = whyUncounted(world, [winner.id]) ?? say('because.unled', values);
+  return claimOf('unled', winner.id, values, { because, about: about(winner.id, ...followers) });
+}
+
+/** None of these servers is in its final wait. Says why, if enough votes have reached one of them all the same. */
+function whyUncounted(world: World<ZooKeeper>, ids: readonly ProcessId[]): Sentence | null {
+  const hasEnough = (server: Server | undefined): boolean =>
+    isRunning(server) && 'looking' in server.state.value && hasQuorumOfVotes(server.state.context);
+  return ids.some((id) => hasEnough(processOf(world, id))) ? say('because.countsLater') : null;
 }
 
 /** The election needs a server that waits for its disk: for its vote, or because the others still take it for their leader. */
@@ -167,7 +177,7 @@ function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview
     );
   if (!isBrandNew(world) && isQuorum(config, supporters))
     return claimOf('enough', candidate, values, {
-      because: whyUnanswered(world, candidate) ?? say('because.notCounted'),
+      because: whyUnanswered(world, candidate) ?? whyUncounted(world, supporters) ?? say('because.notCounted'),
       ...{ chapter, about: about(...supporters) },
     });
   if (supporters.length > 1) return outdated(world, supporters, candidate) ?? best(world, electors, candidate);

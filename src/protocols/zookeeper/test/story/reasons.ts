@@ -32,6 +32,15 @@ function connected(world: ZooKeeperWorld, name: unknown): readonly ProcessId[] {
     .map(({ id }) => id);
 }
 
+/** Whether a server still gathers votes, although it has received a quorum for its own. */
+function holdsEnoughVotes(world: ZooKeeperWorld, server: ReturnType<typeof named>): boolean {
+  if (!isRunning(server) || !Object.values(server.state.value).includes('gathering')) return false;
+  const { received, proposal } = server.state.context.election;
+  const agrees = (id: ProcessId): boolean =>
+    (['leader', 'zxid', 'peerEpoch'] as const).every((field) => received[id]?.[field] === proposal[field]);
+  return suffices(world, world.processes.map(({ id }) => id).filter(agrees));
+}
+
 /** What must be true as long as the page gives a reason. The values are those of the claim and its reason. */
 export const lastingReasons: Readonly<Record<string, Truth>> = {
   'zookeeper.story.because.cutOff': (world, { name, have }) => answering(world, name).length === have,
@@ -44,6 +53,8 @@ export const lastingReasons: Readonly<Record<string, Truth>> = {
   // The winner counts its votes a moment later than the first server.
   'zookeeper.story.because.counted': (world, { name, leader }) =>
     isFinalizing(world, name) || isFinalizing(world, leader),
+  'zookeeper.story.because.unled': (world, { leader }) => !holdsEnoughVotes(world, named(world, leader)),
+  'zookeeper.story.because.countsLater': (world) => voters(world).some((server) => holdsEnoughVotes(world, server)),
   'zookeeper.story.because.onNoDisk': (world, { zxid }) => onDisks(world, zxid).length === 0,
   'zookeeper.story.because.stillLeads': (world, { name }) => suffices(world, connected(world, name)),
   'zookeeper.story.because.enoughLeft': (world, { up }) => {
