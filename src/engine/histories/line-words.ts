@@ -1,4 +1,4 @@
-import { halfWidth } from '../text/typed-signs';
+import { halfWidth, isAscii } from '../text/typed-signs';
 import { maskQuotes } from './quotes';
 
 export interface Word {
@@ -32,15 +32,12 @@ const signBeforeWord = new RegExp(String.raw`\s(?:${arrow}|[,;:](?!\S))`, 'g');
 const signAfterKey = new RegExp(String.raw`^(\s*\S+\s+\S+?)(${arrow}|[,;:])(?!\S)`);
 
 export function wordsOf(typed: string): LineWords {
-  const original = [...typed.normalize()];
-  const characters = original.map((each) => (each <= '~' ? each : halfWidth(each)));
-  const columns = characters.flatMap(({ length }, i) => new Array<number>(length).fill(i + 1));
-  const line = characters.join('');
+  const { line, columnAt } = inHalfWidth(typed);
   // Each step below keeps the length of the line, so a word is still where it was typed.
   const wordsAt = (mask: string, word: RegExp): readonly Word[] =>
     [...mask.matchAll(word)].map(({ 0: { length }, index }) => ({
       text: line.slice(index, index + length),
-      column: columns[index] ?? 1,
+      column: columnAt(index),
     }));
   const masked = beforeComment(maskQuotes(line));
   const head = clientAndSpan.exec(masked)?.[0] ?? '';
@@ -53,8 +50,16 @@ export function wordsOf(typed: string): LineWords {
     usual: withCall(call.replace(signBeforeWord, blank).replace(signAfterKey, (_, start, sign) => start + blank(sign))),
     split: () => withCall(call.replace(anySign, blank)),
     literal: () => wordsAt(beforeComment(line), spanOrWord),
-    comment: original.slice((columns[masked.length] ?? Number.POSITIVE_INFINITY) - 1).join(''),
+    comment: masked.length === line.length ? '' : [...typed.normalize()].slice(columnAt(masked.length) - 1).join(''),
   };
+}
+
+/** Columns count the characters as they were typed. */
+function inHalfWidth(typed: string): { readonly line: string; readonly columnAt: (index: number) => number } {
+  if (isAscii(typed)) return { line: typed, columnAt: (index) => index + 1 };
+  const characters = [...typed.normalize()].map((each) => (each <= '~' ? each : halfWidth(each)));
+  const columns = characters.flatMap(({ length }, i) => new Array<number>(length).fill(i + 1));
+  return { line: characters.join(''), columnAt: (index) => columns[index] ?? 1 };
 }
 
 const blank = ({ length }: string): string => ' '.repeat(length);

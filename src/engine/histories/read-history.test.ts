@@ -28,6 +28,7 @@ describe('the reader of histories', () => {
     ['A 5..1 write x 1', 3, 'laterEnd'],
     ['A 0…1 constructor x 1', 7, 'operation'],
     ['A 0..1 read', 12, 'key'],
+    ['A 0..1 write y=1 done', 14, 'keyAlone'],
     ['A 0..1 write x ?', 16, 'value'],
     ['A 0..1 read x', 14, 'result'],
     ['A 0..1 cas x 1 2', 17, 'outcome'],

@@ -92,16 +92,28 @@ function initialValuesIn(lines: readonly Line[], refuse: Refuse): ReadonlyMap<st
 function operationsIn(lines: readonly Line[], refuse: Refuse): readonly Operation[] {
   const readings = lines.map((line) => ({ line, unsplit: readUnsplit(line.words, line.line) }));
   const keys = new Set(readings.flatMap(({ unsplit }) => (isUnambiguous(unsplit) ? unsplit.key.toLowerCase() : [])));
+  const chosen = readings.map(({ line, unsplit }) => ({
+    line,
+    read: isUnambiguous(unsplit) ? unsplit : (readSplit(line.words, line.line, keys) ?? unsplit),
+  }));
+  const readKeys = new Set(
+    chosen.flatMap(({ read }) => ('type' in read && read.type === 'read' ? read.key.toLowerCase() : [])),
+  );
   const [clientOf, keyOf] = [firstSpelling(), firstSpelling()];
   const operations: Operation[] = [];
-  for (const { line, unsplit } of readings) {
-    const read = isUnambiguous(unsplit) ? unsplit : (readSplit(line.words, line.line, keys) ?? unsplit);
+  for (const { line, read } of chosen) {
     if ('at' in read) refuse(line, read);
+    else if (hidesValue(line.words.usual[3]?.text.toLowerCase() ?? '', read, readKeys))
+      refuse(line, { at: 3, id: 'keyAlone' });
     else if (isQuestion(read) && operations.some(isQuestion)) refuse(line, { at: 4, id: 'oneQuestion' });
     else operations.push({ ...read, client: clientOf(read.client), key: keyOf(read.key) });
   }
   return operations;
 }
+
+/** Whether a line such as `write x=1 done` changes the key “x=1”, while clients read only x. */
+const hidesValue = (word: string, { key }: Operation, readKeys: ReadonlySet<string>): boolean =>
+  word === key.toLowerCase() && !readKeys.has(word) && readKeys.has(word.split('=', 1)[0] ?? '');
 
 function firstSpelling(): (word: string) => string {
   const known = new Map<string, string>();

@@ -22,8 +22,10 @@ export function withMeantValues(ofKey: readonly Operation[]): readonly Operation
 /** The signs that belong to the values, because they separate what is appended: `a,` and `b,` give `a,b,`. */
 function separatorsIn(ofKey: readonly Operation[]): readonly string[] {
   if (!ofKey.some(({ type }) => type === 'append')) return [];
-  const written = new Set([nil, ...ofKey.flatMap((each) => (each.type === 'read' ? [] : each.value))]);
-  const joined = ofKey.flatMap((each) => neededBy(each) ?? []).filter((value) => !written.has(value));
+  const written = new Set(ofKey.flatMap((each) => (each.type === 'read' ? [] : each.value)));
+  const joined = ofKey
+    .flatMap((each) => neededBy(each) ?? [])
+    .filter((value) => !written.has(value) && !meansNothing(meantValue(value)));
   // No read shows how values are joined, so the answer to a `?` has them as they are typed.
   if (joined.length === 0 && ofKey.some(isQuestion)) return punctuation;
   return punctuation.filter((sign) => joined.some((value) => meantValue(value).includes(sign)));

@@ -28,3 +28,8 @@ it.each([
     notes: [],
   });
 });
+
+it('counts a new session as another client', () =>
+  expect(new Set(accessesIn(traceOf('recipe-master')).map(({ client }) => client))).toEqual(
+    new Set(['A', 'A.2', 'B', 'ZooKeeper']),
+  ));
