@@ -22,6 +22,7 @@ import { plain } from './entry';
 import { problemsOfLogs } from './logs';
 import { problemsOfRings } from './rings';
 import { expectWholeSentences, playerOver } from './sentences';
+import { differencesFromXState, loggingInto } from './xstate-steps';
 
 const shipped = shippedScenarios().map(({ id, path }) => {
   const text = readFileSync(path, 'utf8');
@@ -45,6 +46,11 @@ describe('the shipped scenarios', () => {
     expect(ids.length).toBeGreaterThan(10);
     expect(ids).toEqual([...new Set(ids)]);
   });
+
+  it('cover all protocols', () =>
+    expect(new Set(shipped.map(({ script }) => script.entry.protocol.id))).toEqual(
+      new Set(entries.map(({ protocol }) => protocol.id)),
+    ));
 
   // A link to a scenario loads only the package in whose folder it is.
   it('run with a protocol of their own folder', () => {
@@ -98,8 +104,9 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
   const { entry } = script;
   // All checks get the same run.
   let performance: Performance<ProtocolTypes>;
+  const chartCalls = [];
   beforeAll(() => {
-    performance = perform(script);
+    performance = isFullRun ? loggingInto(chartCalls, () => perform(script)) : perform(script);
   });
 
   it('matches its golden transcript', async () => {
@@ -112,6 +119,12 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
 
   // The quick set has only the golden.
   if (!isFullRun) return;
+
+  it("takes the same steps as XState's public functions", () => {
+    expect(chartCalls.length).toBeGreaterThan(0);
+    // The calls have every state of the run, so they must not stay in memory.
+    expect(differencesFromXState(chartCalls.splice(0))).toEqual([]);
+  });
 
   it('has sentences with all their values that can all be visited, and a handout with every key one', () =>
     expectWholeSentences(playerOver(sourceOf(id, text), entry, performance)));

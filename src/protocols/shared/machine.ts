@@ -4,11 +4,12 @@ import { type ActionRun, recorder } from '../../engine/kernel/chart-moves';
 import { joined } from '../../engine/kernel/exact-lists';
 import type { Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../engine/kernel/protocol';
 import { eventName } from '../../engine/kernel/run';
+import { chartProblems } from './chart-problems';
 
 /**
  * The bridge from XState to the kernel. XState chooses the transition for an event. The bridge then runs the named actions
- * and follows eventless transitions itself, because XState's snapshots take several times as long as the actions. A
- * property test compares every step with XState's public `transition()`.
+ * and follows eventless transitions itself, because XState's snapshots take several times as long as the actions.
+ * Tests compare the steps of every protocol with XState's public `transition()`.
  */
 export interface Place<C> {
   readonly value: unknown;
@@ -58,13 +59,15 @@ export interface Wire<A extends string = string, G extends string = string> {
   readonly guard?: G;
   readonly target?: string;
   readonly actions?: A | readonly A[];
+  readonly reenter?: boolean;
 }
 type Wires<A extends string, G extends string> = Wire<A, G> | readonly Wire<A, G>[];
 /** A state of a chart, or the whole chart. `source` names the paper or the code that describes it. */
 export interface ChartState<A extends string, G extends string> {
+  readonly id?: string;
   readonly meta?: { readonly source: string };
   readonly initial?: string;
-  readonly entry?: A;
+  readonly entry?: A | readonly A[];
   readonly exit?: A;
   readonly always?: Wires<A, G>;
   readonly on?: Readonly<Record<string, Wires<A, G>>>;
@@ -80,7 +83,10 @@ export interface ChartParts<C, E, I> {
   readonly first: (input: I) => C;
 }
 
+/** Throws if the definition names a function that is missing, or needs a part of XState that the bridge does not have. */
 export function chartOf<C, E, I>({ definition, actions, guards = {}, first }: ChartParts<C, E, I>): Chart<C, E> {
+  const problems = chartProblems(definition, { actions, guards });
+  assert(problems.length === 0, `the bridge can run the chart (${problems.join('; ')})`);
   const asked = Object.entries(guards).map(([name, holds]) => [
     name,
     ({ context, event }: { context: Wrapped<C>; event: EventObject }) => holds(context.knows, event as never),
@@ -103,7 +109,17 @@ interface Walk<C, E> {
   ran: ActionRun<C, E>[] | null;
 }
 
+/** The arguments of `start` or `step`. */
+export type ChartCall<C = unknown> = { readonly chart: Chart<C, unknown> } & (
+  | { readonly input: unknown }
+  | { readonly place: Place<C>; readonly event: EventObject }
+);
+
+/** Null, except while a test collects the calls of a run to repeat them with XState. */
+export const callLog: { calls: ChartCall[] | null } = { calls: null };
+
 export function start<C, E>(chart: Chart<C, E>, input: unknown): Transition<C, E> {
+  callLog.calls?.push({ chart, input } as ChartCall);
   const state = innermost(chart.machine.root);
   const event = { type: 'xstate.init' };
   const walk: Walk<C, E> = { chart, event, state, knows: chart.first(input), effects: none, ran: null };
@@ -115,6 +131,7 @@ export function start<C, E>(chart: Chart<C, E>, input: unknown): Transition<C, E
 
 /** One step. If the chart does not handle the event, the same place object comes back. */
 export function step<C, E>(chart: Chart<C, E>, place: Place<C>, event: EventObject): Transition<C, E> {
+  callLog.calls?.push({ chart, place, event } as ChartCall);
   const { machine } = chart;
   // XState reads only these fields to choose a transition.
   const snapshot = { machine, value: place.value, context: { knows: place.context } } as never as Snapshot;

@@ -1,4 +1,5 @@
 import type { BootInput } from '../../../engine/kernel/protocol';
+import type { ChartState, Wire } from '../../shared/machine';
 import { chartOfTurns, knownAtStart } from '../../shared/turn';
 import * as election from './election';
 import { hearLeader, missLeader, takeEntries, takeSnapshot } from './following';
@@ -78,27 +79,31 @@ const guards = {
 export const functions = { acts, guards };
 export type Functions = typeof functions;
 
+type Action = keyof typeof acts;
+type Guard = keyof typeof guards;
+type RaftWire = Wire<Action, Guard>;
+
 /** A newer term turns every server into a follower of that term. Only then does it handle the message. */
-const newer = (...actions: readonly string[]) => ({
+const newer = (...actions: readonly Action[]): RaftWire => ({
   guard: 'isNewer',
   target: '#follower',
   actions: ['follow', 'adoptTerm', ...actions],
 });
-const older = { guard: 'isOlder', actions: 'refuseOlder' };
+const older: RaftWire = { guard: 'isOlder', actions: 'refuseOlder' };
 /** Only the leader of a term sends these, so a candidate of that term has lost. */
-const fromLeader = (action: string) => [
+const fromLeader = (action: Action): readonly RaftWire[] => [
   newer('hearLeader', action),
   older,
   { target: '#follower', actions: ['follow', 'hearLeader', action] },
 ];
 const heard = { AppendEntries: fromLeader('takeEntries'), InstallSnapshot: fromLeader('takeSnapshot') };
 /** An answer matters only to the server that still waits for it, but its term matters to everybody. */
-const answer = (...actions: readonly string[]) => [newer(), { guard: 'isCurrent', actions }];
+const answer = (...actions: readonly Action[]): readonly RaftWire[] => [newer(), { guard: 'isCurrent', actions }];
 
 const source = { source: "Ongaro's dissertation, figure 3.3" };
 
 /** The states of figure 3.3, and `preCandidate` for the question before an election (section 9.6). */
-export const definition = {
+export const definition: ChartState<Action, Guard> = {
   id: 'server',
   initial: 'follower',
   entry: ['waitForLeader', 'renewPromise'],
