@@ -134,7 +134,7 @@ for (const release of releases()) {
   for (const sample of samplesOf(release, 'screens'))
     test(`a screen of ${release.name} opens: ${sample.kind} at /${sample.link}`, async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
-      expect(await seenOn(page, sample)).toMatchObject(sample.seen);
+      expect(await seenOn(page, sample, release.folder)).toMatchObject(sample.seen);
     });
 
   for (const { args, seen } of samplesOf(release, 'hosting'))
@@ -149,7 +149,9 @@ for (const release of releases()) {
       expect((await reportsOf(page))[0]).toMatchObject(first);
       for (const [message, report] of talk) {
         await sendToFrame(page, message);
-        await expect.poll(async () => (await reportsOf(page)).at(-1) ?? {}).toMatchObject(report);
+        // A report of the last step can follow `ended`.
+        const counts = ({ type }) => report.type !== 'ended' || type === 'ended';
+        await expect.poll(async () => (await reportsOf(page)).findLast(counts) ?? {}).toMatchObject(report);
       }
     });
 }

@@ -20,13 +20,14 @@ import { lectureFile, performSource } from '../../src/features/lecture/model/ope
 import { readDesk } from '../../src/features/practice/model/desk-shelf';
 import { progressSchema } from '../../src/features/practice/model/progress';
 import { routeAt } from '../../src/state/page/routes';
+import { updatedNotes } from './anki-notes';
 import type { CourseSample } from './samples';
 import { courseOf } from './shows';
 
-type Source = Pick<CourseSample, 'kind' | 'link' | 'stored' | 'file'>;
+type Source = Pick<CourseSample, 'kind' | 'name' | 'link' | 'links' | 'stored' | 'file'>;
 
 /** Null, or an empty list, if the page would find nothing there. */
-export function contentsOf({ kind, link, stored, file }: Source, folder: string): unknown {
+export function contentsOf({ kind, name, link, links = [], stored, file }: Source, folder: string): unknown {
   const place = routeAt(link);
   const shelf = browserShelf(() => fakeStorage(stored?.localStorage));
   const text = file === undefined ? null : readFileSync(join(folder, file), 'utf8');
@@ -37,6 +38,15 @@ export function contentsOf({ kind, link, stored, file }: Source, folder: string)
       return readDesk(shelf).desk.progress.lessons ?? null;
     case 'progress file':
       return v.parse(progressSchema, JSON.parse(text ?? '')).lessons ?? null;
+    case 'interview': {
+      const { interviewAt, scope } =
+        text === null ? readDesk(shelf).desk.progress : v.parse(progressSchema, JSON.parse(text));
+      return { interviewAt, scope };
+    }
+    case 'anki deck':
+      return updatedNotes(text ?? '', name);
+    case 'stop links':
+      return stopsAt(links, name);
     case 'typed lesson':
       // It names no revision, so it runs on the engine of the day.
       return lectureIn(text, wordsIn);
@@ -58,6 +68,16 @@ export function contentsOf({ kind, link, stored, file }: Source, folder: string)
 const hasStop = (id: string, stop: StopName): boolean =>
   shippedLessonFiles().some((file) => file.id === id && stopIndex(readShippedLesson(file), stop) !== null);
 
+/** The stop that each link names, if the lesson still has it or its successor. */
+function stopsAt(links: readonly string[], id: string): readonly StopName[] {
+  const [lesson] = shippedLessonFiles().flatMap((file) => (file.id === id ? readShippedLesson(file) : []));
+  return links
+    .map(routeAt)
+    .flatMap((place) =>
+      place?.screen === 'lesson' && place.id === lesson?.id && stopIndex(lesson, place.stop) !== null ? place.stop : [],
+    );
+}
+
 function lectureIn(text: string | null, read = stopIn): unknown {
   if (text === null) return null;
   const lecture = performSource({ file: lectureFile, text }, shippedLibrary(entries));
@@ -66,6 +86,8 @@ function lectureIn(text: string | null, read = stopIn): unknown {
 }
 
 function stopIn(stop: PerformedStop): object {
+  // Its stretches are those of an idle run, which the lecture does not store.
+  if (stop.hasNoRun || stop.history) return wordsIn(stop);
   const stretches = 'second' in stop ? [stop.stretch, stop.second] : [stop.stretch];
   return { ...wordsIn(stop), runs: stretches.map(({ from, to, trace }) => ({ from, to, ...courseOf(trace) })) };
 }
@@ -86,6 +108,9 @@ function wordsIn(stop: PerformedStop): object {
     notes: Object.fromEntries(notes),
     goal: stop.kind === 'try' ? stop.condition : null,
     picture: stop.picture,
+    history: stop.history,
+    comments: stop.comments,
+    blocks: stop.texts.en?.blocks.map((block) => (block.type === 'code' ? block.text : block.type)),
   };
 }
 

@@ -12,7 +12,7 @@ import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from './outputs
 import type { Call, Samples } from './samples';
 
 /** What a later version must repeat of an output. */
-type Reader = (output: string) => Partial<Call>;
+export type Reader = (output: string) => Partial<Call>;
 
 /** Deeper names, such as those of a message's fields, depend on the run. */
 const depth = 2;
@@ -185,7 +185,7 @@ interface Recorder {
   save(name: string, text: string): string;
 }
 
-function recorderIn(folder: string): Recorder {
+export function recorderIn(folder: string): Recorder {
   const calls: Call[] = [];
   const call = async (line: string, read: Reader = () => ({}), input?: string): Promise<string> => {
     const args = [...line.matchAll(/"([^"]*)"|[^ ]+/g)].map(([word, quoted]) => quoted ?? word);

@@ -6,7 +6,9 @@ import { assert } from '../../src/engine/kernel/assert';
 import { stopNameAt } from '../../src/engine/lessons/stop-names';
 import { addressOf } from '../../src/state/page/routes';
 import { contentsOf } from './course-contents';
+import { makeDecks } from './make-decks';
 import { type Made, writeFullLecture, writeLecture } from './make-lectures';
+import { makeStudyAids } from './make-study-aids';
 import { downloadOf, readStorage } from './page';
 import type { CourseSample } from './samples';
 import type { Visit } from './with-page';
@@ -61,7 +63,12 @@ export async function makeCourse(visit: Visit, folder: string): Promise<readonly
   const { link, samples } = await visit((page) => writeLecture(page, lecture, folder));
   const full = await visit((page) => writeFullLecture(page, folder));
   const ofClass = await visit((projector) => visit((phone) => giveClass(projector, phone, link)));
-  return [...lessons, ...progress, ...samples, ...full, ...ofClass].map((sample) => {
+  const others = [...(await makeDecks(visit, folder)), ...(await makeStudyAids(visit, folder))];
+  return withContents([...lessons, ...progress, ...samples, ...full, ...ofClass, ...others], folder);
+}
+
+export function withContents(made: readonly Made[], folder: string): readonly CourseSample[] {
+  return made.map((sample) => {
     const contents = contentsOf(sample, folder);
     assert(Object.keys(contents ?? {}).length > 0, `the ${sample.kind} "${sample.name}" contains something`);
     return { ...sample, contents };

@@ -35,7 +35,25 @@ export async function makeEmbeds(
   };
   const embeds: Samples['embeds'][] = [];
   for (const [address, asked] of Object.entries(frames)) embeds.push(await visit((page) => talk(page, address, asked)));
-  return embeds;
+  return [...embeds, await visit((page) => playFrame(page, plain.link))];
+}
+
+/** Plays, pauses, and plays to the end. The step of the pause depends on the speed of the machine. */
+export async function playFrame(page: Page, link: string): Promise<Samples['embeds']> {
+  const { address, first } = await talk(page, `?embed&from=10&to=120${link}`, []);
+  const exchange = async (message: Message, condition: string): Promise<readonly [Message, Message]> => {
+    await sendToFrame(page, message);
+    const report = await page.waitForFunction<Message>(`reports.findLast((report) => ${condition})`);
+    return [message, lasting(await report.jsonValue())];
+  };
+  const pairs = [await exchange({ type: 'step', step: 11 }, 'report.step === 11')];
+  for (const type of ['play', 'pause']) {
+    const [message, { step, instant, ...report }] = await exchange({ type }, `report.isPlaying === ${type === 'play'}`);
+    pairs.push([message, report]);
+  }
+  pairs.push(await exchange({ type: 'step', step: 119 }, 'report.step === 119'));
+  pairs.push(await exchange({ type: 'play' }, "report.type === 'ended'"));
+  return { address, first, talk: pairs };
 }
 
 async function talk(page: Page, address: string, asked: readonly Asked[]): Promise<Samples['embeds']> {

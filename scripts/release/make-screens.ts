@@ -25,7 +25,7 @@ const typings: readonly Typing[] = [
 ];
 
 /** Links to places of the course, and what a user has typed or chosen. Another browser reads each of them. */
-export async function makeScreens(visit: Visit): Promise<readonly ScreenSample[]> {
+export async function makeScreens(visit: Visit, folder: string): Promise<readonly ScreenSample[]> {
   const made: Omit<ScreenSample, 'seen'>[] = [
     ...Object.entries(places).map(([link, item]) => ({ kind: 'list', link, item }) as const),
     { kind: 'list', link: '#revise=missed' },
@@ -38,7 +38,7 @@ export async function makeScreens(visit: Visit): Promise<readonly ScreenSample[]
       made.push({ kind, link, stored: await readStorage(page) });
     });
   const samples: ScreenSample[] = [];
-  for (const sample of made) samples.push({ ...sample, seen: await visit((page) => seenOn(page, sample)) });
+  for (const sample of made) samples.push({ ...sample, seen: await visit((page) => seenOn(page, sample, folder)) });
   return samples;
 }
 

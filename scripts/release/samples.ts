@@ -45,6 +45,8 @@ export interface Call {
   readonly scores?: Readonly<Record<string, string>>;
   readonly words?: readonly string[];
   readonly ids?: readonly string[];
+  /** The right answer to a search that has stopped at its limit. A later version may find it. */
+  readonly onceDecided?: Pick<Call, 'status' | 'fields'>;
 }
 
 export interface StudySample {
@@ -64,6 +66,9 @@ export interface CourseSample {
     | `lecture ${'file' | 'link' | 'record'}`
     | 'typed lesson'
     | 'progress file'
+    | 'interview'
+    | 'anki deck'
+    | 'stop links'
     | 'class'
     | 'seat'
     | 'misses link';
@@ -72,6 +77,7 @@ export interface CourseSample {
   readonly link: string;
   readonly stored?: Stored;
   readonly file?: string;
+  readonly links?: readonly string[];
   readonly contents: unknown;
   readonly words?: readonly string[];
   readonly marks?: Readonly<Record<string, string>>;
@@ -79,10 +85,27 @@ export interface CourseSample {
 }
 
 export interface ScreenSample {
-  readonly kind: 'list' | 'background' | 'draft' | 'notes' | 'zoo.cfg' | 'settings';
+  readonly kind:
+    | 'list'
+    | 'background'
+    | 'draft'
+    | 'notes'
+    | 'zoo.cfg'
+    | 'settings'
+    | 'tool'
+    | 'history'
+    | 'rule'
+    | 'interview'
+    | 'room page'
+    | 'join'
+    | 'run'
+    | 'trace'
+    | 'frame';
   readonly link: string;
   readonly stored?: Stored;
-  /** An id in the list, or a name in the title of a background page. */
+  /** The server of the page has it under this path. */
+  readonly file?: string;
+  /** An id in the list, a name in the title of a background page, or the code of a class. */
   readonly item?: string;
   readonly seen: object;
 }
@@ -109,6 +132,7 @@ export interface Samples {
   };
   readonly screens: ScreenSample;
   readonly calls: Call;
+  readonly 'rule-inputs': { readonly rule: string; readonly scenario: string; readonly inputs: readonly unknown[] };
   readonly hosting: { readonly args: readonly string[]; readonly seen: object };
 }
 

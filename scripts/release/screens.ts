@@ -1,15 +1,20 @@
 // Maps the samples of `screens.json` to today's screens.
-import type { Locator, Page } from '@playwright/test';
-import { fillStorage } from './page';
+import { join } from 'node:path';
+import type { FrameLocator, Locator, Page } from '@playwright/test';
+import { fillStorage, openFrame, sharedLink } from './page';
 import type { ScreenSample } from './samples';
 
 /** Opens a sample, waits for its `item`, and reads the values on the screen. It reads no sentence of the page. */
 export async function seenOn(
   page: Page,
-  { kind, link, item, stored }: Omit<ScreenSample, 'seen'>,
+  { kind, link, item, stored, file }: Omit<ScreenSample, 'seen'>,
+  folder: string,
 ): Promise<ScreenSample['seen']> {
   if (stored) await fillStorage(page, stored);
-  await page.goto(`/${link}`);
+  if (file) await page.route(`**/${file}`, (route) => route.fulfill({ path: join(folder, file) }));
+  if (kind === 'interview') await page.clock.setFixedTime(beforeInterview);
+  if (kind === 'room page') await offerRoomPages(page);
+  await (kind === 'frame' ? openFrame(page, link) : page.goto(`/${link}`));
   switch (kind) {
     case 'list':
       if (item)
@@ -32,7 +37,94 @@ export async function seenOn(
       return page
         .locator('html')
         .evaluate(({ lang, dataset }: HTMLElement) => ({ language: lang, theme: dataset.theme }));
+    case 'tool':
+      await page.locator(`${tools[link]}:visible`).first().waitFor();
+      return { address: new URL(page.url()).hash };
+    case 'history':
+      return { text: await page.locator('textarea').inputValue() };
+    case 'rule':
+      await codeField(page).waitFor();
+      return { text: (await codeField(page).locator('.cm-line').allTextContents()).join('\n') };
+    case 'interview': {
+      const { date, topics } = interviewFields(page);
+      await topics.first().waitFor();
+      return { date: await date.inputValue(), unchecked: await topics.and(page.locator(':not(:checked)')).count() };
+    }
+    case 'room page':
+      return { origin: (await beginClass(page)).origin };
+    case 'join':
+      await page
+        .getByTestId('class-phone')
+        .getByText(item ?? '')
+        .waitFor();
+      return {};
+    case 'run':
+      await page.locator('html[data-kept]').waitFor();
+      return runOn(page);
+    case 'frame':
+      await page.waitForFunction('reports.length > 0');
+      return runOn(page.frameLocator('iframe'));
+    case 'trace': {
+      await page.locator('html[data-kept]').waitFor();
+      // Only this kind needs the engine.
+      const { showsOfLink } = await import('./shows');
+      return { runs: (await showsOfLink(await sharedLink(page))).runs };
+    }
   }
+}
+
+/** What shows that each link has opened its tool. */
+const tools: Readonly<Record<string, string>> = {
+  '#check': '[data-testid=check-answer]',
+  '#check=rules': '[data-testid=dialog-overview-check-rules] [data-testid^=rule-]',
+  '#check=reach': '[data-testid=dialog-overview-check-reach] input',
+  '#check=decided': '[data-testid=dialog-overview-check-decided]',
+  '#check=goal-stale-read': '[data-testid=check-answer][data-goal=stale-read]',
+  '#check=rule&protocol=raft&rule=vote-on-disk': '[data-testid=dialog-overview-check-rule] [data-testid=check-answer]',
+  '#practise=frequent': '[data-testid=question-who-leads]',
+  '#practise=all': '[data-testid=question-can-these-logs-occur]',
+  '#practise=list': '[data-testid=question-who-leads]',
+  '#table=costs': '[data-testid=dialog-overview-costs] table',
+  '#table=commit': '[data-testid=dialog-overview-commit]',
+  '#quiz': '[data-testid=study-claim]',
+  '#logs': '[data-testid=dialog-overview-logs]',
+};
+
+export const toolLinks: readonly string[] = Object.keys(tools);
+
+export const codeField = (page: Page): Locator => page.locator('.cm-content');
+
+const runOn = async (page: Page | FrameLocator): Promise<ScreenSample['seen']> => ({
+  view: await page
+    .locator('[data-testid^=view-][aria-selected=true]')
+    .evaluate(({ dataset }) => dataset.testid?.replace('view-', '')),
+  step: Number(await page.getByTestId('stage').getAttribute('data-step')) + 1,
+});
+
+/** The page shows the topics only until the day of the interview. */
+export const beforeInterview = '2027-01-01T12:00:00Z';
+
+export const interviewFields = (page: Page): Readonly<Record<'date' | 'topics', Locator>> => ({
+  date: page.locator('input[type=date]'),
+  topics: page.locator('.study-scope').getByRole('checkbox'),
+});
+
+/** The page only shows them. */
+export const roomPages = ['http://cable.test:4173/', 'http://wifi.test:4173/'] as const;
+
+/** Stands in for the relay on a laptop with two addresses. */
+export const offerRoomPages = (page: Page): Promise<void> =>
+  page.routeWebSocket(/./, (socket) => {
+    socket.onMessage(() => {
+      socket.send(JSON.stringify({ type: 'opened', room: 'A'.repeat(20), pages: roomPages }));
+      socket.onMessage(() => undefined);
+    });
+  });
+
+/** Returns the link of the QR code. */
+export async function beginClass(page: Page): Promise<URL> {
+  await page.getByTestId('class-begin').click();
+  return new URL((await page.getByTestId('qr-code').getAttribute('data-link')) ?? '');
 }
 
 const chosenFilter = (page: Page): Promise<string | undefined> =>

@@ -11,6 +11,10 @@ import { examples, makeFiles, makeLinks, makeScenarioLinks } from './make-runs';
 import { makeScreens } from './make-screens';
 import { makeFindings, makeSavedRuns, withJoinedPairs } from './make-stored';
 import { makeStudy } from './make-study';
+import { makeTeacherCalls } from './make-teacher-calls';
+import { makeToolScreens } from './make-tool-screens';
+import { makeVerdictCalls } from './make-verdict-calls';
+import { makeRuleInputs } from './rule-inputs';
 import type { Samples } from './samples';
 import { withPage } from './with-page';
 
@@ -35,14 +39,17 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       ...(await makeReachedGoal(visit, folder)),
     ]);
     write('course', await makeCourse(visit, folder));
-    write('screens', await makeScreens(visit));
+    write('screens', [...(await makeScreens(visit, folder)), ...(await makeToolScreens(visit, folder))]);
     write('saved-runs', [await makeSavedRuns(visit, links)]);
     write('links', [...(await withJoinedPairs(visit, links)), ...(await makeFindings(visit))]);
   });
+  write('rule-inputs', await makeRuleInputs());
   write('hosting', await makeHosting());
   write('calls', [
     ...(await makeCalls(files, folder)),
     ...(await makeLogCalls(folder)),
     ...(await makeOutputCalls(folder)),
+    ...(await makeVerdictCalls(folder)),
+    ...(await makeTeacherCalls(folder)),
   ]);
 }

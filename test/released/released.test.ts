@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
+import { inputsOf } from '../../scripts/release/rule-inputs';
 import { releases, samplesOf } from '../../scripts/release/samples';
 import { known, opened, playedOn, showsOf, showsOfLink } from '../../scripts/release/shows';
 import { madeRunOf } from '../../src/engine/runs/made-run';
@@ -14,7 +15,7 @@ import { readScenarioFile } from '../../src/state/player/scenario-file';
 
 it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(
-    expect.arrayContaining(['243f39a2', 'bbfd09a7', 'bbfd09a7-more', 'e41f8297']),
+    expect.arrayContaining(['243f39a2', '9b521261', '9b521261-more', 'bbfd09a7', 'bbfd09a7-more', 'e41f8297']),
   );
 });
 
@@ -47,10 +48,15 @@ describe.each(releases())('what $name has made', (release) => {
     expect(contentsOf(sample, release.folder)).toMatchObject(sample.contents);
   });
 
+  it.each(samplesOf(release, 'rule-inputs'))('gives $rule the same inputs', async ({ scenario, inputs }) => {
+    expect(await inputsOf(scenario)).toMatchObject(inputs);
+  });
+
   const calls = samplesOf(release, 'calls').map((call) => [call.args.join(' '), call]);
   it.each(calls)('works as a call: %s', async (_, call) => {
-    const { args, input, lines, status, ...expected } = call;
     const outcome = await outcomeOf(call, release.folder);
+    const decided = outcome.status === call.status ? {} : call.onceDecided;
+    const { args, input, lines, status, onceDecided, ...expected } = { ...call, ...decided };
     expect(outcome.status, outcome.errors.join('\n')).toBe(status);
     // A kind of expectation that has no check fails here.
     for (const [kind, value] of Object.entries(expected)) checks[kind](outcome.output, value, call);

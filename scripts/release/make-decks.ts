@@ -1,0 +1,171 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Made, writeLecture } from './make-lectures';
+import type { Visit } from './with-page';
+
+/** Decks of other programs, and lectures with all that a slide or a stage can show. */
+export async function makeDecks(visit: Visit, folder: string): Promise<readonly Made[]> {
+  const typed = Object.entries({ marp, slidev, slides, 'two-lists': twoLists }).map(([name, text]): Made => {
+    const file = `files/typed-${name}.md`;
+    writeFileSync(join(folder, file), text);
+    return { kind: 'typed lesson', name, link: '#teach', file };
+  });
+  const lecture = {
+    title: 'Week 7',
+    text: slides,
+    headline: 'Quorums',
+    note: 'They overlap.',
+    file: 'files/slides.md',
+  };
+  const { samples } = await visit((page) => writeLecture(page, lecture, folder));
+  return [...typed, ...samples];
+}
+
+const pixel =
+  'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+
+const marp = `---
+marp: true
+theme: gaia
+---
+
+# Agreement
+
+Week **8**
+
+---
+
+## Majorities
+
+- Any two overlap.
+  - So $2f + 1$ servers are enough.
+
+<!-- Ask for an example. -->
+`;
+
+const slidev = `---
+theme: seriph
+title: 共识
+background: cover.png
+---
+
+# 多数派
+
+任意两个都有交集。
+
+---
+layout: center
+---
+
+# Votes
+
+~~~js
+votes > servers / 2
+~~~
+`;
+
+const slides = String.raw`---
+version: 2
+title: Week 7
+---
+
+## slide: Quorums
+
+<!-- Draw them first. -->
+
+They overlap.
+
+![Two quorums](${pixel})
+
+Each has $\lfloor n/2 \rfloor + 1$ servers.
+
+$$
+Q_1 \cap Q_2 \neq \emptyset
+$$
+
+| servers | quorum |
+| --- | --: |
+| 5 | 3 |
+
+## predict: Is it linearizable?
+
+~~~stage
+history A 0..1 write x 1
+history B 2..3 read x nil
+ask
+answer 2
+~~~
+
+* Yes
+* No
+
+## watch: An election
+
+~~~stage
+id election
+show algorithm
+open {protocol: raft, servers: 3}
+until settled
+~~~
+
+## watch: A tree
+
+~~~stage
+show znodes
+open session-stale-read
+until end
+~~~
+
+## remember: Once more
+
+~~~stage
+replay election
+~~~
+
+- A majority elects.
+`;
+
+const crash = `~~~stage
+open {servers: 3}
+until settled
+crash S3
+ask
+until settled
+option leader S1
+option leader S2
+~~~`;
+
+const twoLists = `---
+version: 1
+title: Two lists
+---
+
+## predict: The options come first.
+
+${crash}
+
+Who wins?
+
+- S1
+- S2
+
+The reasons:
+
+- The logs are equal.
+- Its id is larger.
+
+## predict: The first list is too long for the options.
+
+${crash}
+
+Assume:
+
+- three servers
+- equal logs
+- no loss
+
+Who wins?
+
+- S1
+- S2
+`;
