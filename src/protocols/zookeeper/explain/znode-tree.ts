@@ -1,6 +1,7 @@
 import { assert } from '../../../engine/kernel/assert';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import { mapEntries } from '../../../engine/kernel/persistent-map';
+import { oncePer } from '../../../engine/kernel/once-per';
+import { mapEntries, mapGet } from '../../../engine/kernel/persistent-map';
 import {
   type Interest,
   interests,
@@ -47,19 +48,20 @@ export function znodeTree(all: readonly ServerTrees[], reference: ServerTrees, c
     const add = (name: string, interest: Interest): void => {
       if (interests.indexOf(interest) <= interests.indexOf(found.get(name) ?? interest)) found.set(name, interest);
     };
-    for (const [name] of mapEntries(parent?.children ?? null))
-      found.set(name, path === '/' && name === 'zookeeper' ? 'internal' : 'plain');
     for (const [child, interest] of ofClients) if (parentPath(child) === path) add(znodeName(child), interest);
     for (const { own, earlier } of all) {
       const node = findNode(own, path);
       for (const name of differingChildren(node, parent)) add(name, 'difference');
       for (const name of differingChildren(node, findNode(earlier, path))) add(name, 'change');
     }
-    return Array.from(found, ([name, interest]) => ({
-      path: childPath(path, name),
-      interest,
-      key: sortKey(name),
-    })).sort((a, b) => (a.key < b.key ? -1 : 1));
+    const existing = (parent ? listedIn(parent)(path) : []).map((child) => {
+      const interest = found.get(child.name);
+      return interest && interest !== 'gone' ? { ...child, interest } : child;
+    });
+    const absent = [...found].flatMap(([name, interest]) =>
+      mapGet(parent?.children ?? null, name) ? [] : listed(path, name, interest),
+    );
+    return absent.length === 0 ? existing : existing.concat(absent).sort(byKey);
   };
   const znodeAt = (path: string): Znode => {
     const newest = findNode(reference.own, path);
@@ -85,6 +87,28 @@ export function znodeTree(all: readonly ServerTrees[], reference: ServerTrees, c
     },
   };
 }
+
+interface Listed extends ZnodeChild {
+  readonly name: string;
+  readonly key: string;
+}
+
+const listed = (parent: string, name: string, interest: Interest): Listed => ({
+  path: childPath(parent, name),
+  name,
+  interest,
+  key: sortKey(name),
+});
+const byKey = (a: Listed, b: Listed): number => (a.key < b.key ? -1 : 1);
+
+/** A write makes a new tree for each server that it reaches, but the children of the reference are sorted only once. */
+const listedIn = oncePer((parent: DataNode) =>
+  oncePerPath((path): readonly Listed[] =>
+    Array.from(mapEntries(parent.children), ([name]) =>
+      listed(path, name, path === '/' && name === 'zookeeper' ? 'internal' : 'plain'),
+    ).sort(byKey),
+  ),
+);
 
 function oncePerPath<T>(compute: (path: string) => T): (path: string) => T {
   const known = new Map<string, T>();

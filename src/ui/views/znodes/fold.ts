@@ -42,12 +42,14 @@ const byInterest = (a: ZnodeChild, b: ZnodeChild): number =>
 
 /** The znodes in the order in which they get a row. A parent comes before its children. */
 const rankedIn = oncePer((tree: ZnodeTree): readonly Child[] => {
-  const bestIn = (parent: string): readonly Child[] =>
-    tree
-      .childrenOf(parent)
-      .map(({ path, interest }, index) => ({ path, interest, parent, index }))
-      .sort(byInterest)
-      .slice(0, mostRows);
+  const bestIn = (parent: string): readonly Child[] => {
+    const best: Child[] = [];
+    // Of many thousands of plain children, only the first can ever get a row.
+    tree.childrenOf(parent).forEach(({ path, interest }, index) => {
+      if (index < mostRows || interest !== 'plain') best.push({ path, interest, parent, index });
+    });
+    return best.sort(byInterest).slice(0, mostRows);
+  };
   const ranked: Child[] = [];
   const waiting = [...bestIn('/')];
   for (let next = waiting.shift(); next && ranked.push(next) < mostRows; next = waiting.shift()) {
@@ -98,7 +100,7 @@ function wishedIn(tree: ZnodeTree, { shown, closed }: Wishes): readonly Child[] 
 }
 
 const minorIn = oncePer((all: readonly ZnodeChild[]) =>
-  all.flatMap((child, index) => (isMinor(child) ? { index, isGone: child.interest === 'gone' } : [])),
+  all.filter(isMinor).map((child) => ({ index: all.indexOf(child), isGone: child.interest === 'gone' })),
 );
 
 /** A child with a row of its own, or a gap. */
