@@ -1,13 +1,19 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { languages } from '../../src/engine/i18n/languages';
 import { hasText } from '../../src/engine/i18n/translator';
 import { carryOver } from '../../src/engine/kernel/carry-over';
+import { provideSandbox } from '../../src/engine/kernel/decision';
 import { currentRevision, kernelBehaviours } from '../../src/engine/kernel/revision';
 import { firstDifferentStep, mendedMistakeIn } from '../../src/engine/trace-formats/mended-mistake';
 import { readTrace } from '../../src/engine/trace-formats/read-trace';
 import { writeTrace } from '../../src/engine/trace-formats/write-trace';
+import { sandbox } from '../rules/fixture';
+
+// A run with code needs it while this file reads the traces, and again in each test.
+provideSandbox(sandbox);
+beforeEach(() => provideSandbox(sandbox));
 
 const owners = [
   ['sharing', kernelBehaviours],
