@@ -122,9 +122,11 @@ export const trials: Model<ZooKeeper>['trials'] = {
     requests: write,
     bounds: returns,
   },
+  // The first write takes the last counter. Without it, the old vote of S3 would beat S2's, and end each of its final waits.
   'resign-before-rollover': {
-    fields: { config: { initialCounter: lastCounter } },
-    ...without(1),
+    fields: { config: { initialCounter: lastCounter - 1 } },
+    opening: [crash(1), 'settled', writeAt(3)],
+    isSettled: true,
     requests: write,
     bounds: { losses: 1, restarts: 1, ...inOrder },
   },
