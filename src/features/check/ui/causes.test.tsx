@@ -176,7 +176,8 @@ it('explains a cut only if it hides the one copy of a write', () => {
 
 it('does not say that a leader without followers sends them a write', () => {
   const reasons = rowsOf('zookeeper', 'resign-before-rollover').map(({ because }) => because && t(because));
-  expect(reasons.join()).not.toContain('to its followers');
+  // Only the first of its two writes has a follower.
+  expect(reasons.join().match(/to its followers/g)).toHaveLength(1);
 });
 
 it('exports an unchanged counterexample with its own readable commands', () => {
