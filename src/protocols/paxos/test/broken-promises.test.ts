@@ -9,6 +9,7 @@ run until P1 proposing
 drop all Accept P1 ->
 P2 propose y
 run until P2 proposing
+crash P2
 `;
 
 it.each([
