@@ -28,7 +28,7 @@ const widestText = ({ question, findings }: Topic, size: number, t: Translate): 
 /** The pixels that the logs leave to the answers. A list that is not about servers can fill several columns. */
 export function panelWidth(topic: Topic, room: Room, t: Translate): number {
   const columns = isByServer(topic) || topic.isSequence ? 1 : Math.ceil(topic.findings.length / 4);
-  return Math.min(0.6 * room.width, Math.max(0.2 * room.width, columns * widestText(topic, 0.9 * room.textSize, t)));
+  return Math.min(0.6 * room.width, Math.max(0.2 * room.width, columns * widestText(topic, room.textSize, t)));
 }
 
 /** A question, and its answer for each server in the row of its log. */
