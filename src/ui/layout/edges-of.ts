@@ -1,0 +1,23 @@
+import { bottomOf, type Layout } from './layout-of';
+
+/** The custom properties that tell the style sheets where the parts are. Each is a number of units. */
+export function edgesOf(layout: Layout): Readonly<Record<string, number>> {
+  const { boxes, fonts } = layout;
+  return {
+    '--zoom': layout.zoom,
+    '--stage-zoom': layout.stageZoom,
+    '--margin': layout.margin,
+    '--caption-at': boxes.claim.top - layout.captionRise,
+    '--claim-top': boxes.claim.top,
+    '--reason-top': boxes.reason.top,
+    '--messages-top': boxes.messages.top,
+    '--cards-end': bottomOf(boxes.cards),
+    '--quorum-top': boxes.quorum.top,
+    '--band-top': layout.bandTop,
+    '--controls-top': boxes.controls.top,
+    '--controls-height': boxes.controls.height,
+    '--notice-height': boxes.notice.height,
+    '--frame-end': layout.bottom,
+    ...Object.fromEntries(Object.entries(fonts).map(([name, size]) => [`--${name}-size`, size])),
+  };
+}

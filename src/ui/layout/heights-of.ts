@@ -1,0 +1,71 @@
+import type { Design } from './designs';
+import type { PartName, Parts } from './parts';
+
+export type Heights = Readonly<Record<PartName | 'padding', number>>;
+
+/** The lanes of more processes share the room of this many. */
+export const usualLanes = 5;
+const logHeight = 32;
+/** In lines of small text. */
+const [noticeLines, mainViewLines] = [2.8, 8];
+
+/** The height of each part, and 0 for those that are left out. They add up to at most `room`, if the least heights fit at all. */
+export function heightsOf(design: Design, parts: Parts, room: number | undefined): Heights {
+  if (room === undefined) return usualHeights(design, parts);
+  const least = leastView(design, parts);
+  const whole = shareRoom(design, usualHeights(design, parts), room);
+  if (whole.view >= least) return whole;
+  const lower: Parts = parts.cards === 'fitting' ? { ...parts, cards: 'memory' } : parts;
+  const { cards } = usualHeights(design, lower);
+  const withoutDisks: Heights = { ...whole, cards, view: whole.view + whole.cards - cards };
+  if (withoutDisks.view >= least || design.kind !== 'phone') return withoutDisks;
+  // The sheet of a phone opens as far as it can.
+  return shareRoom(design, { ...usualHeights(design, { ...lower, quorum: false }), view: room }, room);
+}
+
+export const totalOf = (heights: Heights): number => Object.values(heights).reduce((sum, height) => sum + height);
+
+function usualHeights(design: Design, parts: Parts): Heights {
+  const { heights, stage, stageZoom, fonts } = design;
+  const { card, fullCard, lanes } = stage;
+  const cards =
+    parts.cards === 'memory' ? card.memory : Math.max(card.memory + card.disk, fullCard.memory + fullCard.disk);
+  const isTimeAlone = parts.view?.name === 'time' && parts.controls === undefined;
+  const view = isTimeAlone ? (lanes.head + usualLanes * lanes.pitch) * stageZoom : heights.view;
+  // Without a line between them, the cards would touch the view.
+  const gap = parts.cards && parts.view && !parts.claim ? stage.gap : 0;
+  return {
+    caption: parts.claim ? heights.caption : 0,
+    claim: parts.claim ? heights.claim : 0,
+    reason: parts.claim ? heights.reason : 0,
+    messages: parts.messages ? design.messages.usual : 0,
+    cards: parts.cards ? cards * stageZoom : 0,
+    mainView: parts.mainView ? mainViewLines * fonts.small : 0,
+    verbs: parts.verbs ? heights.verbs : gap,
+    quorum: parts.quorum ? heights.quorum : 0,
+    controls: parts.controls ? design.controls[parts.controls] : 0,
+    notice: parts.notice ? noticeLines * fonts.small : 0,
+    view: parts.view ? view : 0,
+    padding: parts.view || parts.controls ? design.padding : 0,
+  };
+}
+
+/** With less, the view takes the room of other parts. On a phone, a diagram needs all that it can get. */
+function leastView({ kind }: Design, { view }: Parts): number {
+  if (!view || view.name === 'time') return 0;
+  if (view.name === 'logs') return ((view.rows ?? 0) + 1) * logHeight;
+  return kind === 'phone' ? Number.POSITIVE_INFINITY : 0;
+}
+
+/** The messages and the view share what the other parts leave. The messages give way first. */
+function shareRoom({ messages: limits, kind }: Design, usual: Heights, room: number): Heights {
+  const spare = room - totalOf(usual);
+  const free = Math.max(0, usual.messages + usual.view + spare);
+  const hasView = usual.view > 0;
+  const share = spare < 0 || !hasView ? 1 : kind === 'phone' ? 0 : 0.4;
+  const wanted = Math.max(limits.least, Math.min(limits.most, usual.messages + share * spare));
+  const messages = usual.messages === 0 ? 0 : Math.min(free, Math.round(wanted));
+  const rest = free - messages;
+  if (hasView) return { ...usual, messages, view: rest };
+  return { ...usual, messages, quorum: usual.quorum === 0 ? 0 : usual.quorum + rest };
+}

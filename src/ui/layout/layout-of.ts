@@ -1,0 +1,128 @@
+import type { Box } from '../band/box';
+import { type Design, designs, type LayoutKind, pageSizes } from './designs';
+import type { Kind, Measures } from './geometry';
+import { type Heights, heightsOf, totalOf, usualLanes } from './heights-of';
+import { type PartName, type Parts, partNames } from './parts';
+
+/** The room that a screen gives a run, in the units of that screen. */
+export interface RunBox {
+  readonly width: number;
+  /** Without it, the run is as high as its parts usually are. */
+  readonly height?: number | undefined;
+  /** What the screen keeps above the run, in the same element. */
+  readonly top?: number;
+  /** Replaces the usual margin, if the screen has one of its own. */
+  readonly margin?: number;
+}
+
+export interface LayoutRequest {
+  readonly box: RunBox;
+  readonly kind: LayoutKind;
+  readonly parts: Parts;
+}
+
+export interface Layout extends Pick<Design, 'kind' | 'margin' | 'fonts' | 'stageZoom' | 'captionRise'> {
+  readonly parts: Parts;
+  /** How much larger the units of this layout are than those of the screen. */
+  readonly zoom: number;
+  readonly width: number;
+  /** The lower edge of the last part. */
+  readonly bottom: number;
+  /** A part that is left out has no height. */
+  readonly boxes: Readonly<Record<PartName, Box>>;
+  /** Where the ground of the controls and the view begins. */
+  readonly bandTop: number;
+  readonly stage: Measures;
+}
+
+/** Places the parts of a run in a box, without overlap. It reads no DOM, so the build and the exports can call it too. */
+export function layoutOf(request: LayoutRequest): Layout {
+  const { box, parts } = request;
+  const design = designFor(request);
+  const { kind, fonts, stageZoom, captionRise } = design;
+  const zoom = zoomOf(request);
+  const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, box.margin ?? design.margin];
+  const heights = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoom);
+  const order = orderOf(kind, parts);
+  const boxOf = (name: keyof Heights): Box => ({
+    left: margin,
+    top: order.slice(0, order.indexOf(name)).reduce((sum, above) => sum + heights[above], top),
+    width: width - 2 * margin,
+    height: heights[name],
+  });
+  const boxes = Object.fromEntries(partNames.map((name) => [name, boxOf(name)])) as Layout['boxes'];
+  const bottom = top + totalOf(heights);
+  const bandTop = bottomOf(boxes.quorum);
+  const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise };
+  return { ...frame, stage: stageIn(frame, design) };
+}
+
+export const bottomOf = ({ top, height }: Box): number => top + height;
+
+/** The room between the header and the foot of a page. A phone scrolls, so its run has the same height in every window. */
+export function pageBox({ kind, width, height }: Pick<Measures, 'kind' | 'width' | 'height'>): Omit<Box, 'left'> {
+  const page = pageSizes[kind === 'compact' ? 'laptop' : kind];
+  return { top: page.header, width, height: (kind === 'phone' ? page.height : height) - page.header - page.foot };
+}
+
+/** A phone has its texts below the cards, and its controls under the thumb. */
+function orderOf(kind: Kind, { controls }: Parts): readonly (keyof Heights)[] {
+  if (kind !== 'phone' || controls === 'menu') return [...partNames, 'padding'];
+  const stage = ['messages', 'cards', 'mainView', 'verbs'] as const;
+  return [...stage, 'caption', 'claim', 'reason', 'quorum', 'padding', 'notice', 'view', 'controls'];
+}
+
+const zoomedWidth = 600;
+
+function designFor({ box, kind, parts }: LayoutRequest): Design {
+  const design = designs[kind];
+  const { messages, stageZoom } = design;
+  // In a frame or a zoomed window, a higher sky would push the claim out of sight.
+  if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
+    return { ...design, messages: { ...messages, most: messages.usual } };
+  if (box.height === undefined || parts.claim) return design;
+  // A stage that is alone in a low box is enlarged less.
+  const share = Math.min(1, box.height / totalOf(heightsOf(design, parts, undefined)));
+  return { ...design, stageZoom: Math.max(1, share * stageZoom) };
+}
+
+/** Five wide cards and the controls need this width. */
+const leastWidth = 1120;
+
+/** The units of a laptop follow the width of a tall window. So the run is enlarged until it uses the height too. */
+function zoomOf({ box: { width, height = 0 }, kind }: LayoutRequest): number {
+  const usual = pageSizes.laptop.height - pageSizes.laptop.header;
+  return kind === 'laptop' ? Math.max(1, Math.min(width / leastWidth, height / usual)) : 1;
+}
+
+function stageIn(frame: Omit<Layout, 'stage'>, { stage }: Design): Measures {
+  const { boxes, parts, stageZoom } = frame;
+  const { kind, gap, turn, card, fullCard, smallestFont, lanes } = stage;
+  const bandHeight = (boxes.view.height + (parts.controls === 'menu' ? boxes.controls.height : 0)) / stageZoom;
+  const hasLanes = parts.view?.name === 'time' && (parts.controls ?? 'menu') === 'menu';
+  return {
+    kind,
+    width: frame.width / stageZoom,
+    height: frame.bottom / stageZoom,
+    margin: frame.margin / stageZoom,
+    gap,
+    sky: { top: boxes.messages.top / stageZoom, turn },
+    card: { ...card, top: boxes.cards.top / stageZoom },
+    fullCard,
+    hidesDisks: boxes.cards.height <= card.memory * stageZoom,
+    hasVerbsBelow: kind === 'compact' || (parts.verbs === true && boxes.verbs.height > 0),
+    smallestFont,
+    time: { ...(hasLanes ? fittedLanes(lanes, bandHeight, parts.view?.rows) : lanes), top: frame.bandTop / stageZoom },
+  };
+}
+
+type Lanes = Design['stage']['lanes'];
+
+const widestPitch = 60;
+
+/** The time line itself shrinks the pitch for more than the usual lanes. */
+function fittedLanes(usual: Lanes, height: number, count: number = usualLanes): Lanes {
+  const head = Math.min(usual.head, 0.29 * height);
+  const pitch = Math.min(widestPitch, (height - head) / count) * Math.max(1, count / usualLanes);
+  return { head, pitch, bar: (pitch * usual.bar) / usual.pitch };
+}
