@@ -6,6 +6,7 @@ import { lessonFolder, offline } from './scripts/offline.mjs';
 import { builtData, isLessonModule } from './scripts/vite-built.mjs';
 import { compiledCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
 import { licences } from './scripts/vite-licences.mjs';
+import { pageStyles } from './scripts/vite-page-styles.mjs';
 import { scenarioParts } from './scripts/vite-scenarios.mjs';
 import { shell } from './scripts/vite-shell.mjs';
 
@@ -45,6 +46,7 @@ export default defineConfig({
     scenarioParts(),
     builtData(),
     compiledCatalogues(),
+    pageStyles(),
     shell(),
     strictPolicy(),
     licences(),

@@ -1,39 +1,43 @@
-import { type JSX, useMemo } from 'react';
+import type { CSSProperties, JSX } from 'react';
 import { BenchBar, StopsButton } from '../features/workbench/ui/bench-bar';
 import { CommandLine } from '../features/workbench/ui/command-box/command-line';
 import { InvariantsLine } from '../features/workbench/ui/invariants/invariants-line';
 import { NearTime } from '../features/workbench/ui/near-time';
 import { Tools } from '../features/workbench/ui/tools';
-import { Band } from '../ui/band/band';
 import { useShownView } from '../ui/band/shown-view';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
 import { RunHeader } from '../ui/controls/header/run-header';
-import { compactMeasures, useMeasures } from '../ui/layout/measures';
+import { pageBox } from '../ui/layout/layout-of';
+import { useMeasures } from '../ui/layout/measures';
+import { stageParts } from '../ui/layout/parts';
+import { useLayoutOf } from '../ui/layout/use-layout';
+import { RunFrame } from '../ui/run-frame';
 import { StoryPage } from '../ui/story-page';
-import { StoryPart } from '../ui/story-part';
 import { Answer, EventList, Inspector, WhyPanel } from './late-parts';
 import './workbench.css';
 import '../ui/compact.css';
 
-/** The widths of the inspector and of the events, and the height of the stage, in units of the page. Also in workbench.css. */
-const [columns, stageHeight] = [300 + 340, 558];
-/** The sky and the disks are higher than those of two runs side by side. */
-const [cardTop, fullCard] = [256, { memory: 60, disk: 74 }];
-const headHeight = 54;
-/** Two lines of text between the controls and the view. Also in workbench.css. */
-const noticeHeight = 42;
+/** The cells of the grid, in units of the page. The commands and the invariants stand at the foot of the stage's cell. */
+const grid = { inspector: 300, events: 340, commands: 42, bandShare: 0.36 };
 
 /** The same run, nearer: the inspector, events, commands, and time at an even scale. */
 export function Workbench(): JSX.Element {
   const page = useMeasures(false);
   const isNoticed = useIsNoticed();
-  const stage = compactMeasures(page.width - columns, stageHeight);
-  const view = useShownView();
-  const height = page.height - headHeight - stageHeight - (isNoticed ? noticeHeight : 0);
-  const below = useMemo(
-    () => ({ ...compactMeasures(page.width, height), band: { top: 0, view } }),
-    [page, height, view],
-  );
+  const view = { name: useShownView() };
+  const { width, height } = pageBox(page);
+  const bandHeight = grid.bandShare * height;
+  const stage = useLayoutOf({
+    box: { width: width - grid.inspector - grid.events, height: height - bandHeight - grid.commands },
+    kind: 'compact',
+    parts: { ...stageParts, verbs: true },
+  });
+  const band = useLayoutOf({
+    box: { width, height: bandHeight },
+    kind: 'compact',
+    parts: { controls: 'buttons', notice: isNoticed, view },
+  });
+  const cells = { '--inspector': grid.inspector, '--events': grid.events, '--band': bandHeight } as CSSProperties;
   if (page.kind === 'phone')
     return (
       <>
@@ -47,15 +51,14 @@ export function Workbench(): JSX.Element {
       </>
     );
   return (
-    <div className="story bench" data-kind="laptop" data-testid="workbench-page">
+    <div className="story bench" style={cells} data-kind="laptop" data-testid="workbench-page">
       <RunHeader />
       <main className="bench-stage">
-        <StoryPart
-          measures={{ ...stage, card: { ...stage.card, top: cardTop }, fullCard, band: { top: stageHeight, view } }}
-          answer={Answer}
-        >
-          <InvariantsLine />
-        </StoryPart>
+        <div className="story has-band" data-kind="compact">
+          <RunFrame layout={stage} talk={{ answer: Answer }}>
+            <InvariantsLine />
+          </RunFrame>
+        </div>
         <div className="bench-commands">
           <CommandLine />
           <StopsButton />
@@ -63,10 +66,10 @@ export function Workbench(): JSX.Element {
       </main>
       <Details tools={<Tools />} />
       <footer className="bench-time">
-        {isNoticed ? <NoticeLine /> : null}
-        <Band measures={below} time={(box) => <NearTime box={box} />}>
-          <BenchBar />
-        </Band>
+        <RunFrame
+          layout={band}
+          band={{ buttons: <BenchBar />, notice: <NoticeLine />, time: (box) => <NearTime box={box} /> }}
+        />
       </footer>
     </div>
   );

@@ -1,15 +1,15 @@
-import type { JSX } from 'react';
+import type { CSSProperties, JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { type Embed, type EmbedPanel, wholeAddress } from '../../engine/sharing/embed-query';
 import { ShortStory } from '../../features/compare/ui/short-story';
 import { CommandLine } from '../../features/workbench/ui/command-box/command-line';
 import { usePair } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
-import { Band } from '../../ui/band/band';
 import { Speed } from '../../ui/band/speed';
-import { useBandMeasures } from '../../ui/band/use-band';
+import { useRunParts } from '../../ui/band/use-run-parts';
 import { useMeasures } from '../../ui/layout/measures';
-import { StoryPart } from '../../ui/story-part';
+import { useLayoutOf } from '../../ui/layout/use-layout';
+import { RunFrame } from '../../ui/run-frame';
 import { PlayButtons } from '../../ui/views/time/time-buttons';
 import { Answer, EventList, Inspector, PairPage } from '../late-parts';
 import './embed.css';
@@ -21,7 +21,7 @@ export function EmbedPage({ embed: { panels } }: { readonly embed: Embed }): JSX
   const isPair = usePair((pair) => pair !== null);
   const has = (panel: EmbedPanel): boolean => panels.includes(panel);
   return (
-    <div className="embed" data-testid="embed">
+    <div className="embed" style={{ '--bar': `${bar}px` } as CSSProperties} data-testid="embed">
       <main aria-label={title}>
         {isPair ? <PairPage answer={Answer} embeddedBar={bar} /> : <EmbeddedStory has={has} />}
         {has('inspector') ? <Inspector /> : null}
@@ -39,23 +39,28 @@ export function EmbedPage({ embed: { panels } }: { readonly embed: Embed }): JSX
   );
 }
 
-/** The height of the bar, in pixels. Also in embed.css. */
+/** The height of the bar, in pixels. */
 const bar = 40;
+/** In a narrow frame the run is a column of this many units, which scrolls. */
+const columnHeight = 693;
 
 /** The texts are as large as on a projector, because a frame is small. */
 function EmbeddedStory({ has }: { readonly has: (panel: EmbedPanel) => boolean }): JSX.Element | null {
   const page = useMeasures(true, (height) => height - bar);
   const hasLanes = has('tape') || has('diagram');
-  const measures = useBandMeasures(page, hasLanes);
+  const { kind, width } = page;
+  const parts = useRunParts(kind, hasLanes);
+  const box = { width, height: kind === 'phone' ? columnHeight : page.height };
+  const layout = useLayoutOf({ box, kind, parts: { ...parts, controls: 'slider' } });
   if (has('stage'))
     return (
-      <StoryPart measures={measures} answer={Answer}>
-        <Band measures={measures} hasTabs={hasLanes} />
-      </StoryPart>
+      <div className="story has-band" data-kind={kind}>
+        <RunFrame layout={layout} isInFlow talk={{ answer: Answer }} band={{ hasTabs: hasLanes }} />
+      </div>
     );
   if (!hasLanes && !has('guide')) return null;
   return (
-    <div className="story" data-kind={measures.kind}>
+    <div className="story" data-kind={kind}>
       <ShortStory page={page} height={300} />
     </div>
   );

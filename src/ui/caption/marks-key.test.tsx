@@ -3,9 +3,10 @@ import type { ViewName } from '../../engine/story/view-names';
 import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
-import { compactMeasures } from '../layout/measures';
+import { Frame } from '../layout/frame';
+import { layoutOf } from '../layout/layout-of';
+import { stageParts } from '../layout/parts';
 import { markupIn } from '../page-fixture';
-import { MeasuresContext } from '../use-story';
 import { MarksKey } from './marks-key';
 
 let page: PageStore;
@@ -16,9 +17,11 @@ it('names the dark lines of the time line from the first disk write to the end o
   const key = (view: ViewName = 'time'): string =>
     markupIn(
       page,
-      <MeasuresContext value={{ ...compactMeasures(800, 900), band: { top: 500, view } }}>
+      <Frame
+        layout={layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } })}
+      >
         <MarksKey />
-      </MeasuresContext>,
+      </Frame>,
     );
   player.getState().toStart();
   expect(key()).toBe('');

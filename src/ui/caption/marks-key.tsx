@@ -5,6 +5,8 @@ import { lowerBound, toArray } from '../../engine/kernel/vector';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { Lane } from '../../engine/story/telling';
 import { usePlayer } from '../../state/player/use-player';
+import { useShownView } from '../band/shown-view';
+import { useLayout } from '../layout/use-layout';
 import { useStoryMeasures, useToldRun } from '../use-story';
 import { writesOf } from '../views/time/writes';
 import { chapterAt, usePresentChapter } from './chapters';
@@ -16,7 +18,11 @@ import './marks-key.css';
  * write, if the band shows them. Behind a tally, its own notes matter more than those lines.
  */
 export function MarksKey({ hasTally = false }: { readonly hasTally?: boolean }): JSX.Element | null {
-  const { kind, band, hidesDisks } = useStoryMeasures();
+  const { kind, hidesDisks } = useStoryMeasures();
+  const { view, controls } = useLayout().parts;
+  const shownView = useShownView();
+  // The Workbench has its band in another frame.
+  const viewName = view?.name ?? (controls === undefined ? shownView : null);
   const { story } = usePlayer((state) => state.entry);
   const world = usePlayer(worldAtPlayhead);
   const cells = useMemo(() => world.processes.flatMap((each) => story.place(each, world).cells), [story, world]);
@@ -25,7 +31,7 @@ export function MarksKey({ hasTally = false }: { readonly hasTally?: boolean }):
   const write = useMemo(() => firstWrite(lanes), [lanes]);
   // An audience can have missed the first time.
   const isNew = useIsInChapterOf(differ) || kind === 'projector';
-  const isWriteNew = useIsInChapterOf(write) && band?.view === 'time';
+  const isWriteNew = useIsInChapterOf(write) && viewName === 'time';
   const open = cells.findLast(({ committed }) => !committed);
   const done = cells.findLast(({ committed }) => committed);
   const main = isNew && !hidesDisks && open && done ? keyMarks(open.era, done.era) : [];

@@ -1,3 +1,4 @@
+import { designs } from '../layout/designs';
 import type { Measures } from '../layout/measures';
 import { textWidth } from '../layout/text-width';
 
@@ -12,15 +13,9 @@ export interface Saying {
   readonly reasonFit: Fit;
 }
 
-/** Font sizes of claim and reason. */
-export const sayingSizes = { projector: [51, 29], laptop: [52, 26], phone: [30, 20], compact: [36, 20] } as const;
-
-/** They are smaller above the band. Also in story-talk.css. */
-const aboveBand = { ...sayingSizes, projector: [44, 28], laptop: [46, 24] } as const;
-
 /** Makes a claim and its reason fit the width of the page. */
-export function sayingOf(claim: string, reason: string, { kind, width, margin, band }: Measures): Saying {
-  const [claimSize, reasonSize] = (band ? aboveBand : sayingSizes)[kind];
+export function sayingOf(claim: string, reason: string, { kind, width, margin }: Measures): Saying {
+  const { claim: claimSize, reason: reasonSize } = designs[kind].fonts;
   const room = width - 2 * margin;
   if (kind === 'phone') return phoneSaying(claim, reason, room);
   return {
@@ -33,7 +28,7 @@ export function sayingOf(claim: string, reason: string, { kind, width, margin, b
 
 /** On a phone, the second sentence of a long claim joins the reason. */
 function phoneSaying(claim: string, reason: string, room: number): Saying {
-  const [claimSize, reasonSize] = sayingSizes.phone;
+  const { claim: claimSize, reason: reasonSize } = designs.phone.fonts;
   const [, first, rest] = /^(.+?(?:[.?!](?=\s)|[。？！]))\s*(.+)$/s.exec(claim) ?? [];
   const isSplit = first !== undefined && rest !== undefined && textWidth(claim, claimSize, true) > room;
   const [shown, more] = isSplit ? [first, `${rest} ${reason}`.trim()] : [claim, reason];

@@ -11,6 +11,7 @@ import { isUsersTurn } from '../../state/player/by-hand';
 import type { PlayerState } from '../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useInvitation } from '../actions/by-hand/use-invitation';
+import { useLayout } from '../layout/use-layout';
 import { useIsOver, useScene, useStoryMeasures, useToldRun } from '../use-story';
 import { useAsked } from './asking';
 import { Caption } from './caption';
@@ -44,13 +45,13 @@ export function StoryTalk({ answer: Answer, talliesIn }: StoryTalkProps): JSX.El
   const isPlaying = usePlayer((state) => state.isPlaying);
   const isChoosing = usePlayer(isUsersTurn);
   const isOver = useIsOver() && !isPlaying && !isChoosing;
-  const { band } = useStoryMeasures();
+  const { kind, boxes } = useLayout();
   if (scene === null) return null;
   const told = <Told {...{ scene, isOver, talliesIn }} />;
   return (
     <div
       className={`story-talk${asked === null && scene.claim.tone === 'broken' ? ' is-broken' : ''}`}
-      data-brief={band?.isHigh}
+      data-brief={(kind === 'phone' && boxes.quorum.height === 0) || undefined}
     >
       {asked === null ? told : <Answer asked={asked}>{told}</Answer>}
     </div>
@@ -65,6 +66,7 @@ interface ToldProps extends Pick<StoryTalkProps, 'talliesIn'> {
 function Told({ scene, isOver, talliesIn }: ToldProps): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
+  const hasQuorumLine = useLayout().boxes.quorum.height > 0;
   const run = useToldRun();
   const term = useMemo(() => termsAt(run, scene, t), [run, scene, t]);
   const { tone, contest } = scene.claim;
@@ -86,23 +88,25 @@ function Told({ scene, isOver, talliesIn }: ToldProps): JSX.Element {
       {isPair ? <Caption /> : measures.kind === 'projector' && <Caption heading={heading} />}
       <Says saying={sayingOf(claim, reason, measures)} isBroken={tone === 'broken'} />
       {/* The messages that wait at a cut or in queues need the room of the table. */}
-      {contest === null || hasCutLink(world) || isByHand(world) || measures.band?.isHigh ? null : (
+      {contest === null || hasCutLink(world) || isByHand(world) || !hasQuorumLine ? null : (
         <ContestTable contest={contest} />
       )}
-      <QuorumRow
-        tally={tally}
-        more={more}
-        next={isSummed ? <RunEnd summary={summary}>{onward}</RunEnd> : onward}
-        term={term}
-        marks={
-          <>
-            <RingNote />
-            <MarksKey hasTally={tally !== null} />
-          </>
-        }
-        isOver={isOver && !isSummed}
-        reason={reason}
-      />
+      {hasQuorumLine && (
+        <QuorumRow
+          tally={tally}
+          more={more}
+          next={isSummed ? <RunEnd summary={summary}>{onward}</RunEnd> : onward}
+          term={term}
+          marks={
+            <>
+              <RingNote />
+              <MarksKey hasTally={tally !== null} />
+            </>
+          }
+          isOver={isOver && !isSummed}
+          reason={reason}
+        />
+      )}
       <SpokenClaim text={claim} />
     </>
   );

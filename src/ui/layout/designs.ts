@@ -7,7 +7,7 @@ export type LayoutKind = Kind | 'half' | 'projectorHalf';
 export const pageSizes = {
   laptop: { width: 1440, height: 900, header: 100, foot: 0 },
   projector: { width: 1280, height: 720, header: 0, foot: 0 },
-  phone: { width: 390, height: 844, header: 56, foot: 48 },
+  phone: { width: 390, height: 844, header: 60, foot: 48 },
 } as const;
 
 /** Above this width in pixels, only a portrait screen gets the layout of a phone. */
@@ -96,7 +96,7 @@ const phone: Design = {
   },
   stageZoom: 1,
   heights: { caption: 0, claim: 40, reason: 48, verbs: 0, quorum: 120, view: 145 },
-  messages: { least: 58, usual: 94, most: 184 },
+  messages: { least: 54, usual: 90, most: 180 },
   controls: { buttons: 141, slider: 88, menu: 26 },
   padding: 4,
   captionRise: 0,

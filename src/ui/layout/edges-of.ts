@@ -16,6 +16,7 @@ export function edgesOf(layout: Layout): Readonly<Record<string, number>> {
     '--band-top': layout.bandTop,
     '--controls-top': boxes.controls.top,
     '--controls-height': boxes.controls.height,
+    '--notice-top': boxes.notice.top,
     '--notice-height': boxes.notice.height,
     '--frame-end': layout.bottom,
     ...Object.fromEntries(Object.entries(fonts).map(([name, size]) => [`--${name}-size`, size])),

@@ -26,6 +26,8 @@ import { usePointed } from './use-pointed';
 import { useSlide } from './use-slide';
 
 export interface CardsProps {
+  readonly isNumbered: boolean;
+  readonly markedDisk: number | undefined;
   readonly world: AnyWorld;
   readonly run: ToldRun;
   readonly row: Row;
@@ -37,7 +39,18 @@ export interface CardsProps {
 }
 
 /** All processes. A click, Enter or the space bar chooses one. */
-export function Cards({ world, run, row, places, sizes, measures, chosen, hasActed }: CardsProps): JSX.Element {
+export function Cards({
+  world,
+  run,
+  row,
+  places,
+  sizes,
+  measures,
+  chosen,
+  hasActed,
+  isNumbered,
+  markedDisk,
+}: CardsProps): JSX.Element {
   const words = useWords();
   const player = usePlayerStore();
   const step = usePlayer((state) => state.step);
@@ -55,7 +68,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
   const now =
     usePlayer((present) => (isMoving(present) ? null : shown(present).playhead)) ??
     shownInstant(player.getState(), isCalm);
-  const pointed = usePointed(world, places);
+  const pointed = usePointed(world, places, isNumbered);
   const room = (row.boxes[0]?.width ?? 0) - 4;
   const shared = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
   // Shared columns show only the end of the longest log. The sentence can be about the end of a shorter one.
@@ -111,7 +124,7 @@ export function Cards({ world, run, row, places, sizes, measures, chosen, hasAct
               face={faces[i] as Face}
               ring={rings[i] ?? null}
               pointed={pointed?.[i] ?? null}
-              markedDisk={measures.markedDisk}
+              markedDisk={markedDisk}
               name={nameIn(world, box.id)}
             />
             {box.id === chosen?.id && (

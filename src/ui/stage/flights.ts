@@ -10,7 +10,7 @@ import { positionOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { isHeartbeat } from '../../engine/story/heartbeat';
 import { instantAt, secondAt } from '../../engine/story/reading';
-import type { Telling } from '../../engine/story/telling';
+import type { Telling, Flight as ToldFlight } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/told-run';
 import type { Measures } from '../layout/measures';
 import { pillWidth, widthOf } from './pill';
@@ -232,7 +232,13 @@ function sinkingIn(sky: Sky, now: number): readonly Flight[] {
 }
 
 /** Chooses the messages with text for a whole run. Cuts move the cards later, but must not change this choice. */
-export function textsOf({ telling }: ToldRun, seats: readonly Seat[], measures: Measures, height: number): TextOf {
+export function textsOf(
+  { telling }: ToldRun,
+  seats: readonly Seat[],
+  measures: Measures,
+  height: number,
+  inFlight: readonly ToldFlight[] = [],
+): TextOf {
   const row: Row = rowOf(
     seats.map((seat) => ({ ...seat, side: 0 })),
     measures,
@@ -246,7 +252,7 @@ export function textsOf({ telling }: ToldRun, seats: readonly Seat[], measures: 
   const mentioned = new Set(subjects.flat());
   const singled = new Set(subjects.filter(({ length }) => length === 1).flat());
   const positions = new Map<ProcessId, number>(seats.map(({ id }, i) => [id, i]));
-  const candidates = [...slice(telling.flights), ...(measures.inFlight ?? [])]
+  const candidates = [...slice(telling.flights), ...inFlight]
     // A cut stops a message halfway, but one to a dead process flies all the way.
     .filter(({ tokens, lost }) => tokens.length > 0 && !(lost && telling.cuts.length > 0))
     .map(({ id, from, to, sentAt, at: end, tokens, changed }): Candidate => {

@@ -14,8 +14,10 @@ import { slotsIn } from '../actions/by-hand/queue-layout';
 import { Queues } from '../actions/by-hand/queues';
 import { shownTally } from '../caption/places-of';
 import { QuorumMarks } from '../caption/quorum-marks';
-import { sayingSizes } from '../caption/saying';
-import { type Measures, measure } from '../layout/measures';
+import { pageSizes } from '../layout/designs';
+import { bottomOf, layoutOf } from '../layout/layout-of';
+import type { Measures } from '../layout/measures';
+import { stageParts } from '../layout/parts';
 import { textWidth } from '../layout/text-width';
 import { type CrowdLook, crowdMark } from './crowd';
 import { Cuts } from './cuts';
@@ -42,15 +44,20 @@ export interface PrintedStageProps {
   readonly hasClaim?: boolean;
   /** Only for a picture without a claim. */
   readonly measures?: Measures;
+  /** The process whose disk has an outline. */
+  readonly markedDisk?: number | undefined;
 }
 
 /** A projector has the largest letters. */
-const projector = measure({ width: 1280, height: 720 }, true);
-/** A picture with a claim has its quorum below the cards. */
-const foot = 72;
+const layout = layoutOf({ box: { width: pageSizes.projector.width }, kind: 'projector', parts: stageParts });
+const { stage: projector, boxes, fonts } = layout;
 /** Half of a dashed border is outside its card. */
 const border = 2;
-const claimTop = 50;
+/** The picture has no caption, and keeps a part of its line as an edge. */
+const claimTop = boxes.claim.top - 24;
+/** From the baseline of a text to the part below it. */
+const descent = 11;
+const foot = boxes.quorum.height + 6;
 
 /** The cards and the messages at one instant, without anything to click. */
 export function PrintedStage({
@@ -61,6 +68,7 @@ export function PrintedStage({
   title,
   hasClaim = false,
   measures = projector,
+  markedDisk,
 }: PrintedStageProps): JSX.Element {
   const sizes = allSizes[measures.kind];
   const step = stepAt(trace, now);
@@ -111,7 +119,7 @@ export function PrintedStage({
       <Messages {...{ large, crowd, heartbeats, now }} isStill size={sizes.message} />
       <Queues slots={slots} />
       <Cuts {...{ held, losses, sky }} />
-      <StillCards story={story} {...{ world, row, places, sizes, measures, trace, now }} lanes={run.telling.lanes} />
+      <StillCards story={story} {...{ world, row, places, sizes, markedDisk, trace, now }} lanes={run.telling.lanes} />
     </svg>
   );
 }
@@ -167,7 +175,7 @@ function Claimed({ scene, height }: ClaimedProps): JSX.Element {
   const [says, because] = [scene?.claim.says, scene?.claim.because].map((part) =>
     part == null ? '' : words(part.id, part.values),
   ) as [string, string];
-  const [claimSize, reasonSize] = sayingSizes.projector;
+  const { claim: claimSize, reason: reasonSize } = fonts;
   const sizeFor = (text: string, size: number, isBold: boolean): string =>
     Math.min(size, (size * room) / textWidth(text, size, isBold)).toFixed(1);
   return (
@@ -175,11 +183,14 @@ function Claimed({ scene, height }: ClaimedProps): JSX.Element {
       <rect className="stage-ground" y={claimTop} width={width} height={height - claimTop} />
       <text
         className={`stage-claim${scene?.claim.tone === 'broken' ? ' is-broken' : ''}`}
-        {...{ x: margin, y: 112, fontSize: sizeFor(says, claimSize, true) }}
+        {...{ x: margin, y: bottomOf(boxes.claim) - descent, fontSize: sizeFor(says, claimSize, true) }}
       >
         {says}
       </text>
-      <text className="stage-reason" {...{ x: margin, y: 150, fontSize: sizeFor(because, reasonSize, false) }}>
+      <text
+        className="stage-reason"
+        {...{ x: margin, y: bottomOf(boxes.reason) - descent, fontSize: sizeFor(because, reasonSize, false) }}
+      >
         {because}
       </text>
     </>

@@ -20,7 +20,11 @@ const sizes: Readonly<Record<Kind, number>> = { projector: 24, laptop: 19, compa
 /** In units of the font size. */
 const [pitch, padding] = [1.1, 0.4];
 
-export function useBanner(run: RulesOfRun, { kind, width, margin, settingsOff }: Measures): Banner {
+interface RulesAndSettings extends RulesOfRun {
+  readonly settingsOff?: string;
+}
+
+export function useBanner({ settingsOff, ...run }: RulesAndSettings, { kind, width, margin }: Measures): Banner {
   const t = useWords();
   const text = rulesOffText(run, t) || (settingsOff ? t('story.settingsOff', { settings: settingsOff }) : '');
   return useMemo(() => {
@@ -74,7 +78,7 @@ interface BannerInSky {
 const leastSky = 56;
 
 /** Puts the banner at the top of the sky. `ground` is the upper edge of the cards. */
-export function useBannerInSky(run: RulesOfRun, measures: Measures, ground: number): BannerInSky {
+export function useBannerInSky(run: RulesAndSettings, measures: Measures, ground: number): BannerInSky {
   const banner = useBanner(run, measures);
   return useMemo(() => {
     const { sky } = measures;

@@ -2,6 +2,7 @@ import { type JSX, useMemo, useRef } from 'react';
 import { isByHand } from '../../engine/kernel/by-hand';
 import type { Place } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
+import type { Flight } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { SkyHand } from '../actions/menu/sky-hand';
@@ -29,15 +30,19 @@ interface SkyProps {
   readonly chosen: number;
   readonly sizes: Sizes;
   readonly measures: Measures;
+  readonly inFlight: readonly Flight[] | undefined;
 }
 
 /** The wires, the messages in flight, and those that wait at a cut. */
-export function Sky({ world, run, row, seats, places, chosen, sizes, measures }: SkyProps): JSX.Element {
+export function Sky({ world, run, row, seats, places, chosen, sizes, measures, inFlight }: SkyProps): JSX.Element {
   const entry = usePlayer((state) => state.entry);
   const state = usePlayerStore().getState();
   const now = shownInstant(state, useReducedMotion() && state.isPlaying);
   const wayOf = useMemo(() => waysOver(row, measures), [row, measures]);
-  const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
+  const textOf = useMemo(
+    () => textsOf(run, seats, measures, sizes.message, inFlight),
+    [run, seats, measures, sizes, inFlight],
+  );
   const wires = wiresIn({ world, chosen }, entry.story, places);
   const sky = { world, run, row, entry, wires, chosen, wayOf, textOf, measures, size: sizes.message };
   const { large, crowd: faint, heartbeats, losses } = flightsIn(sky, now);

@@ -13,7 +13,8 @@ import type { CardsProps } from './cards';
 import { facesIn } from './faces-in';
 import { useRings } from './ring';
 
-interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'sizes' | 'measures'> {
+interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'sizes'> {
+  readonly markedDisk?: number | undefined;
   readonly trace: AnyTrace;
   readonly story: Story<ProtocolTypes>;
   readonly now: Instant;
@@ -39,7 +40,7 @@ export function StillCards({ story, lanes, ...props }: StillProps): JSX.Element 
             {...{ box, row, sizes, place, before, words, columns, now }}
             face={faces[i] as Face}
             ring={rings[i] ?? null}
-            markedDisk={props.measures.markedDisk}
+            markedDisk={props.markedDisk}
             name={nameIn(world, box.id)}
           />
         );

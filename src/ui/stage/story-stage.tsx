@@ -1,5 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { positionOf } from '../../engine/kernel/world';
+import type { Flight } from '../../engine/story/telling';
 import { shownWorld } from '../../state/player/shown';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { VerbBar } from '../actions/menu/verb-bar';
@@ -20,8 +21,19 @@ const Hands = late(
   () => null,
 );
 
+export interface StageProps {
+  /** Whether logs always show their indexes. A question can name one at any time. */
+  readonly isNumbered?: boolean;
+  /** The process whose disk has an outline. */
+  readonly markedDisk?: number | undefined;
+  /** Messages that are still in flight where the run ends. A telling has only those that have arrived. */
+  readonly inFlight?: readonly Flight[] | undefined;
+  /** The names of settings that this run lacks. The banner shows them, unless a rule is off. */
+  readonly settingsOff?: string;
+}
+
 /** The processes as cards, and above them the messages that they send. */
-export function StoryStage(): JSX.Element {
+export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsOff = '' }: StageProps): JSX.Element {
   const measures = useStoryMeasures();
   const run = useToldRun();
   const world = usePlayer(shownWorld);
@@ -44,7 +56,7 @@ export function StoryStage(): JSX.Element {
   const sizes = allSizes[measures.kind];
   const places = placesIn(world, story, measures);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
-  const rulesOff = useBannerInSky(usePlayedRules(), measures, row.top);
+  const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
@@ -55,8 +67,18 @@ export function StoryStage(): JSX.Element {
   return (
     <>
       <RulesOffLayer {...rulesOff} />
-      <Sky {...{ world, run, row, seats, places, sizes }} chosen={position} measures={rulesOff.below} />
-      <Cards {...{ world, run, row, places, sizes, measures, hasActed }} chosen={box ?? null} />
+      <Sky
+        {...{ world, run, row, seats, places, sizes }}
+        chosen={position}
+        inFlight={inFlight}
+        measures={rulesOff.below}
+      />
+      <Cards
+        {...{ world, run, row, places, sizes, measures, hasActed }}
+        chosen={box ?? null}
+        isNumbered={isNumbered}
+        markedDisk={markedDisk}
+      />
       {isLive && hasGaps && <Hands {...{ row, measures }} />}
       {box !== undefined && process !== undefined && (
         <VerbBar

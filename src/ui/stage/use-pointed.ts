@@ -3,7 +3,7 @@ import type { Era, Place } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { usePlayer } from '../../state/player/use-player';
 import { shownTally } from '../caption/places-of';
-import { useScene, useStoryMeasures } from '../use-story';
+import { useScene } from '../use-story';
 
 /** An entry of the logs. Without an era, it is whichever entry has the slot. */
 export interface Pointed {
@@ -19,11 +19,15 @@ export interface Pointed {
  * For each process, the entry that the sentence is about, or else the one that is being counted. Null if the labels already say which
  * is which.
  */
-export function usePointed(world: AnyWorld, places: readonly Place[]): readonly Pointed[] | null {
+export function usePointed(
+  world: AnyWorld,
+  places: readonly Place[],
+  isAlwaysNumbered: boolean,
+): readonly Pointed[] | null {
   const story = usePlayer((state) => state.entry.story);
   const claim = useScene()?.claim;
   const { index, noted: meant = index, term } = claim?.says.values ?? {};
-  const isNumbered = useStoryMeasures().isNumbered ?? (index ?? claim?.because?.values.index) !== undefined;
+  const isNumbered = isAlwaysNumbered || (index ?? claim?.because?.values.index) !== undefined;
   const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
   // Next to an alarm, a ring would look like its cause.
   const isCounted = needsHelp && meant === undefined && claim?.tone !== 'broken';

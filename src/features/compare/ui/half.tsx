@@ -1,25 +1,25 @@
-import { type JSX, useMemo } from 'react';
+import type { JSX } from 'react';
 import { alikeId, foundId } from '../../../engine/findings/found-id';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { otherSide, type Side } from '../../../engine/runs/two-runs';
-import type { ViewName } from '../../../engine/story/view-names';
 import { momentsIn } from '../../../state/page/compare/lock-step';
 import { lookAt, type Pair } from '../../../state/page/compare/pair';
 import { usePageStore } from '../../../state/page/use-page';
 import type { PlayerState } from '../../../state/player/contract';
 import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../../state/player/use-player';
-import { Band } from '../../../ui/band/band';
-import type { BandMeasures } from '../../../ui/band/layout';
 import { useShownView } from '../../../ui/band/shown-view';
-import { SmallBand } from '../../../ui/band/small-band';
 import { protocolNameIn, useProtocolName } from '../../../ui/caption/protocol-name';
 import type { AnswerType } from '../../../ui/caption/story-talk';
-import { compactMeasures, type Measures } from '../../../ui/layout/measures';
+import { pageBox } from '../../../ui/layout/layout-of';
+import type { Measures } from '../../../ui/layout/measures';
+import { type Parts, stageParts } from '../../../ui/layout/parts';
+import { useLayoutOf } from '../../../ui/layout/use-layout';
 import { branchName } from '../../../ui/panels/branch-name';
-import { StoryPart } from '../../../ui/story-part';
+import { RunFrame } from '../../../ui/run-frame';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import { TimeView } from '../../../ui/views/time/time-view';
+import { pairHeights } from './pair-heights';
 import { ShortStory } from './short-story';
 import { toldTallies } from './told-tallies';
 import '../../../ui/compact.css';
@@ -47,8 +47,6 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
     pair.runs[side],
     ({ playhead }) => momentsIn(pair).find(({ at }) => at[side] === playhead)?.otherDisk,
   );
-  // With new measures, the page would draw both time lines again for each sentence.
-  const marked = useMemo(() => ({ ...page, markedDisk }), [page, markedDisk]);
   return (
     <PlayerContext value={pair.runs[side]}>
       <section
@@ -62,9 +60,12 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
       >
         {isShort ? (
           <ShortStory
-            page={marked}
+            page={page}
+            markedDisk={markedDisk}
             time={time}
-            height={page.kind === 'phone' ? (hasCards ? 196 : 176) : (page.height - (hasRule ? ruleLine : 0)) / 2 - 62}
+            height={
+              page.kind === 'phone' ? (hasCards ? 196 : 176) : (page.height - (hasRule ? pairHeights.rule : 0)) / 2 - 62
+            }
             hasCards={hasCards}
           >
             <RunTitle side={side} pair={pair} />
@@ -72,7 +73,7 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
         ) : (
           <>
             <RunTitle side={side} pair={pair} hasProtocol={page.kind === 'projector'} />
-            <HalfStory {...{ pair, answer, time }} page={marked} />
+            <HalfStory {...{ pair, answer, time }} page={page} markedDisk={markedDisk} />
           </>
         )}
       </section>
@@ -80,29 +81,35 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
   );
 }
 
-/** The stage and the band of one run. */
-function HalfStory({ pair, page, answer, time }: Pick<HalfProps, 'pair' | 'page' | 'answer' | 'time'>): JSX.Element {
-  const view = useShownView();
-  const hasRule = pair.crux !== undefined;
-  const isProjected = page.kind === 'projector';
-  const sizes = useMemo(
-    () => (isProjected ? projected(page, hasRule, view, view !== 'time') : halfOf(page, hasRule, view)),
-    [isProjected, page, hasRule, view],
-  );
-  return (
-    <StoryPart {...sizes} answer={answer} talliesIn={pair.crux && toldTallies}>
-      {isProjected ? (
-        <SmallBand shared={time} magnified={magnified} />
-      ) : (
-        <Band measures={sizes.measures} time={(box) => <TimeView box={box} shared={time} />} />
-      )}
-    </StoryPart>
-  );
+interface HalfStoryProps extends Pick<HalfProps, 'pair' | 'page' | 'answer' | 'time'> {
+  readonly markedDisk: number | undefined;
 }
 
-interface HalfMeasures {
-  readonly measures: BandMeasures;
-  readonly near?: Measures;
+/** The stage and the band of one run. */
+function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JSX.Element {
+  const view = { name: useShownView() };
+  const isProjected = page.kind === 'projector';
+  const { rule, border, title, bar } = pairHeights;
+  const taken = border + title + (pair.crux ? rule : 0) + (isProjected ? 0 : bar);
+  // On a projector, only the time line is low enough to stand below the disks.
+  const cards = isProjected && view.name !== 'time' ? 'memory' : 'whole';
+  const parts: Parts = { ...stageParts, cards, verbs: true, view };
+  const layout = useLayoutOf({
+    box: { top: title, width: page.width / 2, height: pageBox(page).height - taken },
+    kind: isProjected ? 'projectorHalf' : 'half',
+    parts: { ...parts, controls: isProjected ? 'menu' : 'slider' },
+  });
+  return (
+    <div className="story has-band" data-kind={layout.kind}>
+      <RunFrame
+        layout={layout}
+        talk={{ answer, talliesIn: pair.crux && toldTallies }}
+        stage={{ markedDisk }}
+        band={{ time: (box) => <TimeView box={box} shared={time} /> }}
+        shared={time}
+      />
+    </div>
+  );
 }
 
 interface RunTitleProps extends Pick<HalfProps, 'side' | 'pair'> {
@@ -186,54 +193,4 @@ export function splitTitle(title: string, other: string): readonly [string, stri
   while (shared < title.length && title.at(-1 - shared) === other.at(-1 - shared)) shared++;
   const own = shared > title.length / 2 ? title.length - shared : 0;
   return [title.slice(0, own), title.slice(own)];
-}
-
-/** The head of the page, the title of a run and the bar. */
-const others = 54 + 34 + 52;
-/** The line that quotes a rule. Also in lock-step.css. */
-const ruleLine = 32;
-
-/** A claim and its reason can have two lines here, so everything below it is lower than elsewhere. The texts are placed in lock-step.css. */
-function halfOf({ width, height, markedDisk }: Measures, hasRule: boolean, view: ViewName): HalfMeasures {
-  const half = compactMeasures(width / 2, height - others - (hasRule ? ruleLine : 0));
-  const lower = <Part extends { readonly top: number }>(part: Part, by = 20): Part => ({ ...part, top: part.top + by });
-  return {
-    measures: { ...half, markedDisk, sky: lower(half.sky, 40), card: lower(half.card), band: { top: 484, view } },
-  };
-}
-
-/** The smallest text on a phone is 15 units high, and a projector needs 24. Also in lock-step.css. */
-const smallestFont = 15;
-const magnified = 24 / smallestFont;
-const border = 4;
-
-/** Half a projector is as narrow as a phone for texts of its size. So it shows the pictures of a phone, magnified. */
-function projected(
-  { width, height, markedDisk }: Measures,
-  hasRule: boolean,
-  view: ViewName,
-  hidesDisks: boolean,
-): HalfMeasures {
-  const half = compactMeasures(width / 2, height - border - (hasRule ? ruleLine : 0));
-  const card = { top: hasRule ? 148 : 160, memory: 70, disk: 72 };
-  const top = (hasRule ? 324 : 338) - (hidesDisks ? card.disk : 0);
-  const near: Measures = {
-    ...{
-      kind: 'phone',
-      width: half.width / magnified,
-      height: half.height / magnified,
-      margin: half.margin / magnified,
-    },
-    ...{ markedDisk, hidesDisks, gap: 6, sky: { top: 98, turn: 14 }, card, fullCard: card, smallestFont },
-    time: { top, head: 25, pitch: hasRule ? 16 : 17, bar: 14 },
-  };
-  return {
-    measures: {
-      ...half,
-      card: { ...half.card, top: card.top * magnified },
-      hidesDisks,
-      band: { top: top * magnified, view },
-    },
-    near,
-  };
 }

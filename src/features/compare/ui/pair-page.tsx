@@ -10,6 +10,7 @@ import { useMeasures } from '../../../ui/layout/measures';
 import { MeasuresContext } from '../../../ui/use-story';
 import { Half } from './half';
 import { PairBar, PairSigns } from './pair-bar';
+import { pairStyle } from './pair-heights';
 import { RuleLine } from './rule-line';
 import { silentSide } from './silent-side';
 import { useSharedTime } from './use-shared-time';
@@ -35,7 +36,13 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
   const isShort = isEmbedded || page.kind === 'phone';
   return (
     <MeasuresContext value={page}>
-      <div className="story pair" data-kind={page.kind} data-short={isShort || undefined} data-testid="pair">
+      <div
+        className="story pair"
+        style={pairStyle}
+        data-kind={page.kind}
+        data-short={isShort || undefined}
+        data-testid="pair"
+      >
         {isEmbedded ? null : <RunHeader />}
         {pair.crux && <RuleLine runs={pair.runs} />}
         <main className="pair-runs" aria-label={t('lock-step.title')}>

@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, useMemo } from 'react';
+import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { isNote } from '../../../engine/story/notes';
@@ -7,12 +7,12 @@ import { usePair } from '../../../state/page/use-page';
 import { headingIn } from '../../../state/player/heading';
 import { usePlayer } from '../../../state/player/use-player';
 import { useShownView } from '../../../ui/band/shown-view';
-import { SmallBand } from '../../../ui/band/small-band';
 import { ProtocolName } from '../../../ui/caption/protocol-name';
 import type { Measures } from '../../../ui/layout/measures';
+import { useLayoutOf } from '../../../ui/layout/use-layout';
+import { RunFrame } from '../../../ui/run-frame';
 import { RulesOffLine, usePlayedRules } from '../../../ui/stage/rules-off';
-import { StoryStage } from '../../../ui/stage/story-stage';
-import { MeasuresContext, useIsOver, useScene } from '../../../ui/use-story';
+import { useIsOver, useScene } from '../../../ui/use-story';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import './short-story.css';
 
@@ -23,16 +23,30 @@ interface ShortStoryProps {
   readonly time?: SharedTime | undefined;
   /** Two runs that differ only in a rule show their cards instead of their time, because their disks matter. */
   readonly hasCards?: boolean;
+  readonly markedDisk?: number | undefined;
   readonly children?: ReactNode;
 }
 
 const tallView = 410;
+/** Of the picture, where it stands beside the texts. */
+const besideWidth = 720;
+/** The knob of the playhead needs a margin. */
+const knobMargin = 12;
 
 /** A run with only one picture below its claim and its reason. So two runs fit into a frame or on a phone. */
-export function ShortStory({ page, height: usual, time, hasCards = false, children }: ShortStoryProps): JSX.Element {
+export function ShortStory({
+  page,
+  height: usual,
+  time,
+  hasCards = false,
+  markedDisk,
+  children,
+}: ShortStoryProps): JSX.Element {
   const t = useWords();
+  const name = useShownView();
+  const isPhone = page.kind === 'phone';
   // A phone scrolls, so it can give a diagram the height that it needs.
-  const isTall = !['time', 'logs'].includes(useShownView()) && page.kind === 'phone' && !hasCards;
+  const isTall = !['time', 'logs'].includes(name) && isPhone && !hasCards;
   const height = isTall ? tallView : usual;
   const scene = useScene();
   const count = usePlayer((state) => currentTrace(state).setup.processes.length);
@@ -42,7 +56,16 @@ export function ShortStory({ page, height: usual, time, hasCards = false, childr
   const isAboutRule = usePair((pair) => pair !== null && momentsIn(pair).length > 0);
   // A note says why the run is safe, and there is no room for both.
   const isSummed = useIsOver() && isAboutRule && claim?.tone === 'plain' && !isNote(claim) && summary !== '';
-  const measures = useMemo(() => (hasCards ? stageOf : timeOf)(page, height, count), [page, height, count, hasCards]);
+  const width = !isPhone ? besideWidth : hasCards ? page.width : page.width - 2 * page.margin;
+  const layout = useLayoutOf(
+    hasCards
+      ? { box: { width, height }, kind: isPhone ? 'phone' : 'projectorHalf', parts: { messages: true, cards: 'whole' } }
+      : {
+          box: { width, height, margin: knobMargin },
+          kind: page.kind,
+          parts: { controls: 'menu', view: { name, rows: count } },
+        },
+  );
   return (
     <div className="short" data-cards={hasCards || undefined}>
       <div className="short-says">
@@ -58,49 +81,9 @@ export function ShortStory({ page, height: usual, time, hasCards = false, childr
         </h1>
         <p>{isSummed ? <strong>{summary}</strong> : claim?.because && t(claim.because)}</p>
       </div>
-      <div className="short-time" style={{ height: `calc(${height} * var(--u))` }}>
-        <MeasuresContext value={measures}>
-          {hasCards ? (
-            <div className="story-near">
-              <StoryStage />
-            </div>
-          ) : (
-            <SmallBand shared={time} />
-          )}
-        </MeasuresContext>
+      <div className="short-time" style={{ width: `calc(${width} * var(--u))` }}>
+        <RunFrame layout={layout} isInFlow stage={{ markedDisk }} shared={time} />
       </div>
     </div>
   );
-}
-
-/** The stage of a phone. A frame magnifies it, as short-story.css does. */
-function stageOf(page: Measures, room: number): Measures {
-  const [width, height] = page.kind === 'phone' ? [page.width, room] : [720 / 1.28, room / 1.28];
-  const card = { top: height - 144, memory: 70, disk: 72 };
-  return {
-    ...page,
-    kind: 'phone',
-    width,
-    height,
-    margin: 16,
-    gap: 6,
-    sky: { top: 0, turn: 14 },
-    card,
-    fullCard: card,
-  };
-}
-
-const widestPitch = 60;
-
-/** The lanes share the whole height. The widths are also in short-story.css. */
-function timeOf(page: Measures, height: number, count: number): Measures {
-  const { kind, width, margin, time } = page;
-  // The layout of the time line gives five lanes their pitch, and shrinks more of them.
-  const pitch = Math.min(widestPitch, (height - time.head) / count) * Math.max(1, count / 5);
-  return {
-    ...page,
-    // The knob of the playhead needs a margin.
-    ...{ width: kind === 'phone' ? width - 2 * margin : 720, height, margin: 12 },
-    time: { top: 0, head: time.head, pitch, bar: pitch * 0.68 },
-  };
 }

@@ -171,7 +171,7 @@ export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX
     <>
       <PageProvider page={usePlayed(exercise.entry, trace, trace.steps.length, seconds)}>
         <div className="study-stage">
-          <StoryStage />
+          <StoryStage isNumbered />
         </div>
       </PageProvider>
       <Headline claim={claim} reason={say(prompt.because ?? [])} />

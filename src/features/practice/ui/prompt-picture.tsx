@@ -14,7 +14,7 @@ interface PromptPictureProps {
 /** The stage, or the logs or the history that a question has in its place. */
 export function PromptPicture({ prompt: { figure }, isAnswered }: PromptPictureProps): JSX.Element {
   const { kind } = useStoryMeasures();
-  if (figure === undefined) return <StoryStage />;
+  if (figure === undefined) return <StoryStage isNumbered />;
   return (
     <div className="study-figure" data-figure={figure.type}>
       {figure.type === 'logs' ? (

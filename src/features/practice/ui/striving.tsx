@@ -124,7 +124,7 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
   return (
     <>
       <div className="study-stage" data-goal>
-        <StoryStage />
+        <StoryStage isNumbered />
       </div>
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">

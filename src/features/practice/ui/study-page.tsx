@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, Suspense, useLayoutEffect, useMemo } from 'react';
+import { type JSX, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { usePage } from '../../../state/page/use-page';
@@ -19,8 +19,7 @@ import './exercise.css';
 
 /** The frame around a screen of the study mode. */
 export function StudyPage({ study, children }: { readonly study: Study; readonly children: ReactNode }): JSX.Element {
-  const plain = useMeasures(false);
-  const measures = useMemo(() => ({ ...plain, isNumbered: true }), [plain]);
+  const measures = useMeasures(false);
   const section = usePage(({ where }) => factsOf(where.route).section);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);

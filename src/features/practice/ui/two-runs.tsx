@@ -79,12 +79,7 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
         aria-label={`${banner.text} ${label}`.trim()}
       >
         <RulesOffBanner banner={banner} top={top} />
-        <StillCards
-          story={entry.story}
-          {...{ world, row, places, sizes, measures, trace }}
-          now={world.now}
-          lanes={noLanes}
-        />
+        <StillCards story={entry.story} {...{ world, row, places, sizes, trace }} now={world.now} lanes={noLanes} />
       </svg>
       <strong>{result}</strong>
     </section>

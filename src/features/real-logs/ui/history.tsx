@@ -143,7 +143,7 @@ function Played({ report: { chapters, moments, quotes }, run, playFrom, simulate
 function Picture({ quotes }: Pick<Report, 'quotes'>): JSX.Element {
   const t = useWords();
   const { kind } = useMeasures(false);
-  const { measures, top } = useMemo(() => frameOf(kind, 'time', undefined), [kind]);
+  const { measures, top } = useMemo(() => frameOf(kind, 'time'), [kind]);
   const pause = usePlayer((state) => state.pause);
   const scene = useScene();
   const { says, because, proof } = scene?.claim ?? {};
@@ -158,7 +158,7 @@ function Picture({ quotes }: Pick<Report, 'quotes'>): JSX.Element {
       <div className="story stop-picture" style={size} data-kind={measures.kind}>
         <div className="stop-stage">
           <div>
-            <StoryStage />
+            <StoryStage isNumbered />
             <StoryTime />
           </div>
         </div>

@@ -11,7 +11,8 @@ import type { Pair } from '../../../state/page/compare/pair';
 import type { PlayerState } from '../../../state/player/contract';
 import { currentScene, toldRun } from '../../../state/player/told-run';
 import { moved } from '../../../state/player/transport';
-import { measure } from '../../../ui/layout/measures';
+import { pageSizes } from '../../../ui/layout/designs';
+import { layoutOf } from '../../../ui/layout/layout-of';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
 import { toldTallies } from '../../compare/ui/told-tallies';
 import type { Easel } from './easel';
@@ -19,7 +20,11 @@ import { type Sheet, sheetOf } from './handout-sheet';
 import { escaped } from './svg-node';
 
 /** Half a sheet is about as wide as a phone. */
-const half = measure({ width: 390, height: 844 }, false);
+const half = layoutOf({
+  box: { width: pageSizes.phone.width, height: 230 },
+  kind: 'phone',
+  parts: { messages: true, cards: 'whole' },
+}).stage;
 
 /** The handout of two runs that differ only in a rule: the stops of a talk in two columns, with pictures of the key moments. */
 export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly string[] {
@@ -36,9 +41,10 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
     `<div><b class="${tone}">${say(says)}</b> ${say(because)}</div>`;
   const texts = claims.map((both) => both.map(told));
   const picture = (state: PlayerState, moment?: Moment): string => {
-    const measures = { ...half, markedDisk: moment?.otherDisk };
     const part = { run: toldRun(state), trace: currentTrace(state), entry, title: state.title };
-    const stage = print(createElement(PrintedStage, { ...part, measures, now: state.playhead }));
+    const stage = print(
+      createElement(PrintedStage, { ...part, measures: half, markedDisk: moment?.otherDisk, now: state.playhead }),
+    );
     return stage + tallyOf(toldTallies(state), worldAtPlayhead(state)) + viewAt(part, state.playhead, true);
   };
   const harm = stops.findLastIndex(({ moment }) => moment);

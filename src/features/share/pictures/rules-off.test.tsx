@@ -8,9 +8,11 @@ import { writeMermaid } from '../../../engine/trace-formats/write-mermaid';
 import { createPage } from '../../../state/page/create-page';
 import { PageProvider } from '../../../state/page/use-page';
 import { playerOf } from '../../../state/player/player-fixture';
+import { layoutOf } from '../../../ui/layout/layout-of';
 import { measure } from '../../../ui/layout/measures';
+import { stageParts } from '../../../ui/layout/parts';
+import { RunFrame } from '../../../ui/run-frame';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
-import { StoryPart } from '../../../ui/story-part';
 import { ShortStory } from '../../compare/ui/short-story';
 import { StopPicture } from '../../course/ui/picture/stop-picture';
 import { easel, handoutInput } from './picture-fixture';
@@ -43,7 +45,7 @@ function picturesOf(rules, t) {
     return live(<StopPicture stop={stop} isTurned={false} kind="projector" />);
   };
   return {
-    'the stage of a phone': live(<StoryPart measures={phone} answer={() => null} />),
+    'the stage of a phone': live(<RunFrame layout={layoutOf({ box: phone, kind: 'phone', parts: stageParts })} />),
     'a time line without a stage': live(<ShortStory page={phone} height={176} />),
     'a slide with cards': slide('cards'),
     'a slide with only logs': slide('logs'),

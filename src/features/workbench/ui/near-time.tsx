@@ -5,8 +5,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import type { ViewProps } from '../../../ui/band/box';
-import { compactMeasures } from '../../../ui/layout/measures';
-import { useToldRun } from '../../../ui/use-story';
+import { useStoryMeasures, useToldRun } from '../../../ui/use-story';
 import { LaneWords } from '../../../ui/views/time/lane-words';
 import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../../../ui/views/time/past-time';
 import { PresentTime, Within } from '../../../ui/views/time/present-time';
@@ -29,10 +28,11 @@ export function NearTime({ box: { left, width, height } }: ViewProps): JSX.Eleme
   const [length, setLength] = useState(((timing.latency[0] + timing.latency[1]) / 2) * latenciesShown);
   const end = endOf(trace);
   const span = useSpan(length);
+  const frame = useStoryMeasures();
   const layout = useTimeLayout(
     useMemo(
-      () => ({ ...compactMeasures(width + 2 * left, height), time: lanesIn(height, axisHeight) }),
-      [left, width, height],
+      () => ({ ...frame, width: width + 2 * left, height, time: lanesIn(height, axisHeight) }),
+      [frame, left, width, height],
     ),
   );
   const scale = useMemo(() => evenScale(span, end, layout), [span, end, layout]);

@@ -58,8 +58,7 @@ export function useDeeds(leave?: () => void): Deeds {
 const barHeight = 38;
 
 /** A projector, a phone and a laptop with the band have no room below the cards. There, the bar covers the messages. */
-export const isBarAbove = ({ kind, band }: Measures): boolean =>
-  kind === 'laptop' ? band !== undefined : kind !== 'compact';
+export const isBarAbove = ({ hasVerbsBelow }: Measures): boolean => !hasVerbsBelow;
 
 /** The picture of a protocol can begin higher than a row of cards. */
 export function barTop(measures: Measures, row?: Row): number {

@@ -1,7 +1,6 @@
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
-import type { Picture, Stretch } from '../../../../engine/lessons/staging';
+import type { Picture } from '../../../../engine/lessons/staging';
 import { compactMeasures, type Kind, type Measures, measure } from '../../../../ui/layout/measures';
-import { inFlightAfter } from './in-flight';
 import { viewBelow, viewOf } from './view-of';
 
 /** The part of the page's stage that a stop shows: from `top` to the height of the measures. */
@@ -25,8 +24,8 @@ const lanes: Readonly<Record<Kind, Omit<Measures['time'], 'top'>>> = {
   phone: { head: 36, pitch: 17, bar: 12 },
 };
 
-/** The stage of a stop, on a page of this kind. `sealed` is its stretch, if the run ends there. */
-export function frameOf(kind: Kind, picture: Picture, sealed: Stretch | null = null): Frame {
+/** The stage of a stop, on a page of this kind. */
+export function frameOf(kind: Kind, picture: Picture): Frame {
   const design = designs[kind];
   const { card, fullCard, sky, gap } = design;
   const hidesDisks = picture === 'cards' || viewOf(picture) !== null || (picture === 'time' && kind === 'phone');
@@ -34,8 +33,7 @@ export function frameOf(kind: Kind, picture: Picture, sealed: Stretch | null = n
   const end = card.top + cards;
   const time = { ...lanes[kind], top: end + gap };
   const height = picture === 'time' ? time.top + time.head + 5 * time.pitch + gap / 2 : end + 4;
-  const inFlight = sealed === null ? [] : inFlightAfter(sealed);
-  return { measures: { ...design, height, time, hidesDisks, inFlight, isNumbered: true }, top: sky.top - 8 };
+  return { measures: { ...design, height, time, hidesDisks }, top: sky.top - 8 };
 }
 
 /** What picture.css gives the headline and the controls on a phone. */

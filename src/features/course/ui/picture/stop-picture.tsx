@@ -22,6 +22,7 @@ import { MeasuresContext } from '../../../../ui/use-story';
 import { LogsPicture } from '../../../../ui/views/logs/log-table';
 import { StoryTime } from '../../../../ui/views/time/story-time';
 import { frameOf } from './frame';
+import { inFlightAfter } from './in-flight';
 import { StopHeadline } from './stop-headline';
 import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
@@ -50,12 +51,9 @@ function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPicture
   const stretch = stretchOf(stop, isTurned);
   const picture = pictureOf(stop, isTurned, kind);
   const isSealed = isAsking(stop, isTurned);
-  const sealed = isSealed ? stretch : null;
+  const inFlight = useMemo(() => (isSealed ? inFlightAfter(stretch) : undefined), [isSealed, stretch]);
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
-  const { measures, top } = useMemo(() => {
-    const frame = frameOf(kind, picture, sealed);
-    return { ...frame, measures: { ...frame.measures, settingsOff } };
-  }, [kind, picture, sealed, settingsOff]);
+  const { measures, top } = useMemo(() => frameOf(kind, picture), [kind, picture]);
   const view = viewBelow(stretch.entry, picture);
   const hidesStage = viewOf(picture) !== null && isCrowded(stop, kind);
   const text = textOf(
@@ -88,7 +86,7 @@ function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPicture
           <div className="stop-stage">
             <div>
               <IsAsking value={isSealed}>
-                <StoryStage />
+                <StoryStage isNumbered inFlight={inFlight} settingsOff={settingsOff} />
               </IsAsking>
               {picture === 'time' && <StoryTime />}
             </div>

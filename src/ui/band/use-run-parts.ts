@@ -1,0 +1,23 @@
+import { useMemo } from 'react';
+import { currentTrace } from '../../engine/runs/selectors';
+import { useChosenView } from '../../state/page/chosen-view';
+import { usePlayer } from '../../state/player/use-player';
+import type { Kind } from '../layout/measures';
+import { type Parts, stageParts } from '../layout/parts';
+import { useShownView } from './shown-view';
+
+/**
+ * The parts of a whole run with the view that the user has chosen. The sheet of a phone is closed until there is such a choice.
+ * Without tabs, only the main view of a protocol is left.
+ */
+export function useRunParts(kind: Kind, hasTabs = true): Parts {
+  const shown = useShownView();
+  const isClosed = useChosenView() === null && kind === 'phone';
+  const { story, mainView = null } = usePlayer(({ entry }) => entry);
+  const name = !hasTabs ? mainView : isClosed ? null : shown;
+  const world = usePlayer((state) => (name === 'logs' ? currentTrace(state).head.world : null));
+  const rows = useMemo(() => (world === null ? undefined : story.logs?.(world).rows.length), [story, world]);
+  const view = name === null ? null : { name, rows };
+  // The disks explain what the main view shows.
+  return { ...stageParts, cards: name === mainView ? 'whole' : 'fitting', view };
+}

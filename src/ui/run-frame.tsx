@@ -1,0 +1,42 @@
+import { type JSX, useMemo } from 'react';
+import { Band, type BandProps } from './band/band';
+import { SmallBand, SmallBandTime } from './band/small-band';
+import { StoryTalk, type StoryTalkProps } from './caption/story-talk';
+import { Frame, type FrameProps } from './layout/frame';
+import { type StageProps, StoryStage } from './stage/story-stage';
+import { MeasuresContext } from './use-story';
+import { type SharedTime, StoryTime } from './views/time/story-time';
+import './story.css';
+
+interface RunFrameProps extends FrameProps {
+  readonly talk?: StoryTalkProps;
+  readonly stage?: StageProps;
+  readonly band?: BandProps;
+  /** The scale of the time line behind a menu of the views, if another run shares it. */
+  readonly shared?: SharedTime | undefined;
+}
+
+/** Draws the parts that a layout has, for the run of the player around it. */
+export function RunFrame({ layout, isInFlow, talk, stage, band, shared, children }: RunFrameProps): JSX.Element {
+  const { cards, controls, view } = layout.parts;
+  const isTime = view?.name === 'time';
+  // The texts and the band keep the units of the frame, even if the stage is enlarged.
+  const around = useMemo(
+    () => ({ ...layout.stage, kind: layout.kind, width: layout.width, margin: layout.margin }),
+    [layout],
+  );
+  return (
+    <Frame layout={layout} isInFlow={isInFlow}>
+      <MeasuresContext value={around}>{talk && <StoryTalk {...talk} />}</MeasuresContext>
+      <div className="story-near">
+        {cards && <StoryStage {...stage} />}
+        {isTime && controls === undefined && <StoryTime />}
+        {isTime && controls === 'menu' && <SmallBandTime shared={shared} />}
+      </div>
+      <MeasuresContext value={around}>
+        {controls && (controls === 'menu' ? <SmallBand /> : <Band {...band} />)}
+        {children}
+      </MeasuresContext>
+    </Frame>
+  );
+}
