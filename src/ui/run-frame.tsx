@@ -1,4 +1,4 @@
-import { type JSX, useMemo } from 'react';
+import type { JSX } from 'react';
 import { Band, type BandProps } from './band/band';
 import { SmallBand, SmallBandTime } from './band/small-band';
 import { StoryTalk, type StoryTalkProps } from './caption/story-talk';
@@ -20,20 +20,15 @@ interface RunFrameProps extends FrameProps {
 export function RunFrame({ layout, isInFlow, talk, stage, band, shared, children }: RunFrameProps): JSX.Element {
   const { cards, controls, view } = layout.parts;
   const isTime = view?.name === 'time';
-  // The texts and the band keep the units of the frame, even if the stage is enlarged.
-  const around = useMemo(
-    () => ({ ...layout.stage, kind: layout.kind, width: layout.width, margin: layout.margin }),
-    [layout],
-  );
   return (
     <Frame layout={layout} isInFlow={isInFlow}>
-      <MeasuresContext value={around}>{talk && <StoryTalk {...talk} />}</MeasuresContext>
+      <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} />}</MeasuresContext>
       <div className="story-near">
         {cards && <StoryStage {...stage} />}
         {isTime && controls === undefined && <StoryTime />}
         {isTime && controls === 'menu' && <SmallBandTime shared={shared} />}
       </div>
-      <MeasuresContext value={around}>
+      <MeasuresContext value={layout.around}>
         {controls && (controls === 'menu' ? <SmallBand /> : <Band {...band} />)}
         {children}
       </MeasuresContext>

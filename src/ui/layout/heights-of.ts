@@ -6,6 +6,8 @@ export type Heights = Readonly<Record<PartName | 'padding', number>>;
 /** The lanes of more processes share the room of this many. */
 export const usualLanes = 5;
 const logHeight = 32;
+/** The outline of a card reaches this far below it. */
+const cardBorder = 5;
 /** In lines of small text. */
 const [noticeLines, mainViewLines] = [2.8, 8];
 
@@ -38,7 +40,7 @@ function usualHeights(design: Design, parts: Parts): Heights {
     caption: parts.claim ? heights.caption : 0,
     claim: parts.claim ? heights.claim : 0,
     reason: parts.claim ? heights.reason : 0,
-    messages: parts.messages ? design.messages.usual : 0,
+    messages: parts.messages ? design.messages[parts.messages === 'low' ? 'least' : 'usual'] : 0,
     cards: parts.cards ? cards * stageZoom : 0,
     mainView: parts.mainView ? mainViewLines * fonts.small : 0,
     verbs: parts.verbs ? heights.verbs : gap,
@@ -46,7 +48,7 @@ function usualHeights(design: Design, parts: Parts): Heights {
     controls: parts.controls ? design.controls[parts.controls] : 0,
     notice: parts.notice ? noticeLines * fonts.small : 0,
     view: parts.view ? view : 0,
-    padding: parts.view || parts.controls ? design.padding : 0,
+    padding: parts.view || parts.controls ? design.padding : cardBorder,
   };
 }
 

@@ -1,19 +1,9 @@
 import type { Box } from '../band/box';
-import { type Design, designs, type LayoutKind, pageSizes } from './designs';
+import { designFor } from './design-for';
+import { type Design, type LayoutKind, pageSizes } from './designs';
 import type { Kind, Measures } from './geometry';
 import { type Heights, heightsOf, totalOf, usualLanes } from './heights-of';
-import { type PartName, type Parts, partNames } from './parts';
-
-/** The room that a screen gives a run, in the units of that screen. */
-export interface RunBox {
-  readonly width: number;
-  /** Without it, the run is as high as its parts usually are. */
-  readonly height?: number | undefined;
-  /** What the screen keeps above the run, in the same element. */
-  readonly top?: number;
-  /** Replaces the usual margin, if the screen has one of its own. */
-  readonly margin?: number;
-}
+import { type PartName, type Parts, partNames, type RunBox } from './parts';
 
 export interface LayoutRequest {
   readonly box: RunBox;
@@ -33,12 +23,14 @@ export interface Layout extends Pick<Design, 'kind' | 'margin' | 'fonts' | 'stag
   /** Where the ground of the controls and the view begins. */
   readonly bandTop: number;
   readonly stage: Measures;
+  /** For the texts and the band, which keep the units of the layout even if the stage is enlarged. */
+  readonly around: Measures;
 }
 
 /** Places the parts of a run in a box, without overlap. It reads no DOM, so the build and the exports can call it too. */
 export function layoutOf(request: LayoutRequest): Layout {
   const { box, parts } = request;
-  const design = designFor(request);
+  const design = designFor(request.kind, box, parts);
   const { kind, fonts, stageZoom, captionRise } = design;
   const zoom = zoomOf(request);
   const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, box.margin ?? design.margin];
@@ -54,7 +46,8 @@ export function layoutOf(request: LayoutRequest): Layout {
   const bottom = top + totalOf(heights);
   const bandTop = bottomOf(boxes.quorum);
   const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise };
-  return { ...frame, stage: stageIn(frame, design) };
+  const stage = stageIn(frame, design);
+  return { ...frame, stage, around: { ...stage, kind, width, margin } };
 }
 
 export const bottomOf = ({ top, height }: Box): number => top + height;
@@ -72,20 +65,6 @@ function orderOf(kind: Kind, { controls }: Parts): readonly (keyof Heights)[] {
   return [...stage, 'caption', 'claim', 'reason', 'quorum', 'padding', 'notice', 'view', 'controls'];
 }
 
-const zoomedWidth = 600;
-
-function designFor({ box, kind, parts }: LayoutRequest): Design {
-  const design = designs[kind];
-  const { messages, stageZoom } = design;
-  // In a frame or a zoomed window, a higher sky would push the claim out of sight.
-  if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
-    return { ...design, messages: { ...messages, most: messages.usual } };
-  if (box.height === undefined || parts.claim) return design;
-  // A stage that is alone in a low box is enlarged less.
-  const share = Math.min(1, box.height / totalOf(heightsOf(design, parts, undefined)));
-  return { ...design, stageZoom: Math.max(1, share * stageZoom) };
-}
-
 /** Five wide cards and the controls need this width. */
 const leastWidth = 1120;
 
@@ -95,7 +74,7 @@ function zoomOf({ box: { width, height = 0 }, kind }: LayoutRequest): number {
   return kind === 'laptop' ? Math.max(1, Math.min(width / leastWidth, height / usual)) : 1;
 }
 
-function stageIn(frame: Omit<Layout, 'stage'>, { stage }: Design): Measures {
+function stageIn(frame: Omit<Layout, 'stage' | 'around'>, { stage }: Design): Measures {
   const { boxes, parts, stageZoom } = frame;
   const { kind, gap, turn, card, fullCard, smallestFont, lanes } = stage;
   const bandHeight = (boxes.view.height + (parts.controls === 'menu' ? boxes.controls.height : 0)) / stageZoom;

@@ -6,9 +6,11 @@ export interface Parts {
   readonly claim?: boolean;
   /** A line of text that has no other place, such as the rules that are off if there is no stage. */
   readonly notice?: boolean;
-  readonly messages?: boolean;
+  readonly messages?: boolean | 'low';
   /** With `fitting`, the disks give way if the view needs their room. */
   readonly cards?: 'whole' | 'fitting' | 'memory' | undefined;
+  /** Lets a stage without a claim choose the size of its cards for the box. */
+  readonly cardCount?: number | undefined;
   /** The view that belongs to the protocol's cards, on a screen whose band shows something else. */
   readonly mainView?: boolean;
   /** Free room below the cards for their verbs. */
@@ -44,3 +46,14 @@ export type PartName = (typeof partNames)[number];
 
 /** Everything above the band. */
 export const stageParts: Parts = { claim: true, messages: true, cards: 'fitting', quorum: true };
+
+/** The room that a screen gives a run, in the units of that screen. */
+export interface RunBox {
+  readonly width: number;
+  /** Without it, the run is as high as its parts usually are. */
+  readonly height?: number | undefined;
+  /** What the screen keeps above the run, in the same element. */
+  readonly top?: number;
+  /** Replaces the usual margin, if the screen has one of its own. */
+  readonly margin?: number;
+}

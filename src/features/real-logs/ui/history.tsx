@@ -14,11 +14,11 @@ import { beginStory } from '../../../state/player/beginning';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { browserClock } from '../../../ui/browser-clock';
 import { useMeasures } from '../../../ui/layout/measures';
-import { StoryStage } from '../../../ui/stage/story-stage';
-import { MeasuresContext, useScene } from '../../../ui/use-story';
-import { StoryTime } from '../../../ui/views/time/story-time';
+import { useLayoutOf } from '../../../ui/layout/use-layout';
+import { RunFrame } from '../../../ui/run-frame';
+import { useScene } from '../../../ui/use-story';
 import { PlayButtons } from '../../../ui/views/time/time-buttons';
-import { frameOf } from '../../course/ui/picture/frame';
+import { stopStage } from '../../course/ui/picture/stop-stage';
 import { dateAndTime, timeOfDay } from '../model/calendar';
 import { type ObservedRun, observedRun } from '../model/play/observed-run';
 import type { Report } from '../model/report';
@@ -143,26 +143,23 @@ function Played({ report: { chapters, moments, quotes }, run, playFrom, simulate
 function Picture({ quotes }: Pick<Report, 'quotes'>): JSX.Element {
   const t = useWords();
   const { kind } = useMeasures(false);
-  const { measures, top } = useMemo(() => frameOf(kind, 'time'), [kind]);
+  const layout = useLayoutOf(stopStage(kind, { picture: 'time' }));
   const pause = usePlayer((state) => state.pause);
   const scene = useScene();
   const { says, because, proof } = scene?.claim ?? {};
-  const size = { '--width': measures.width, '--top': top, '--height': measures.height } as CSSProperties;
+  const size = { '--width': layout.width } as CSSProperties;
   return (
-    <MeasuresContext value={measures}>
+    <>
       <div className="real-now" data-testid="real-now" onClickCapture={pause}>
         <h2 aria-live="polite">{says && t(says)}</h2>
         <p>{because && t(because)}</p>
         {proof && <Evidence key={scene?.at} {...{ proof, quotes }} />}
       </div>
-      <div className="story stop-picture" style={size} data-kind={measures.kind}>
+      <div className="story stop-picture" style={size} data-kind={layout.kind}>
         <div className="stop-stage">
-          <div>
-            <StoryStage isNumbered />
-            <StoryTime />
-          </div>
+          <RunFrame layout={layout} isInFlow stage={{ isNumbered: true }} />
         </div>
       </div>
-    </MeasuresContext>
+    </>
   );
 }

@@ -7,8 +7,8 @@ import { isAsking, stopsInSight } from '../../../../engine/lessons/position';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { useStoryMeasures } from '../../../../ui/use-story';
-import { heightOnPhone } from '../picture/frame';
 import { StopPicture, type StopPictureProps } from '../picture/stop-picture';
+import type { StageRoom } from '../picture/stop-stage';
 import { useStopPage } from '../picture/use-stop-page';
 import { SlideText } from '../present/slide-text';
 import { PrintButtons } from './printed-lesson';
@@ -31,6 +31,11 @@ export interface LessonReaderProps {
   readonly children?: ReactNode;
 }
 
+/** On a phone, the picture has the same height at every stop. So it never grows over the text that is being read. */
+const pinnedHeight = 440;
+/** The headline and the controls take the rest. */
+const pinnedStage: StageRoom = { height: pinnedHeight - 122 };
+
 /** The text scrolls, the picture stays, and the run follows the text. */
 export function LessonReader(props: LessonReaderProps): JSX.Element {
   const { lesson, stop, moveTo, follow, caption, tools, children } = props;
@@ -52,14 +57,12 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   // The text must scroll on while the next picture is computed. It also shows first, unless the picture would move it.
   const shown = useDeferredValue(stop, stop === 0 && kind !== 'phone' ? -1 : stop);
   const present = lesson.stops[shown];
-  const [first] = lesson.stops;
-  const room = { '--first-height': first && heightOnPhone(first) } as CSSProperties;
   const choose = (at: number, choice: Choice | undefined): void => {
     setChoices({ ...choices, [at]: choice });
     goTo(at);
   };
   return (
-    <main className="lesson" data-testid="lesson">
+    <main className="lesson" style={{ '--pinned': pinnedHeight } as CSSProperties} data-testid="lesson">
       <article ref={text} className="lesson-text">
         <header>
           <p>{caption}</p>
@@ -88,14 +91,20 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           {!isWaiting && children}
         </footer>
       </article>
-      <div className="lesson-side" style={room}>
+      <div className="lesson-side">
         {present?.hasNoRun && (
           <div className="lesson-slide" inert>
             <SlideText text={textOf(present, language)} blocks={projected(present, textOf(present, language).blocks)} />
           </div>
         )}
         {present && !present.hasNoRun && (
-          <Picture stop={present} isTurned={isTurnedBy(present, choices[shown])} {...{ kind, pointed }} />
+          <Picture
+            stop={present}
+            isTurned={isTurnedBy(present, choices[shown])}
+            kind={kind}
+            pointed={pointed}
+            room={kind === 'phone' ? pinnedStage : undefined}
+          />
         )}
       </div>
     </main>

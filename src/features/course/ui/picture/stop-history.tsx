@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { textOf } from '../../../../engine/lessons/lesson-text';
@@ -9,6 +10,7 @@ import { Button } from '../../../../ui/controls';
 import { JudgedHistory } from '../../../../ui/history/judged-history';
 import type { Kind } from '../../../../ui/layout/measures';
 import { useCourse } from '../use-course';
+import { stopWidths } from './stop-stage';
 
 interface StopHistoryProps {
   readonly stop: PerformedStop;
@@ -28,7 +30,12 @@ export function StopHistory({ stop, history, isTurned, kind }: StopHistoryProps)
   const isSealed = isAsking(stop, isTurned);
   const text = isSealed ? history : dragged;
   return (
-    <div className="story stop-picture stop-history" data-kind={kind} data-testid="stop-picture">
+    <div
+      className="story stop-picture stop-history"
+      style={{ '--width': stopWidths[kind] } as CSSProperties}
+      data-kind={kind}
+      data-testid="stop-picture"
+    >
       <header className="stop-headline" data-progress="arrived">
         <h2 data-testid="stop-headline">{textOf(stop, language).headline}</h2>
       </header>

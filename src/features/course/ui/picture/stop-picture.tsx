@@ -13,17 +13,17 @@ import { shownTally } from '../../../../ui/caption/places-of';
 import { QuorumMarks } from '../../../../ui/caption/quorum-marks';
 import { late } from '../../../../ui/late/late';
 import type { Kind } from '../../../../ui/layout/measures';
+import { useLayoutOf } from '../../../../ui/layout/use-layout';
+import { RunFrame } from '../../../../ui/run-frame';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
-import { StoryStage } from '../../../../ui/stage/story-stage';
 import { useDeselect } from '../../../../ui/use-deselect';
 import { useLife } from '../../../../ui/use-life';
 import { MeasuresContext } from '../../../../ui/use-story';
 import { LogsPicture } from '../../../../ui/views/logs/log-table';
-import { StoryTime } from '../../../../ui/views/time/story-time';
-import { frameOf } from './frame';
 import { inFlightAfter } from './in-flight';
 import { StopHeadline } from './stop-headline';
+import { type StageRoom, stopStage } from './stop-stage';
 import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
 import { pictureFor, quotesIn, viewBelow, viewOf } from './view-of';
@@ -36,6 +36,7 @@ export interface StopPictureProps {
   readonly kind: Kind;
   /** The name of a process, or an entry of the logs, that lights up. */
   readonly pointed?: string | null;
+  readonly room?: StageRoom | undefined;
   reset(): void;
 }
 
@@ -47,14 +48,15 @@ export function StopPicture(props: StopPictureProps): JSX.Element {
   return history === undefined ? <RunPicture {...props} /> : <StopHistory key={history} {...props} history={history} />;
 }
 
-function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPictureProps): JSX.Element {
+function RunPicture({ stop, isTurned, kind, pointed = null, room, reset }: StopPictureProps): JSX.Element {
   const stretch = stretchOf(stop, isTurned);
   const picture = pictureOf(stop, isTurned, kind);
   const isSealed = isAsking(stop, isTurned);
   const inFlight = useMemo(() => (isSealed ? inFlightAfter(stretch) : undefined), [isSealed, stretch]);
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
-  const { measures, top } = useMemo(() => frameOf(kind, picture), [kind, picture]);
   const view = viewBelow(stretch.entry, picture);
+  const cardCount = stretch.trace.setup.processes.length;
+  const layout = useLayoutOf(stopStage(kind, { picture, hasViewBelow: view !== null, cardCount }, room));
   const hidesStage = viewOf(picture) !== null && isCrowded(stop, kind);
   const text = textOf(
     stop,
@@ -67,14 +69,14 @@ function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPicture
   });
   useDeselect();
   useLife(!isSealed);
-  const size = { '--width': measures.width, '--top': top, '--height': measures.height } as CSSProperties;
+  const size = { '--width': layout.width } as CSSProperties;
   return (
-    <MeasuresContext value={measures}>
+    <MeasuresContext value={layout.around}>
       <div
         ref={element}
         className="story stop-picture"
         style={size}
-        data-kind={measures.kind}
+        data-kind={layout.kind}
         data-picture={picture}
         data-sealed={isSealed || undefined}
         data-testid="stop-picture"
@@ -84,12 +86,9 @@ function RunPicture({ stop, isTurned, kind, pointed = null, reset }: StopPicture
           <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />
         ) : (
           <div className="stop-stage">
-            <div>
-              <IsAsking value={isSealed}>
-                <StoryStage isNumbered inFlight={inFlight} settingsOff={settingsOff} />
-              </IsAsking>
-              {picture === 'time' && <StoryTime />}
-            </div>
+            <IsAsking value={isSealed}>
+              <RunFrame layout={layout} isInFlow stage={{ isNumbered: true, inFlight, settingsOff }} />
+            </IsAsking>
           </div>
         )}
         {view !== null && (

@@ -3,7 +3,7 @@ import type { ViewName } from '../../../../engine/story/view-names';
 import { views } from '../../../../ui/band/views';
 import { useRoom } from '../../../../ui/layout/use-room';
 
-/** picture.css gives the measured element a text of this many design units. */
+/** The measured element has a text of this many design units. */
 const textSize = 20;
 
 /** A view of the band, in the room that the rest of the stop leaves. */
@@ -14,7 +14,7 @@ export function StopView({ name }: { readonly name: ViewName }): JSX.Element {
   const unit = (room?.textSize ?? textSize) / textSize;
   return (
     <div className="stop-box" data-testid={`stop-${name}`}>
-      <div ref={frame} className="stop-ruler" />
+      <div ref={frame} className="stop-ruler" style={{ fontSize: `calc(${textSize} * var(--u))` }} />
       {room && <Picture box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }} />}
     </div>
   );

@@ -51,6 +51,10 @@ export function Slide({ lesson, position, stop, audience, isPreview, reset }: Sl
   );
 }
 
+/** The room of the stage on a slide, in its units. */
+const stageHeights = { alone: 430, aboveRemark: 370 };
+const besideText = 820;
+
 function Body({ position: { isTurned }, stop, audience, reset }: Omit<SlideProps, 'lesson'>): JSX.Element {
   const text = textOf(
     stop,
@@ -83,12 +87,18 @@ function Body({ position: { isTurned }, stop, audience, reset }: Omit<SlideProps
       <Prose blocks={shown.filter(({ type }) => type === 'remark')} />
     </div>
   );
+  const hasRemark = [...blocks, ...afterwards].some(({ type }) => type === 'remark');
+  const stageHeight = stop.picture === 'time' ? undefined : stageHeights[hasRemark ? 'aboveRemark' : 'alone'];
   const isText = stop.kind === 'remember' || stop.hasNoRun;
   if (!isText && [...blocks, ...afterwards].some(({ type }) => type === 'quote'))
     return (
       <>
         <div className="slide-halves">
-          <StopPicture kind="laptop" {...{ stop, isTurned, reset }} />
+          <StopPicture
+            kind="projector"
+            room={{ width: besideText, height: stageHeight }}
+            {...{ stop, isTurned, reset }}
+          />
           <div className="slide-beside">
             <Fitted>
               <Prose blocks={material} />
@@ -104,7 +114,11 @@ function Body({ position: { isTurned }, stop, audience, reset }: Omit<SlideProps
       {isText ? (
         <SlideText text={text} blocks={material} />
       ) : (
-        <StopPicture kind="projector" {...{ stop, isTurned, reset }} />
+        <StopPicture
+          kind="projector"
+          room={{ height: stop.kind === 'predict' ? undefined : stageHeight }}
+          {...{ stop, isTurned, reset }}
+        />
       )}
       {vote}
       {remark}

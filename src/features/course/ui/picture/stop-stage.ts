@@ -1,0 +1,47 @@
+import type { Picture } from '../../../../engine/lessons/staging';
+import { pageSizes } from '../../../../ui/layout/designs';
+import type { LayoutRequest } from '../../../../ui/layout/layout-of';
+import type { Kind } from '../../../../ui/layout/measures';
+import { viewOf } from './view-of';
+
+/** The width of a stop's picture on each kind of page. A laptop has the text beside it. */
+export const stopWidths: Readonly<Record<Kind, number>> = {
+  laptop: 820,
+  compact: 820,
+  projector: pageSizes.projector.width,
+  phone: pageSizes.phone.width,
+};
+
+/** What a screen can give to the stage of a stop, if that is not the usual. */
+export interface StageRoom {
+  readonly width?: number;
+  /** The stage takes it only if no view follows. */
+  readonly height?: number | undefined;
+}
+
+interface StopContent {
+  readonly picture: Picture;
+  readonly hasViewBelow?: boolean;
+  readonly cardCount?: number;
+}
+
+/** The box and the parts of a stop's stage. The headline, the view and the controls flow around it, because their texts vary. */
+export function stopStage(
+  kind: Kind,
+  { picture, hasViewBelow, cardCount }: StopContent,
+  room: StageRoom = {},
+): LayoutRequest {
+  const isTime = picture === 'time';
+  const hasDisks = picture === 'disks' || (isTime && kind !== 'phone');
+  const hasMainView = hasViewBelow && viewOf(picture) === null;
+  return {
+    box: { width: room.width ?? stopWidths[kind], height: hasViewBelow ? undefined : room.height },
+    kind: kind === 'laptop' ? 'compact' : kind,
+    parts: {
+      messages: hasMainView && kind !== 'laptop' ? 'low' : true,
+      cards: hasDisks ? 'whole' : 'memory',
+      cardCount,
+      view: isTime ? { name: picture } : null,
+    },
+  };
+}

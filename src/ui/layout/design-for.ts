@@ -1,0 +1,37 @@
+import { type Design, designs, type LayoutKind, pageSizes } from './designs';
+import { heightsOf, totalOf } from './heights-of';
+import type { Parts, RunBox } from './parts';
+
+const zoomedWidth = 600;
+/** The width that a projector's card needs for words of full size, and the width beyond which it is half empty. */
+const [fullCardWidth, roomyCardWidth] = [240, 310];
+const largestZoom = 1.35;
+
+/** The design of a kind, adapted to the box and to what it must show. */
+export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
+  const design = designs[kind];
+  const { messages } = design;
+  // In a frame or a zoomed window, a higher sky would push the claim out of sight.
+  if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
+    return { ...design, messages: { ...messages, most: messages.usual } };
+  if (parts.claim) return design;
+  const wanted = kind === 'projector' ? forCards(design, box, parts) : design;
+  if (box.height === undefined || parts.view) return wanted;
+  // In a low box, the stage is enlarged less.
+  const share = Math.min(1, box.height / totalOf(heightsOf(wanted, parts, undefined)));
+  return { ...wanted, stageZoom: Math.max(1, share * wanted.stageZoom) };
+}
+
+/** An audience must read the cards. So they stand upright in a narrow box, and grow if they are alone in a large one. */
+function forCards(design: Design, { width, height }: RunBox, { cardCount, cards, view }: Parts): Design {
+  if (cardCount === undefined) return design;
+  const each = width / cardCount;
+  if (width < pageSizes.projector.width && each < fullCardWidth)
+    return { ...designs.projectorHalf, kind: design.kind, margin: design.margin };
+  if (height === undefined || view) return design;
+  const { stage } = design;
+  // Without its disk, a card has the epoch in a third row.
+  const memory = cards === 'memory' ? (stage.card.memory * 4) / 3 : stage.card.memory;
+  const stageZoom = Math.max(1, Math.min(largestZoom, each / roomyCardWidth));
+  return { ...design, stageZoom, stage: { ...stage, card: { ...stage.card, memory } } };
+}
