@@ -6,12 +6,6 @@ import { stageParts } from './parts';
 
 export type { Kind, Measures };
 
-/** The measures of a compact stage of this size, in the units of the whole page. */
-export const compactMeasures = (width: number, height: number): Measures => ({
-  ...layoutOf({ box: { width }, kind: 'compact', parts: stageParts }).stage,
-  height,
-});
-
 export interface Viewport {
   readonly width: number;
   readonly height: number;

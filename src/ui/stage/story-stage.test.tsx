@@ -5,7 +5,8 @@ import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
-import { compactMeasures, type Measures, measure } from '../layout/measures';
+import { compactMeasures } from '../layout/layout-fixture';
+import { type Measures, measure } from '../layout/measures';
 import { markupIn } from '../page-fixture';
 import { MeasuresContext } from '../use-story';
 import { cardsAfter } from './cards-fixture';
@@ -66,7 +67,7 @@ describe('the stage', () => {
 
   it('has the epoch and the two newest entries on a narrow card', () => {
     const script = '---\nservers: 5\n---\nrun settled\nS5 create /a "1"\nS5 create /b "1"\nrun settled\n';
-    const markup = cardsAfter(script, { measures: compactMeasures(640, 700) }).join();
+    const markup = cardsAfter(script, { measures: compactMeasures(640) }).join();
     expect(markup.match(/>1\.1</g)).toHaveLength(5);
     expect(markup.match(/>1\.2</g)).toHaveLength(5);
     expect(markup.match(/>epoch( 1)?</g)).toHaveLength(5);

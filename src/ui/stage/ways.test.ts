@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { processId } from '../../engine/kernel/ids';
-import { compactMeasures, type Kind, type Measures, measure } from '../layout/measures';
+import { compactMeasures } from '../layout/layout-fixture';
+import { type Kind, type Measures, measure } from '../layout/measures';
 import { rowOf } from './row';
 import { waysOver } from './ways';
 
@@ -8,7 +9,7 @@ const allMeasures: Readonly<Record<Kind, Measures>> = {
   projector: measure({ width: 1280, height: 720 }, true),
   laptop: measure({ width: 1440, height: 900 }, false),
   phone: measure({ width: 390, height: 844 }, false),
-  compact: compactMeasures(720, 468),
+  compact: compactMeasures(720),
 };
 
 describe('the way of a message', () => {

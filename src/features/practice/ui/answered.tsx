@@ -4,11 +4,11 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { PageProvider } from '../../../state/page/use-page';
 import { Chevron } from '../../../ui/caption/chevron';
-import { StoryStage } from '../../../ui/stage/story-stage';
 import { useScene } from '../../../ui/use-story';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { Given } from '../model/round';
 import { answerText } from '../model/sheet';
+import { ExerciseStage } from './exercise-frame';
 import { Headline } from './headline';
 import { PromptPicture } from './prompt-picture';
 import { watch } from './study-actions';
@@ -171,7 +171,7 @@ export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX
     <>
       <PageProvider page={usePlayed(exercise.entry, trace, trace.steps.length, seconds)}>
         <div className="study-stage">
-          <StoryStage isNumbered />
+          <ExerciseStage />
         </div>
       </PageProvider>
       <Headline claim={claim} reason={say(prompt.because ?? [])} />

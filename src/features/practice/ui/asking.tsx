@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
@@ -47,8 +48,9 @@ export function Asking(props: AskingProps): JSX.Element {
   );
 }
 
-/** The share of the width that the past takes. Also in exercise.css. */
+/** The share of the width that the past takes. */
 const pastShare = 0.56;
+const pastStyle = { '--past': `${100 * pastShare}%` } as CSSProperties;
 
 function Question({ entry, prompt, reason, how, answer, isHomework = false }: AskingProps): JSX.Element {
   const t = useWords();
@@ -88,14 +90,14 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
         {aside !== '' && !prompt.figure && <p className="study-caption is-aside">{aside}</p>}
       </div>
       {measures.kind === 'phone' || prompt.figure ? null : (
-        <div className="study-past">
+        <div className="study-past" style={pastStyle}>
           <MeasuresContext value={{ ...measures, width: measures.width * pastShare }}>
             <StoryTime />
             <PlayButtons />
           </MeasuresContext>
         </div>
       )}
-      <div className="study-band is-future">
+      <div className="study-band is-future" style={pastStyle}>
         <p className="study-how">
           {how ?? t(`study.how.${prompt.input === 'number' && isNumber(prompt.answer) ? 'numeric' : prompt.input}`)}
         </p>

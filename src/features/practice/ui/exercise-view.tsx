@@ -5,6 +5,7 @@ import { type Given, isAnswered } from '../model/round';
 import { answerText } from '../model/sheet';
 import { Answered, Decided } from './answered';
 import { Asking } from './asking';
+import { ExerciseFrame } from './exercise-frame';
 import { type Moves, Striving } from './striving';
 import { useSay, useSpeech } from './use-study';
 
@@ -23,6 +24,16 @@ interface ExerciseProps {
 
 /** One exercise: its prompts, one after another, and then the answer. */
 export function ExerciseView(props: ExerciseProps): JSX.Element {
+  const { exercise, given, isHomework, children } = props;
+  if (isHomework && isAnswered(exercise, given)) return <div className="study-paper">{children}</div>;
+  return (
+    <ExerciseFrame exercise={exercise}>
+      <CurrentPrompt {...props} />
+    </ExerciseFrame>
+  );
+}
+
+function CurrentPrompt(props: ExerciseProps): JSX.Element {
   const { exercise, given, isAssigned, isHomework = false, moves, answer, children } = props;
   const t = useWords();
   const say = useSay();
@@ -42,7 +53,6 @@ export function ExerciseView(props: ExerciseProps): JSX.Element {
       </Decided>
     );
   const prompt = isAnswered(exercise, given) ? undefined : prompts[given.length];
-  if (prompt === undefined && isHomework) return <div className="study-paper">{children}</div>;
   if (prompt === undefined) return <Answered {...{ exercise, given }}>{children}</Answered>;
   if (kind === 'goal')
     return <Striving {...{ entry, prompt, answer, moves, isHomework }} solved={isAssigned ? null : exercise} />;

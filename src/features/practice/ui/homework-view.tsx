@@ -4,6 +4,7 @@ import { problemText } from '../../../engine/scenario/transcript';
 import { longestName, poseHomework, tasksFor, tidyName } from '../model/homework';
 import { codeOf, type Item } from '../model/round';
 import { Answered, Decided } from './answered';
+import { ExerciseFrame } from './exercise-frame';
 import { ExerciseView } from './exercise-view';
 import { answerHomework, atNextOpen, beginHomework, homeworkIn } from './homework-actions';
 import { HomeworkEnd } from './homework-end';
@@ -112,14 +113,18 @@ function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): 
         >
           {onward}
         </ExerciseView>
-      ) : exercise.kind === 'server' ? (
-        <Decided exercise={exercise} prompt={exercise.prompts[0]} mine={given[0] ?? null}>
-          {onward}
-        </Decided>
       ) : (
-        <Answered exercise={exercise} given={given}>
-          {onward}
-        </Answered>
+        <ExerciseFrame exercise={exercise}>
+          {exercise.kind === 'server' ? (
+            <Decided exercise={exercise} prompt={exercise.prompts[0]} mine={given[0] ?? null}>
+              {onward}
+            </Decided>
+          ) : (
+            <Answered exercise={exercise} given={given}>
+              {onward}
+            </Answered>
+          )}
+        </ExerciseFrame>
       )}
     </>
   );

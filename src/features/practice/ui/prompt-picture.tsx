@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
 import { JudgedHistory } from '../../../ui/history/judged-history';
 import { IsAsking } from '../../../ui/stage/ring';
-import { StoryStage } from '../../../ui/stage/story-stage';
 import { useStoryMeasures } from '../../../ui/use-story';
 import { LogsPicture } from '../../../ui/views/logs/log-table';
 import type { Prompt } from '../model/exercise';
+import { ExerciseStage } from './exercise-frame';
 
 interface PromptPictureProps {
   readonly prompt: Prompt;
@@ -14,7 +14,7 @@ interface PromptPictureProps {
 /** The stage, or the logs or the history that a question has in its place. */
 export function PromptPicture({ prompt: { figure }, isAnswered }: PromptPictureProps): JSX.Element {
   const { kind } = useStoryMeasures();
-  if (figure === undefined) return <StoryStage isNumbered />;
+  if (figure === undefined) return <ExerciseStage />;
   return (
     <div className="study-figure" data-figure={figure.type}>
       {figure.type === 'logs' ? (

@@ -16,12 +16,12 @@ import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
 import { Chevron } from '../../../ui/caption/chevron';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
-import { StoryStage } from '../../../ui/stage/story-stage';
 import { useIsOver, useScene } from '../../../ui/use-story';
 import { StoryTime } from '../../../ui/views/time/story-time';
 import { PlayButtons } from '../../../ui/views/time/time-buttons';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { AskingProps } from './asking';
+import { ExerciseStage } from './exercise-frame';
 import { Headline } from './headline';
 import { useOwnPage } from './use-run';
 import { useRunKeys } from './use-run-keys';
@@ -124,7 +124,7 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
   return (
     <>
       <div className="study-stage" data-goal>
-        <StoryStage isNumbered />
+        <ExerciseStage />
       </div>
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">

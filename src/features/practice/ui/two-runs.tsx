@@ -4,8 +4,11 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { PageProvider } from '../../../state/page/use-page';
 import { useRun } from '../../../state/player/use-player';
-import { compactMeasures, type Measures } from '../../../ui/layout/measures';
+import { MainView } from '../../../ui/band/main-view';
+import { Frame } from '../../../ui/layout/frame';
+import { useLayoutOf } from '../../../ui/layout/use-layout';
 import { describeCard } from '../../../ui/stage/describe-card';
 import { RulesOffBanner, useBanner } from '../../../ui/stage/rules-off';
 import { sizes as allSizes } from '../../../ui/stage/sizes';
@@ -28,11 +31,16 @@ interface TwoRunsProps {
 export function TwoRuns({ exercise, wrong, isYours }: TwoRunsProps): JSX.Element {
   const t = useWords();
   const say = useSay();
+  const { kind } = useStoryMeasures();
   const { entry, whole, prompts } = exercise;
   const real = { name: t('study.real'), rule: say(wrong.realRule), result: say(exercise.says) };
   const yours = { name: t(isYours ? 'study.yours' : 'study.needed'), rule: say(wrong.rule), result: say(wrong.lost) };
   return (
-    <div className="study-two" data-testid="study-two">
+    <div
+      className="study-two"
+      data-testid="study-two"
+      data-columns={(entry.mainView !== undefined && kind !== 'phone') || undefined}
+    >
       <Run {...real} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />
       <Run {...yours} entry={entry} trace={wrong.trace} steps={wrong.asked + 1} />
     </div>
@@ -49,20 +57,32 @@ interface RunProps {
 }
 
 const seconds = 4;
-const card = { top: 12, memory: 52, disk: 74 };
-const laptop: Measures = { ...compactMeasures(860, 140), margin: 2, card, fullCard: card };
+/** Shares of the page's width: between the rule and the result, and as one of two columns. */
+const [rowShare, columnShare] = [0.6, 0.45];
+const aboveCards = 12;
 
 function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element {
   const study = useStudy();
   const words = useWords();
   const page = useStoryMeasures();
-  const world = useRun(usePlayed(entry, trace, steps, seconds).getState().first, worldAtPlayhead);
-  const measures = page.kind === 'phone' ? page : laptop;
+  const played = usePlayed(entry, trace, steps, seconds);
+  const world = useRun(played.getState().first, worldAtPlayhead);
+  const mainView = entry.mainView !== undefined;
+  const kind = page.kind === 'phone' ? 'phone' : 'compact';
+  const box =
+    kind === 'phone'
+      ? { width: page.width, margin: page.margin }
+      : { width: page.width * (mainView ? columnShare : rowShare), margin: 2 };
+  const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, { ...page, ...box, kind });
+  const layout = useLayoutOf({
+    box: { ...box, top: banner.height + aboveCards },
+    kind,
+    parts: { cards: 'whole', mainView },
+  });
+  const measures = layout.stage;
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => entry.story.place(process, world));
   const { row } = useRow(world, places, noLanes, measures);
-  const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, measures);
-  const top = row.top - 12 - banner.height;
   const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
   return (
     <section>
@@ -72,15 +92,22 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
         </button>
         <p>{rule}</p>
       </header>
-      <svg
-        className="story-stage"
-        viewBox={`0 ${top} ${measures.width} ${row.bottom - top + 2}`}
-        role="img"
-        aria-label={`${banner.text} ${label}`.trim()}
-      >
-        <RulesOffBanner banner={banner} top={top} />
-        <StillCards story={entry.story} {...{ world, row, places, sizes, trace }} now={world.now} lanes={noLanes} />
-      </svg>
+      <div className="study-two-picture" style={{ width: `calc(${box.width} * var(--u))` }}>
+        <Frame layout={layout} isInFlow>
+          <svg
+            className="story-stage"
+            viewBox={`0 0 ${measures.width} ${measures.height}`}
+            role="img"
+            aria-label={`${banner.text} ${label}`.trim()}
+          >
+            <RulesOffBanner banner={banner} top={0} />
+            <StillCards story={entry.story} {...{ world, row, places, sizes, trace }} now={world.now} lanes={noLanes} />
+          </svg>
+          <PageProvider page={played}>
+            <MainView />
+          </PageProvider>
+        </Frame>
+      </div>
       <strong>{result}</strong>
     </section>
   );

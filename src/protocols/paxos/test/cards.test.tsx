@@ -12,7 +12,8 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { toldRun } from '../../../state/player/told-run';
-import { compactMeasures, type Measures, measure } from '../../../ui/layout/measures';
+import { compactMeasures } from '../../../ui/layout/layout-fixture';
+import { type Measures, measure } from '../../../ui/layout/measures';
 import { markupIn } from '../../../ui/page-fixture';
 import { StoryStage } from '../../../ui/stage/story-stage';
 import { MeasuresContext } from '../../../ui/use-story';
@@ -49,7 +50,7 @@ it('shows an audience the promises, also if the card has no room for more', () =
 
 it('shows the balance and the vote on seven cards in half a window', () => {
   const text = '---\n---\nrun settled\nP1 transfer 10\nrun until P2 sends Vote\n';
-  const markup = cardsOf(text, compactMeasures(720, 800), 'paxos-commit');
+  const markup = cardsOf(text, compactMeasures(720), 'paxos-commit');
   for (const words of ['undo 100', 'redo 110', 'prepared']) expect(markup).toContain(`>${words}<`);
 });
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { compactMeasures, measure } from '../../../ui/layout/measures';
+import { compactMeasures } from '../../../ui/layout/layout-fixture';
+import { measure } from '../../../ui/layout/measures';
 import { cardsAfter, drawnShare } from '../../../ui/stage/cards-fixture';
 
 const settled = (servers: number): string => `---\nservers: ${servers}\n---\nrun settled\n`;
@@ -24,7 +25,7 @@ const laptop = measure({ width: 1440, height: 900 }, false);
 it.each([
   [3, { ...laptop, hidesDisks: true }],
   [5, measure({ width: 390, height: 844 }, false)],
-  [7, compactMeasures(720, 800)],
+  [7, compactMeasures(720)],
   [9, measure({ width: 1280, height: 720 }, true)],
   [15, laptop],
 ])('each of %i cards has its state and its epoch', (servers, measures) => {

@@ -1,3 +1,4 @@
+import { usualLanes } from '../../layout/heights-of';
 import type { Kind, Measures } from '../../layout/measures';
 import { textWidth } from '../../layout/text-width';
 
@@ -25,15 +26,13 @@ const leastLeft: Readonly<Record<Kind, number>> = { projector: 96, laptop: 128, 
 const textSizes: Readonly<Record<Kind, readonly [number, number]>> = {
   ...{ projector: [24, 21], laptop: [20, 17], phone: [16, 14], compact: [18, 15] },
 };
-/** The lanes of more processes share the room of this many. */
-const fullLanes = 5;
 /** More names than this become numbers, if those differ. */
 const mostNames = 9;
 const smallestName = 13;
 
 export function timeLayout({ kind, width, height, margin, time }: Measures, names: readonly string[]): TimeLayout {
   const [text, small] = textSizes[kind];
-  const pitch = time.pitch * Math.min(1, fullLanes / names.length);
+  const pitch = time.pitch * Math.min(1, usualLanes / names.length);
   const bar = (pitch * time.bar) / time.pitch;
   const firstLane = time.top + time.head;
   const nameSize = Math.max(smallestName, Math.min(text, pitch * 0.9));
@@ -43,7 +42,7 @@ export function timeLayout({ kind, width, height, margin, time }: Measures, name
   const widest = Math.max(...shown.map((text) => textWidth(text, nameSize, true)));
   const left = Math.max(time.top === 0 ? 0 : leastLeft[kind], margin + widest + 12);
   return {
-    ...{ top: time.top, bottom: kind === 'phone' ? Math.min(phoneBottom, height) : height, width },
+    ...{ top: time.top, bottom: height, width },
     left,
     firstLabel: kind === 'laptop' ? left : margin,
     right: width - margin,
@@ -64,12 +63,9 @@ export const zoomFor = (textSize: number, kind: Kind): number => Math.max(1, tex
 /** Lanes that fill a picture of this height, below labels that would like to have `head`. */
 export function lanesIn(height: number, head: number): Measures['time'] {
   const above = Math.min(1.2 * head, 0.27 * height);
-  const pitch = Math.min(widestPitch, (height - above) / fullLanes);
+  const pitch = Math.min(widestPitch, (height - above) / usualLanes);
   return { top: 0, head: above, pitch, bar: Math.round(pitch * 0.66) };
 }
-
-/** Below this, a phone has the buttons, and then the bar of the page. */
-const phoneBottom = 743;
 
 export const laneTop = ({ firstLane, pitch, tops }: TimeLayout, lane: number): number =>
   tops?.[lane] ?? firstLane + lane * pitch;

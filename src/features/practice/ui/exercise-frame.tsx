@@ -1,0 +1,35 @@
+import type { JSX, ReactNode } from 'react';
+import { MainView } from '../../../ui/band/main-view';
+import { Frame } from '../../../ui/layout/frame';
+import { pageBox } from '../../../ui/layout/layout-of';
+import { stageParts } from '../../../ui/layout/parts';
+import { useLayoutOf } from '../../../ui/layout/use-layout';
+import { StoryStage } from '../../../ui/stage/story-stage';
+import { useStoryMeasures } from '../../../ui/use-story';
+import type { Exercise } from '../model/exercise';
+
+interface ExerciseFrameProps {
+  readonly exercise: Exercise;
+  readonly children: ReactNode;
+}
+
+/** An exercise has the parts of a run, but fills them itself: its question is the claim, and its answers stand in the band. */
+export function ExerciseFrame({ exercise: { entry }, children }: ExerciseFrameProps): JSX.Element {
+  const page = useStoryMeasures();
+  const box = pageBox(page);
+  const mainView = entry.mainView !== undefined;
+  const layout = useLayoutOf({
+    // On a phone, the page grows with the exercise.
+    box: page.kind === 'phone' ? { ...box, height: undefined } : box,
+    kind: page.kind,
+    parts: { ...stageParts, mainView, verbs: !mainView, view: { name: 'time' } },
+  });
+  return <Frame layout={layout}>{children}</Frame>;
+}
+
+export const ExerciseStage = (): JSX.Element => (
+  <>
+    <StoryStage isNumbered />
+    <MainView />
+  </>
+);
