@@ -1,6 +1,7 @@
 import { endPair } from '../state/page/compare/pair';
 import type { PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
+import { isViewFull, setViewFull } from '../state/page/full-view';
 import { playRoute } from '../state/page/route';
 import { factsOf } from '../state/page/routes';
 import { presenting } from '../state/page/talk/presenting';
@@ -23,6 +24,7 @@ export function closeInnermost(page: PageStore): void {
   else if (state.selection?.type === 'process') state.select(null);
   else if (askedNow() !== null) stopAsking();
   else if (isNoticed(state)) closeNotice(state);
+  else if (isViewFull()) setViewFull(false);
   // A speaker presents the two runs of the checker as a whole.
   else if (pair !== null && !(isOn && pair.crux)) endPair(page);
   else if (isOn) presenting.leave();

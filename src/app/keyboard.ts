@@ -3,6 +3,7 @@ import { chooseView, chosenView } from '../state/page/chosen-view';
 import { turnToOther } from '../state/page/compare/pair';
 import type { PageStore } from '../state/page/contract';
 import { currentRun, currentState, isRunInFront } from '../state/page/current-run';
+import { isViewFull, setViewFull } from '../state/page/full-view';
 import { factsOf } from '../state/page/routes';
 import { wasOnAir } from '../state/page/talk/on-air';
 import { presenting } from '../state/page/talk/presenting';
@@ -72,6 +73,7 @@ const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, docum
   command: (state, page, document) => {
     // The story has no command line, but its search also takes commands.
     if (!state.isWorkbench) return page.getState().openDialog('picker');
+    setViewFull(false);
     // What it still holds is selected, so that a new command replaces it.
     focus(document, '#command-line');
   },
@@ -88,6 +90,7 @@ const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, docum
   logs: (state) => showView(state, 'logs'),
   znodes: (state) => showView(state, 'znodes'),
   time: (state) => showView(state, 'time'),
+  fillScreen: () => setViewFull(!isViewFull()),
   logsOrTime: (state) => showView(state, chosenView(state.entry) === 'logs' ? 'time' : 'logs'),
   beside: (_, page) => page.getState().openDialog('beside'),
   otherRun: (_, page) => turnToOther(page),

@@ -4,7 +4,9 @@ import { CommandLine } from '../features/workbench/ui/command-box/command-line';
 import { InvariantsLine } from '../features/workbench/ui/invariants/invariants-line';
 import { NearTime } from '../features/workbench/ui/near-time';
 import { Tools } from '../features/workbench/ui/tools';
+import type { BandProps } from '../ui/band/band';
 import { useShownView } from '../ui/band/shown-view';
+import { useFullParts } from '../ui/band/use-run-parts';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
 import { RunHeader } from '../ui/controls/header/run-header';
 import { pageBox } from '../ui/layout/layout-of';
@@ -32,11 +34,17 @@ export function Workbench(): JSX.Element {
     kind: 'compact',
     parts: { ...stageParts, verbs: true },
   });
-  const band = useLayoutOf({
-    box: { width, height: bandHeight },
+  const full = useFullParts();
+  const layout = useLayoutOf({
+    box: full ? pageBox(page) : { width, height: bandHeight },
     kind: 'compact',
-    parts: { controls: 'buttons', notice: isNoticed, view },
+    parts: { ...full, controls: 'buttons', notice: isNoticed || full?.notice === true, view },
   });
+  const band: BandProps = {
+    buttons: <BenchBar />,
+    notice: isNoticed ? <NoticeLine /> : null,
+    time: (box) => <NearTime box={box} />,
+  };
   const cells = { '--inspector': grid.inspector, '--events': grid.events, '--band': bandHeight } as CSSProperties;
   if (page.kind === 'phone')
     return (
@@ -49,6 +57,15 @@ export function Workbench(): JSX.Element {
           <Tools />
         </div>
       </>
+    );
+  if (full)
+    return (
+      <div className="story" data-kind="laptop" data-testid="workbench-page">
+        <RunHeader />
+        <main>
+          <RunFrame layout={layout} talk={{ answer: Answer }} band={band} />
+        </main>
+      </div>
     );
   return (
     <div className="story bench" style={cells} data-kind="laptop" data-testid="workbench-page">
@@ -66,10 +83,7 @@ export function Workbench(): JSX.Element {
       </main>
       <Details tools={<Tools />} />
       <footer className="bench-time">
-        <RunFrame
-          layout={band}
-          band={{ buttons: <BenchBar />, notice: <NoticeLine />, time: (box) => <NearTime box={box} /> }}
-        />
+        <RunFrame layout={layout} band={band} />
       </footer>
     </div>
   );

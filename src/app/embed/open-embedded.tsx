@@ -5,11 +5,12 @@ import { loadTexts } from '../../engine/i18n/load-texts';
 import type { Sentence } from '../../engine/kernel/describe';
 import type { EmbedReport } from '../../engine/sharing/embed-messages';
 import { type Embed, readEmbed } from '../../engine/sharing/embed-query';
-import { readLink, viewIn } from '../../engine/sharing/link';
+import { isFullIn, readLink, viewIn } from '../../engine/sharing/link';
 import { chooseLinkedView } from '../../state/page/chosen-view';
 import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { currentState } from '../../state/page/current-run';
+import { setViewFull } from '../../state/page/full-view';
 import { prefersCalm } from '../../state/page/prefers-calm';
 import { createPlayer } from '../../state/player/create-player';
 import { browserClock } from '../../ui/browser-clock';
@@ -67,6 +68,7 @@ async function openAddress(
   const opened = await openFound(page, await readLink(address));
   if (opened?.ok === false) return [opened.problem];
   chooseLinkedView(viewIn(address));
+  setViewFull(isFullIn(address));
   if (opened !== null) showOpened(page, opened);
   return [];
 }

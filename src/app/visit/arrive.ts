@@ -1,5 +1,5 @@
 import type { Notice } from '../../engine/runs/notice';
-import { type Linked, readLink, viewIn } from '../../engine/sharing/link';
+import { isFullIn, type Linked, readLink, viewIn } from '../../engine/sharing/link';
 import { placeWords } from '../../engine/sharing/place';
 import type { OpenedRuns, Reopened } from '../../engine/sharing/reopen';
 import { chooseLinkedView } from '../../state/page/chosen-view';
@@ -7,6 +7,7 @@ import { joinRuns } from '../../state/page/compare/lock-step';
 import { runOfMade } from '../../state/page/compare/second-run';
 import type { PageStore, Whereabouts } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
+import { setViewFull } from '../../state/page/full-view';
 import { playRoute } from '../../state/page/route';
 import { addressOf, routeAt } from '../../state/page/routes';
 import { keepUnreadLink, unreadLink } from '../../state/page/unread-link';
@@ -53,7 +54,9 @@ export async function arriveAgain(page: PageStore, address: Address): Promise<vo
 
 async function arriveAtRun(page: PageStore, address: Address): Promise<Arrival | 'unread'> {
   const arrival = await openRunAt(page, address);
-  if (arrival === 'link') chooseLinkedView(viewIn(address));
+  if (arrival !== 'link') return arrival;
+  chooseLinkedView(viewIn(address));
+  setViewFull(isFullIn(address));
   return arrival;
 }
 

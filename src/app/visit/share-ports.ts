@@ -5,6 +5,7 @@ import { fitsLink, packLecture, withoutComments } from '../../features/lecture/m
 import { browserLectureStore } from '../../features/lecture/ui/lecture-storage';
 import type { SharePorts } from '../../features/share/ui/ports';
 import type { PageStore } from '../../state/page/contract';
+import { isViewFull } from '../../state/page/full-view';
 import type { Route } from '../../state/page/route';
 import { addressOf } from '../../state/page/routes';
 import { viewOn } from '../../ui/band/shown-view';
@@ -20,7 +21,7 @@ export const sharePorts = (page: PageStore, location: Pick<Location, 'origin' | 
     const text = editedText(place);
     return fitsLink(text) ? null : new Blob([text], { type: 'text/markdown' });
   },
-  link: () => linkOf(savedPresent(page), `${location.origin}${location.pathname}`, viewOn(page)),
+  link: () => linkOf(savedPresent(page), `${location.origin}${location.pathname}`, viewOn(page), isViewFull()),
   iframe: (link, title, wishes) => iframeText(embedLink(link, wishes), title, size),
 });
 

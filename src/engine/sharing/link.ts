@@ -26,7 +26,7 @@ export type MadeLink =
   | { readonly ok: false; readonly problem: Sentence };
 
 /** Creates a link to a saved run. `base` is the address of the page. */
-export async function linkOf(saved: SavedRun, base: string, view?: ViewName): Promise<MadeLink> {
+export async function linkOf(saved: SavedRun, base: string, view?: ViewName, isFull = false): Promise<MadeLink> {
   // Do not create a link that the page could not open.
   const read = readSavedRun(saved);
   if (!read.ok) return read;
@@ -34,7 +34,7 @@ export async function linkOf(saved: SavedRun, base: string, view?: ViewName): Pr
   const fragment = place ?? packed(saved);
   if (fragment.length > limits.link)
     return { ok: false, problem: { id: 'sharing.limit.link', values: { found: fragment.length, most: limits.link } } };
-  const link = `${base.replace(/#.*$/s, '')}#${fragment}${view ? `&view=${view}` : ''}`;
+  const link = `${base.replace(/#.*$/s, '')}#${fragment}${view ? `&view=${view}` : ''}${isFull ? '&full=1' : ''}`;
   const isLong = link.length > limits.comfortableLink;
   return { ok: true, link, isLong, isShipped: saved.origin.type === 'shipped', isName: place !== null };
 }
@@ -72,6 +72,14 @@ const viewWord = /&view=([^&]*)/;
 export const viewIn = ({ hash, search }: Address): ViewName | null =>
   [new URLSearchParams(search).get('view'), viewWord.exec(hash)?.[1]].find(isViewName) ?? null;
 
+const fullWord = /&full=([^&]*)/;
+
+/** Whether the view fills the screen. The query can belong to the host, so there the word counts only beside the name of a view. */
+export function isFullIn({ hash, search }: Address): boolean {
+  const query = new URLSearchParams(search);
+  return ((isViewName(query.get('view')) ? query.get('full') : null) ?? fullWord.exec(hash)?.[1]) === '1';
+}
+
 /** Reads a link from the fragment of an address, or else from its query (`?scenario=...`). */
 export async function readLink(address: Address): Promise<Linked> {
   const view = viewWord.exec(address.hash)?.[1];
@@ -79,7 +87,10 @@ export async function readLink(address: Address): Promise<Linked> {
     const values = { found: view, expected: viewNames.join(', ') };
     return { type: 'problem', problem: { id: 'sharing.problem.view', values } };
   }
-  const fragment = address.hash.replace(/^#/, '').replace(viewWord, '');
+  const full = fullWord.exec(address.hash)?.[1] ?? '0';
+  if (full !== '0' && full !== '1')
+    return { type: 'problem', problem: { id: 'sharing.problem.full', values: { found: full } } };
+  const fragment = address.hash.replace(/^#/, '').replace(viewWord, '').replace(fullWord, '');
   if (fragment.startsWith(runKey)) return readRun(fragment.slice(runKey.length));
   if (fragment.startsWith(placeKey)) return asLinked(readPlace(fragment));
   if (fragment === '') return inQuery(address.search);

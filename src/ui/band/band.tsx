@@ -1,6 +1,7 @@
 import { type JSX, type ReactNode, useId } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { useLayout } from '../layout/use-layout';
+import { BandNotice } from './band-notice';
 import type { Box } from './box';
 import { ChapterSlider } from './chapter-slider';
 import { ViewPane } from './view-pane';
@@ -30,7 +31,7 @@ export function Band({ buttons, notice, hasTabs = true, time }: BandProps): JSX.
         <ChapterSlider most={width < 1000 ? 4 : 9} />
         {hasTabs && <ViewTabs view={view} paneId={id} canClose={kind === 'phone'} />}
       </div>
-      {parts.notice && <div className="band-notice">{notice}</div>}
+      <BandNotice>{notice}</BandNotice>
       {view !== null && (
         <div id={id} className="band-pane" role="tabpanel" aria-label={t(`story.view.${view}`)}>
           <ViewPane view={view} box={boxes.view} time={time} />

@@ -1,9 +1,14 @@
 import { useMemo } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
 import { currentTrace } from '../../engine/runs/selectors';
+import { rulesOffText } from '../../engine/story/rules-off';
 import { useChosenView } from '../../state/page/chosen-view';
+import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
+import { useAsked } from '../caption/asking';
 import type { Kind } from '../layout/measures';
 import { type Parts, stageParts } from '../layout/parts';
+import { usePlayedRules } from '../stage/rules-off';
 import { useShownView } from './shown-view';
 
 /**
@@ -18,6 +23,16 @@ export function useRunParts(kind: Kind, hasTabs = true): Parts {
   const world = usePlayer((state) => (name === 'logs' ? currentTrace(state).head.world : null));
   const rows = useMemo(() => (world === null ? undefined : story.logs?.(world).rows.length), [story, world]);
   const view = name === null ? null : { name, rows };
+  const full = useFullParts();
+  if (full !== null && hasTabs) return full;
   // The disks explain what the main view shows.
   return { ...stageParts, cards: name === mainView ? 'whole' : 'fitting', view };
+}
+
+/** The parts of a run whose view fills the screen, or null. The answer to a question is drawn on the stage, so it brings that back. */
+export function useFullParts(): Parts | null {
+  const name = useShownView();
+  const isAsked = useAsked() !== null;
+  const hasRulesOff = rulesOffText(usePlayedRules(), useWords()) !== '';
+  return useIsViewFull() && !isAsked ? { claim: true, notice: hasRulesOff, view: { name } } : null;
 }

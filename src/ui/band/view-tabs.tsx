@@ -1,8 +1,10 @@
-import type { JSX, KeyboardEvent } from 'react';
+import type { JSX, MouseEvent } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { type ViewName, viewNames } from '../../engine/story/view-names';
 import { chooseView } from '../../state/page/chosen-view';
+import { setViewFull, useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
+import { Tabs } from '../controls';
 import { Sign } from '../views/time/time-buttons';
 import { offeredViews } from './views';
 
@@ -13,43 +15,51 @@ interface ViewTabsProps {
   readonly canClose: boolean;
 }
 
-const moves: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+const corners = {
+  outwards: 'M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5',
+  inwards: 'M4 9h5V4M15 4v5h5M20 15h-5v5M9 20v-5H4',
+};
 
-/** A tab for each view that the protocol has. */
+/** A click does not take the focus, so the arrow keys still move through the run. */
+const keepFocus = (event: MouseEvent): void => event.preventDefault();
+
+/** A tab for each view that the protocol has, and the button that lets it fill the screen. */
 export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element {
   const t = useWords();
   const names = offeredViews(usePlayer(({ entry }) => entry));
   const [first = 'time'] = names;
-  const move = (event: KeyboardEvent): void => {
-    const by = moves[event.key];
-    if (by === undefined || event.shiftKey || event.altKey || event.metaKey) return;
-    event.preventDefault();
-    const next = (names.indexOf(view ?? first) + by + names.length) % names.length;
-    chooseView(names[next] ?? first);
-    event.currentTarget.querySelectorAll('button')[next]?.focus();
-  };
+  const isFull = useIsViewFull();
   return (
     <div className="band-tabs">
-      <div role="tablist" aria-label={t('story.views')} onKeyDown={move}>
-        {names.map((name) => (
-          <button
-            key={name}
-            type="button"
-            role="tab"
-            aria-selected={name === view}
-            aria-controls={name === view ? paneId : undefined}
-            aria-keyshortcuts={String(viewNames.indexOf(name) + 1)}
-            tabIndex={name === (view ?? first) ? 0 : -1}
-            data-testid={`view-${name}`}
-            // A click does not take the focus, so the arrow keys still move through the run.
-            onMouseDown={(event) => event.preventDefault()}
-            onClick={() => chooseView(name)}
-          >
-            {t(`story.view.${name}`)}
-          </button>
-        ))}
-      </div>
-      {canClose && (
+      <Tabs
+        label={t('story.views')}
+        value={view}
+        values={names}
+        panelId={paneId}
+        say={(name) => t(`story.view.${name}`)}
+        choose={chooseView}
+        propsOf={(name) => ({
+          'aria-keyshortcuts': String(viewNames.indexOf(name) + 1),
+          'data-testid': `view-${name}`,
+          onMouseDown: keepFocus,
+        })}
+      />
+      {view !== null && (
+        <button
+          type="button"
+          className="band-handle"
+          aria-label={t('story.fillScreen')}
+          title={t('story.fillScreen')}
+          aria-pressed={isFull}
+          aria-keyshortcuts="f"
+          data-testid="fill-screen"
+          onMouseDown={keepFocus}
+          onClick={() => setViewFull(!isFull)}
+        >
+          <Sign outline={corners[isFull ? 'inwards' : 'outwards']} />
+        </button>
+      )}
+      {canClose && !isFull && (
         <button
           type="button"
           className="band-handle"

@@ -8,6 +8,7 @@ const bindings = {
   3: 'logs',
   4: 'znodes',
   5: 'time',
+  f: 'fillScreen',
   ' ': 'togglePlay',
   ArrowLeft: 'stepBack',
   ArrowRight: 'stepForward',

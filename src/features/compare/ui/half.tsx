@@ -9,6 +9,7 @@ import { usePageStore } from '../../../state/page/use-page';
 import type { PlayerState } from '../../../state/player/contract';
 import { PlayerContext, usePlayer, usePlayerStore, useRun } from '../../../state/player/use-player';
 import { useShownView } from '../../../ui/band/shown-view';
+import { useFullParts } from '../../../ui/band/use-run-parts';
 import { protocolNameIn, useProtocolName } from '../../../ui/caption/protocol-name';
 import type { AnswerType } from '../../../ui/caption/story-talk';
 import { pageBox } from '../../../ui/layout/layout-of';
@@ -93,11 +94,12 @@ function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JS
   const taken = border + title + (pair.crux ? rule : 0) + (isProjected ? 0 : bar);
   // On a projector, only the time line is low enough to stand below the disks.
   const cards = isProjected && view.name !== 'time' ? 'memory' : 'whole';
-  const parts: Parts = { ...stageParts, cards, verbs: true, view };
+  const full = useFullParts();
+  const parts: Parts = full ?? { ...stageParts, cards, verbs: true, view };
   const layout = useLayoutOf({
     box: { top: title, width: page.width / 2, height: pageBox(page).height - taken },
     kind: isProjected ? 'projectorHalf' : 'half',
-    parts: { ...parts, controls: isProjected ? 'menu' : 'slider' },
+    parts: { ...parts, controls: isProjected && full === null ? 'menu' : 'slider' },
   });
   return (
     <div className="story has-band" data-kind={layout.kind}>

@@ -37,6 +37,8 @@ export interface StopPictureProps {
   /** The name of a process, or an entry of the logs, that lights up. */
   readonly pointed?: string | null;
   readonly room?: StageRoom | undefined;
+  /** Whether its view, if it has one, takes the room of the stage. */
+  readonly isFull?: boolean | undefined;
   reset(): void;
 }
 
@@ -48,16 +50,16 @@ export function StopPicture(props: StopPictureProps): JSX.Element {
   return history === undefined ? <RunPicture {...props} /> : <StopHistory key={history} {...props} history={history} />;
 }
 
-function RunPicture({ stop, isTurned, kind, pointed = null, room, reset }: StopPictureProps): JSX.Element {
+function RunPicture({ stop, isTurned, kind, pointed = null, room, isFull, reset }: StopPictureProps): JSX.Element {
   const stretch = stretchOf(stop, isTurned);
   const picture = pictureOf(stop, isTurned, kind);
   const isSealed = isAsking(stop, isTurned);
   const inFlight = useMemo(() => (isSealed ? inFlightAfter(stretch) : undefined), [isSealed, stretch]);
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
-  const view = viewBelow(stretch.entry, picture);
+  const view = isFull && picture === 'time' ? picture : viewBelow(stretch.entry, picture);
   const cardCount = stretch.trace.setup.processes.length;
   const layout = useLayoutOf(stopStage(kind, { picture, hasViewBelow: view !== null, cardCount }, room));
-  const hidesStage = viewOf(picture) !== null && isCrowded(stop, kind);
+  const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, kind);
   const text = textOf(
     stop,
     usePage((page) => page.language),

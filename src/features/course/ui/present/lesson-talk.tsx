@@ -58,6 +58,8 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
   const [arrival, setArrival] = useState<Press>('next');
   const written = lesson.stops[at] as PerformedStop;
   const [stop, toggleView] = useView(written);
+  const [filled, fill] = useState<PerformedStop | null>(null);
+  const isFull = filled === written;
   const { page, runs, takeKeys, takes, make } = useShownRuns(written, {
     isTurned,
     arrival,
@@ -78,7 +80,14 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
     togglePlay: () => make('togglePlay'),
     end: () => undefined,
   };
-  useLessonKeys({ page: runs[0]?.page, tools, press, make, toggleView });
+  useLessonKeys({
+    page: runs[0]?.page,
+    tools,
+    press,
+    make,
+    toggleView,
+    toggleFull: () => fill(isFull ? null : written),
+  });
   const front = runs[0]?.page ?? page;
   const headlineWaits = givesAnswerAway(lesson.stops, at);
   useEffect(
@@ -103,6 +112,7 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
             <HeadlineWaits value={headlineWaits}>
               <Slide
                 {...{ lesson, position, stop }}
+                isFull={isFull}
                 audience={{ ...audience, head }}
                 reset={() => make('showResult')}
               />

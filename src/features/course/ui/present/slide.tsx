@@ -15,11 +15,13 @@ import { Fitted, SlideText } from './slide-text';
 interface SlideProps extends Omit<LessonTalkProps, 'move'> {
   readonly stop: PerformedStop;
   readonly isPreview?: boolean;
+  /** Whether the view takes the room of the stage and of the text beside it. */
+  readonly isFull?: boolean | undefined;
   reset(): void;
 }
 
 /** What the audience sees of a stop. It names no later stop, and marks the answer only when the run has shown it. */
-export function Slide({ lesson, position, stop, audience, isPreview, reset }: SlideProps): JSX.Element {
+export function Slide({ lesson, position, stop, audience, isPreview, isFull, reset }: SlideProps): JSX.Element {
   const t = useWords();
   const language = usePage((page) => page.language);
   // In the editor, it is only a part of the page.
@@ -46,7 +48,7 @@ export function Slide({ lesson, position, stop, audience, isPreview, reset }: Sl
         {positionAfter(lesson, position, 1) === null && <span>{t('course.talk.end')}</span>}
         <span className="slide-audience">{audience?.head}</span>
       </header>
-      {audience?.instead || <Body {...{ position, stop, audience, reset }} />}
+      {audience?.instead || <Body {...{ position, stop, audience, reset }} isFull={isFull} />}
     </Root>
   );
 }
@@ -55,7 +57,7 @@ export function Slide({ lesson, position, stop, audience, isPreview, reset }: Sl
 const stageHeights = { alone: 430, aboveRemark: 370 };
 const besideText = 820;
 
-function Body({ position: { isTurned }, stop, audience, reset }: Omit<SlideProps, 'lesson'>): JSX.Element {
+function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<SlideProps, 'lesson'>): JSX.Element {
   const text = textOf(
     stop,
     usePage((page) => page.language),
@@ -90,7 +92,7 @@ function Body({ position: { isTurned }, stop, audience, reset }: Omit<SlideProps
   const hasRemark = [...blocks, ...afterwards].some(({ type }) => type === 'remark');
   const stageHeight = stop.picture === 'time' ? undefined : stageHeights[hasRemark ? 'aboveRemark' : 'alone'];
   const isText = stop.kind === 'remember' || stop.hasNoRun;
-  if (!isText && [...blocks, ...afterwards].some(({ type }) => type === 'quote'))
+  if (!isText && !isFull && [...blocks, ...afterwards].some(({ type }) => type === 'quote'))
     return (
       <>
         <div className="slide-halves">
@@ -116,6 +118,7 @@ function Body({ position: { isTurned }, stop, audience, reset }: Omit<SlideProps
       ) : (
         <StopPicture
           kind="projector"
+          isFull={isFull}
           room={{ height: stop.kind === 'predict' ? undefined : stageHeight }}
           {...{ stop, isTurned, reset }}
         />

@@ -19,6 +19,7 @@ interface Controls {
   press(press: Press): void;
   make(move: StopMove): void;
   toggleView(view: ViewName): void;
+  toggleFull(): void;
 }
 
 /** Gives the keys of a run to a presented lesson. */
@@ -69,6 +70,8 @@ function handlerOf(action: LessonAction, controls: Controls, main: PageStore): (
       return () => main.getState().openDialog('keys');
     case 'present':
       return presenting.leave;
+    case 'fillScreen':
+      return controls.toggleFull;
     case 'find':
     case 'escape':
       return null;
