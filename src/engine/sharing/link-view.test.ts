@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readLink, viewIn } from './link';
+import { isFullIn, readLink, viewIn } from './link';
 
 it('reads the same run with and without a view', async () => {
   const plain = { hash: '#scenario=any&step=3', search: '' };
@@ -13,4 +13,15 @@ it('names an unknown view in a fragment, and leaves the query to the host', asyn
     problem: { id: 'sharing.problem.view', values: { found: 'log' } },
   });
   expect(viewIn({ hash: '', search: '?view=print' })).toBeNull();
+});
+
+it('reads whether the view fills the screen, and names a wrong value', async () => {
+  const at = (end: string, search = '') => ({ hash: `#scenario=any${end}`, search });
+  const full = [at('&view=logs&full=1'), at('&full=1&step=3'), at('', '?view=logs&full=1')];
+  const usual = [at('&view=logs'), at('&full=0'), at('', '?full=1'), at('&full=1', '?view=logs&full=0')];
+  expect([...full, ...usual].filter(isFullIn)).toEqual(full);
+  expect(await readLink(at('&full=1&step=3'))).toEqual(await readLink(at('&step=3')));
+  expect(await readLink(at('&full=yes'))).toMatchObject({
+    problem: { id: 'sharing.problem.full', values: { found: 'yes' } },
+  });
 });

@@ -95,13 +95,13 @@ function RunPicture({ stop, isTurned, kind, pointed = null, room, isFull, reset 
         )}
         {view !== null && (
           <div className="stop-view">
-            {view === 'logs' ? (
-              <IsAsking value={isSealed}>
+            <IsAsking value={isSealed}>
+              {view === 'logs' ? (
                 <LogsPicture key={stop.id} marked={pointed} quotes={quotesIn(text, !isSealed)} />
-              </IsAsking>
-            ) : (
-              <StopView name={view} />
-            )}
+              ) : (
+                <StopView name={view} />
+              )}
+            </IsAsking>
           </div>
         )}
         {view === null && picture !== 'time' && kind !== 'phone' && <Count />}

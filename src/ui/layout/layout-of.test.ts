@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { viewNames } from '../../engine/story/view-names';
+import { rowOf } from '../stage/row';
+import { timeLayout } from '../views/time/time-layout';
+import { edgesOf } from './edges-of';
+import { bottomOf, type Layout, type LayoutRequest, layoutOf, pageBox } from './layout-of';
+import { type Measures, measure } from './measures';
+import { pageStyles } from './page-styles';
+import { type Parts, stageParts, type ViewPart } from './parts';
+
+const laptop = measure({ width: 1440, height: 900 }, false);
+const projector = measure({ width: 1280, height: 720 }, true);
+const phone = measure({ width: 390, height: 844 }, false);
+
+const onPage = (page: Measures, parts: Parts): LayoutRequest => ({ box: pageBox(page), kind: page.kind, parts });
+const play = (page: Measures, view: ViewPart | null): Layout =>
+  layoutOf(onPage(page, { ...stageParts, controls: 'buttons', view }));
+
+/** What the screens ask for on a page. */
+function requestsOn(page: Measures, view: ViewPart): Record<string, LayoutRequest> {
+  const { kind } = page;
+  const { width, height } = pageBox(page);
+  const alone: Parts = { messages: true, cards: 'whole' };
+  const everywhere = {
+    play: onPage(page, { ...stageParts, controls: 'buttons', view }),
+    clients: onPage(page, { ...stageParts, cards: 'whole', controls: 'buttons', view }),
+    full: onPage(page, { claim: true, notice: true, controls: 'buttons', view }),
+    embed: onPage(page, { ...stageParts, controls: 'slider', view }),
+    stageOnly: onPage(page, { ...stageParts, controls: 'slider' }),
+    question: onPage(page, { ...stageParts, verbs: true, view: { name: 'time' } }),
+    questionWithTree: onPage(page, { ...stageParts, mainView: true, view: { name: 'time' } }),
+    shortStory: { box: { width, height: 176 }, kind, parts: { controls: 'menu', view } },
+    stop: { box: { width, height: 370 }, kind, parts: { ...alone, cards: 'memory', cardCount: 3 } },
+    stopBesideText: { box: { width: 0.6 * width, height: 370 }, kind, parts: { ...alone, cardCount: 5 } },
+    realLogs: { box: { width }, kind, parts: { ...alone, view: { name: 'time' } } },
+    exported: { box: { width }, kind, parts: stageParts },
+  };
+  const half = { top: 30, width: width / 2, height: height - (kind === 'laptop' ? 118 : 66) };
+  if (kind === 'phone') return everywhere;
+  if (kind === 'projector')
+    return {
+      ...everywhere,
+      half: { box: half, kind: 'projectorHalf', parts: { ...stageParts, controls: 'menu', view } },
+    };
+  return {
+    ...everywhere,
+    half: { box: half, kind: 'half', parts: { ...stageParts, verbs: true, controls: 'slider', view } },
+    workbench: {
+      box: { width: width - 640, height: 0.58 * height },
+      kind: 'compact',
+      parts: { ...stageParts, verbs: true },
+    },
+  };
+}
+
+const rounding = 1e-6;
+const seats = (hasDisk: boolean) => [1, 2, 3, 4, 5].map((id) => ({ id, group: '', side: 0, hasDisk }));
+
+/** Checks the boxes, and also the cards and the lanes that are computed from them. */
+function faultsOf(request: LayoutRequest): readonly string[] {
+  const { box, parts } = request;
+  const { boxes, zoom, stage, stageZoom, bottom } = layoutOf(request);
+  const { top = 0, height = Number.POSITIVE_INFINITY } = box;
+  const shown = Object.entries(boxes)
+    .filter(([, each]) => each.height !== 0)
+    .sort(([, a], [, b]) => a.top - b.top);
+  const faults: string[] = [];
+  const demand = (lower: number, higher: number, fault: string): void => {
+    if (!(lower <= higher + rounding)) faults.push(fault);
+  };
+  let edge = top / zoom;
+  for (const [name, each] of shown) {
+    demand(edge, each.top, `${name} overlaps what is above it`);
+    demand(0, Math.min(each.height, each.width), `${name} has no size`);
+    demand((each.left + each.width) * zoom, box.width, `${name} is too wide`);
+    edge = bottomOf(each);
+  }
+  demand(Math.max(edge, bottom) * zoom, top + height, 'the run is too high');
+  if (parts.messages) demand(50, boxes.messages.height, 'messages have no room');
+  if (parts.view) demand(100, boxes.view.height, 'the view has no room');
+  for (const isFull of parts.cards ? [false, true] : [])
+    demand(rowOf(seats(!stage.hidesDisks), stage, isFull).bottom * stageZoom, bottomOf(boxes.cards), 'cards stick out');
+  if (parts.view?.name === 'time' && (parts.controls ?? 'menu') === 'menu') {
+    const { firstLane, pitch } = timeLayout(stage, [...'ABCDEFG']);
+    demand((firstLane + 7 * pitch) * stageZoom, bottom, 'lanes stick out');
+  }
+  return faults;
+}
+
+it('places the parts of every screen without overlap, from 320 to 2,560 px', () => {
+  const widths = [320, 360, 390, 540, 700, 701, 820, 960, 1000, 1001, 1280, 1366, 1440, 1920, 2560];
+  const windows = widths.flatMap((width) => [400, 650, 950, 1440].map((height) => ({ width, height })));
+  const views: readonly ViewPart[] = [{ name: 'states' }, { name: 'time' }, { name: 'logs', rows: 9 }];
+  const faults = windows.flatMap((window) =>
+    [false, true]
+      .flatMap((isPresenting) =>
+        views.flatMap((view) => Object.entries(requestsOn(measure(window, isPresenting), view))),
+      )
+      .flatMap(([screen, request]) =>
+        faultsOf(request).map((fault) => `${screen} at ${window.width}x${window.height}: ${fault}`),
+      ),
+  );
+  expect(faults).toEqual([]);
+});
+
+it('gives seven logs on a projector the room of the disks', () => {
+  expect(play(projector, { name: 'logs', rows: 5 }).stage.hidesDisks).toBe(false);
+  const seven = play(projector, { name: 'logs', rows: 7 });
+  expect(seven.stage.hidesDisks).toBe(true);
+  expect(seven.boxes.view.height).toBeGreaterThanOrEqual(8 * 30);
+});
+
+it('leaves the cards and the claim of a phone in sight, with every view', () => {
+  for (const name of viewNames) {
+    const { bandTop, boxes } = play(phone, { name, rows: 5 });
+    expect(bandTop - bottomOf(boxes.cards), name).toBeGreaterThan(80);
+    expect(boxes.controls, name).toEqual(play(phone, null).boxes.controls);
+  }
+});
+
+it('reflows a zoomed window, but neither a low laptop nor a small frame', () => {
+  expect(measure({ width: 960, height: 540 }, false).kind).toBe('phone');
+  expect(measure({ width: 1280, height: 550 }, false).kind).toBe('laptop');
+  expect(measure({ width: 720, height: 405 }, true)).toMatchObject({ kind: 'projector', width: 1280, height: 720 });
+});
+
+describe('spare height', () => {
+  it('enlarges the run in a tall window, and goes to the messages too', () => {
+    const { width, bottom, fonts, boxes } = play(measure({ width: 960, height: 950 }, false), { name: 'states' });
+    const pixels = 960 / width;
+    expect(fonts.small * pixels).toBeGreaterThan(15);
+    expect(bottom * pixels).toBeCloseTo(950);
+    expect(boxes.messages.height).toBeGreaterThan(1.5 * play(laptop, { name: 'states' }).boxes.messages.height);
+  });
+
+  it('enlarges a few cards on a slide, but not many', () => {
+    const zoomFor = (cardCount: number): number =>
+      layoutOf({
+        box: { width: 1280, height: 430 },
+        kind: 'projector',
+        parts: { messages: true, cards: 'memory', cardCount },
+      }).stageZoom;
+    expect(zoomFor(3)).toBeGreaterThan(1.3);
+    expect(zoomFor(7)).toBe(1);
+  });
+});
+
+it('gives the first picture the edges of the live page', () => {
+  const rules = pageStyles.split('\n');
+  for (const [selector, layout] of [
+    ['.story {', play(laptop, { name: 'states' })],
+    ['.story[data-kind="phone"]', play(phone, null)],
+  ] as const) {
+    const rule = rules.find((each) => each.startsWith(selector));
+    for (const [name, value] of Object.entries(edgesOf(layout))) expect(rule).toContain(` ${name}: ${value};`);
+  }
+});
