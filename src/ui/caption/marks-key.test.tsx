@@ -3,9 +3,9 @@ import type { ViewName } from '../../engine/story/view-names';
 import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
-import { Frame } from '../layout/frame';
 import { layoutOf } from '../layout/layout-of';
 import { stageParts } from '../layout/parts';
+import { LayoutContext } from '../layout/use-layout';
 import { markupIn } from '../page-fixture';
 import { MarksKey } from './marks-key';
 
@@ -17,11 +17,11 @@ it('names the dark lines of the time line from the first disk write to the end o
   const key = (view: ViewName = 'time'): string =>
     markupIn(
       page,
-      <Frame
-        layout={layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } })}
+      <LayoutContext
+        value={layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } })}
       >
         <MarksKey />
-      </Frame>,
+      </LayoutContext>,
     );
   player.getState().toStart();
   expect(key()).toBe('');

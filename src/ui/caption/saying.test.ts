@@ -14,7 +14,7 @@ describe('the claim', () => {
 
   it('shrinks before it takes a second line', () => {
     const note = 'All four logs are equal, so the largest id among the living wins';
-    expect(sayingOf(note, '', laptop).claimFit).toBe('small');
+    expect(sayingOf(`${note} this time`, '', laptop).claimFit).toBe('small');
     expect(sayingOf(`${note}. ${note}`, '', laptop).claimFit).toBe('double');
   });
 

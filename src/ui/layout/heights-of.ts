@@ -34,8 +34,8 @@ function usualHeights(design: Design, parts: Parts): Heights {
     parts.cards === 'memory' ? card.memory : Math.max(card.memory + card.disk, fullCard.memory + fullCard.disk);
   const isTimeAlone = parts.view?.name === 'time' && parts.controls === undefined;
   const view = isTimeAlone ? (lanes.head + usualLanes * lanes.pitch) * stageZoom : heights.view;
-  // Without a line between them, the cards would touch the view.
-  const gap = parts.cards && parts.view && !parts.claim ? stage.gap : 0;
+  // Without a line between them, the cards or the reason would touch the band.
+  const gap = parts.view && (parts.cards ? !parts.claim : parts.claim) ? stage.gap / 2 : 0;
   return {
     caption: parts.claim ? heights.caption : 0,
     claim: parts.claim ? heights.claim : 0,

@@ -151,7 +151,7 @@ it('gives the first picture the edges of the live page', () => {
     ['.story {', play(laptop, { name: 'states' })],
     ['.story[data-kind="phone"]', play(phone, null)],
   ] as const) {
-    const rule = rules.find((each) => each.startsWith(selector));
+    const rule = rules.find((each) => each.includes(selector));
     for (const [name, value] of Object.entries(edgesOf(layout))) expect(rule).toContain(` ${name}: ${value};`);
   }
 });

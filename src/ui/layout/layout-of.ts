@@ -33,7 +33,7 @@ export function layoutOf(request: LayoutRequest): Layout {
   const design = designFor(request.kind, box, parts);
   const { kind, fonts, stageZoom, captionRise } = design;
   const zoom = zoomOf(request);
-  const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, box.margin ?? design.margin];
+  const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, (box.margin ?? design.margin) / zoom];
   const heights = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoom);
   const order = orderOf(kind, parts);
   const boxOf = (name: keyof Heights): Box => ({

@@ -23,12 +23,12 @@ function ruleFor(kind: Kind): string {
     ...edgesOf(layoutOf({ box, kind, parts: { ...stageParts, controls: 'buttons', view } })),
   };
   const lines = Object.entries(properties).map(([name, value]) => `${name}: ${value};`);
-  return `${kind === 'laptop' ? '.story' : `.story[data-kind="${kind}"]`} { ${lines.join(' ')} }`;
+  return `[data-edges="${kind}"], ${kind === 'laptop' ? '.story' : `.story[data-kind="${kind}"]`} { ${lines.join(' ')} }`;
 }
 
 /**
  * The unit of each kind of page, and the edges of Play on it. The build adds them to story.css, because the first picture can have no
- * inline styles. They also place what stands outside a frame.
+ * inline styles. They also place what stands outside a frame, in a `.story` or with `data-edges`.
  */
 export const pageStyles: string = `${(['laptop', 'projector', 'phone', 'compact'] as const).map(ruleFor).join('\n')}
 @media (min-width: ${widestPhone + 1}px) and (max-width: ${zoomedWindow.width}px) and (max-height: ${zoomedWindow.height}px) {

@@ -18,6 +18,7 @@ import { type Parts, stageParts } from '../../../ui/layout/parts';
 import { useLayoutOf } from '../../../ui/layout/use-layout';
 import { branchName } from '../../../ui/panels/branch-name';
 import { RunFrame } from '../../../ui/run-frame';
+import { MeasuresContext } from '../../../ui/use-story';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import { TimeView } from '../../../ui/views/time/time-view';
 import { pairHeights } from './pair-heights';
@@ -107,7 +108,13 @@ function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JS
         layout={layout}
         talk={{ answer, talliesIn: pair.crux && toldTallies }}
         stage={{ markedDisk }}
-        band={{ time: (box) => <TimeView box={box} shared={time} /> }}
+        band={{
+          time: (box) => (
+            <MeasuresContext value={isProjected ? page : layout.around}>
+              <TimeView box={box} shared={time} />
+            </MeasuresContext>
+          ),
+        }}
         shared={time}
       />
     </div>

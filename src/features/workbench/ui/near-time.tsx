@@ -6,10 +6,11 @@ import { endOf } from '../../../engine/runs/timeline';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import type { ViewProps } from '../../../ui/band/box';
 import { useStoryMeasures, useToldRun } from '../../../ui/use-story';
+import { textSizeIn } from '../../../ui/views/text-size';
 import { LaneWords } from '../../../ui/views/time/lane-words';
 import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../../../ui/views/time/past-time';
 import { PresentTime, Within } from '../../../ui/views/time/present-time';
-import { lanesIn, type TimeLayout } from '../../../ui/views/time/time-layout';
+import { lanesIn, type TimeLayout, zoomFor } from '../../../ui/views/time/time-layout';
 import { useLanes, useTimeLayout } from '../../../ui/views/time/use-lanes';
 import { evenScale, type Span, spanAround, ticksIn } from './even-scale';
 
@@ -20,7 +21,7 @@ const shortest = 100;
 const axisHeight = 28;
 
 /** Some milliseconds around the playhead, at an even scale. */
-export function NearTime({ box: { left, width, height } }: ViewProps): JSX.Element {
+export function NearTime({ box }: ViewProps): JSX.Element {
   const t = useWords();
   const trace = usePlayer(currentTrace);
   const { chapters } = useToldRun();
@@ -29,6 +30,8 @@ export function NearTime({ box: { left, width, height } }: ViewProps): JSX.Eleme
   const end = endOf(trace);
   const span = useSpan(length);
   const frame = useStoryMeasures();
+  const zoomed = zoomFor(textSizeIn(box, 0), frame.kind);
+  const [left, width, height] = [box.left / zoomed, box.width / zoomed, box.height / zoomed];
   const layout = useTimeLayout(
     useMemo(
       () => ({ ...frame, width: width + 2 * left, height, time: lanesIn(height, axisHeight) }),

@@ -44,7 +44,14 @@ export function ConsoleDialog(): JSX.Element {
     return () => void delete document.documentElement.dataset.console;
   }, [place]);
   return (
-    <dialog open className="console" data-for={kind} data-testid="dialog-console" aria-labelledby="console-title">
+    <dialog
+      open
+      className="console"
+      data-edges={kind === 'projector' ? kind : 'laptop'}
+      data-for={kind}
+      data-testid="dialog-console"
+      aria-labelledby="console-title"
+    >
       <div className="console-head field-row">
         <h2 id="console-title">zkCli</h2>
         <Select
