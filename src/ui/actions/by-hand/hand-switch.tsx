@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { isByHandNow } from '../../../state/player/by-hand';
 import { usePlayer } from '../../../state/player/use-player';
+import { Button } from '../../controls';
 import './by-hand.css';
 
 /** A run that was observed in real logs has no choices. */
@@ -11,8 +12,8 @@ export function HandSwitch(): JSX.Element | null {
   const actByKey = usePlayer((state) => state.actByKey);
   const isObserved = usePlayer(({ entry }) => entry.continued !== undefined);
   return isObserved ? null : (
-    <button
-      type="button"
+    <Button
+      kind={isOn ? 'primary' : 'quiet'}
       className="hand-switch"
       aria-pressed={isOn}
       aria-keyshortcuts="h"
@@ -20,6 +21,6 @@ export function HandSwitch(): JSX.Element | null {
       data-testid="by-hand"
     >
       {t('story.byHand')}
-    </button>
+    </Button>
   );
 }

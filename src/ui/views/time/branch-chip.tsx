@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { useOpenDialog } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
+import { Button } from '../../controls';
 
 /** After an act in the past, the old future stays in another branch. This opens the list of all branches. */
 export function BranchChip(): JSX.Element | null {
@@ -10,8 +11,8 @@ export function BranchChip(): JSX.Element | null {
   const open = useOpenDialog();
   if (count === 1) return null;
   return (
-    <button
-      type="button"
+    <Button
+      kind="quiet"
       className="time-branches"
       aria-keyshortcuts="b"
       data-testid="story-branches"
@@ -21,6 +22,6 @@ export function BranchChip(): JSX.Element | null {
         <path d="M1 8h5M6 8c4 0 2-5 8-5M6 8c4 0 2 5 8 5" />
       </svg>
       {t('story.time.branches', { count })}
-    </button>
+    </Button>
   );
 }

@@ -4,7 +4,6 @@ import {
   type KeyboardEvent,
   type SyntheticEvent,
   useEffect,
-  useLayoutEffect,
   useReducer,
   useRef,
   useState,
@@ -20,6 +19,7 @@ import { type Recall, recalled } from '../../../../ui/panels/recall';
 import { clipped } from '../../explain/overview';
 import { type Console, useConsole } from './use-console';
 import { pasteLimits, usePaste } from './use-paste';
+import { usePlace } from './use-place';
 import './console.css';
 
 /** zkCli below or next to the stage. It is not modal, so the run goes on, and the user can cause faults on the stage. */
@@ -36,19 +36,14 @@ export function ConsoleDialog(): JSX.Element {
   const { kind } = useMeasures(usePresenting((now) => now.isOn));
   const isTall = chosen ?? (hasOverflowed && kind !== 'projector');
   const isFixed = kind === 'phone' || (isWorkbench && kind !== 'projector');
-  const place = kind === 'phone' ? 'below' : isFixed ? 'over' : isTall ? 'beside' : 'lanes';
-  useLayoutEffect(() => {
-    document.documentElement.dataset.console = place;
-    // On a phone, the button for the console is far below the stage.
-    window.scrollTo(0, 0);
-    return () => void delete document.documentElement.dataset.console;
-  }, [place]);
+  const place = kind === 'phone' ? 'below' : isFixed ? 'over' : isTall ? 'beside' : 'band';
+  const dialog = usePlace(place);
   return (
     <dialog
+      ref={dialog}
       open
       className="console"
       data-edges={kind === 'projector' ? kind : 'laptop'}
-      data-for={kind}
       data-testid="dialog-console"
       aria-labelledby="console-title"
     >

@@ -64,6 +64,9 @@ test.describe('on the story page', () => {
     await page.getByTestId('tool-console').click();
     const dialog = page.getByTestId('dialog-console');
     await expect(dialog.getByLabel('More lines')).not.toBeChecked();
+    const [view, beside] = [await page.locator('.band-view').boundingBox(), await dialog.boundingBox()];
+    expect(beside.y).toBeCloseTo(view.y, 0);
+    expect(beside.x).toBeGreaterThan(view.x + view.width);
     await dialog.getByRole('textbox').fill('help');
     await page.keyboard.press('Enter');
     await expect(dialog.getByLabel('More lines')).toBeChecked();
