@@ -73,14 +73,20 @@ test('the page replaces its first picture without moving any text', async ({ bro
     const places = async () => {
       await page.evaluate(() => document.fonts.ready.then(() => undefined));
       return page.evaluate(() =>
-        ['.story-claim', '.story-reason', '.card-memory', '.header-title', '.header', '.header-search'].map(
-          (selector) => {
-            const found = [...document.querySelectorAll(selector)].find((element) => element.checkVisibility());
-            const { x, y, width, height } = found?.getBoundingClientRect() ?? new DOMRect();
-            // Below the window, parts that load later may move things.
-            return y < window.innerHeight ? [selector, x, y, width, height].join(' ') : selector;
-          },
-        ),
+        [
+          '.story-claim',
+          '.story-reason',
+          '.card-memory',
+          '.header-title',
+          '.header',
+          '.header-search',
+          '.header-sections',
+        ].map((selector) => {
+          const found = [...document.querySelectorAll(selector)].find((element) => element.checkVisibility());
+          const { x, y, width, height } = found?.getBoundingClientRect() ?? new DOMRect();
+          // Below the window, parts that load later may move things.
+          return y < window.innerHeight ? [selector, x, y, width, height].join(' ') : selector;
+        }),
       );
     };
     await expect(claim(page)).toHaveCount(1);

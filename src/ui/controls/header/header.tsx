@@ -34,7 +34,7 @@ export function Header({ children, tools = [], link, phoneTitle, hidesNotices, i
   const preferences = usePreferenceTools();
   const buttons = isPhone ? null : <ToolButtons tools={tools} />;
   return (
-    <header className="header" data-above-run={isAboveRun}>
+    <header className={isAboveRun ? 'header is-above-run' : 'header'}>
       <div className="header-main">
         {(isPhone && (phoneTitle || link)) || <Logo />}
         <Sections present={section} />
