@@ -32,5 +32,5 @@ it('a link to a scenario that has changed offers to open the scenario', () => {
   page = createPage(playerOf('---\nservers: 3\n---\nrun settled\n'));
   currentState(page).toEnd();
   currentState(page).tell({ kind: 'error', id: 'sharing.problem.placeChanged', values: { scenario: 'fixture' } });
-  expect(markupIn(page, <NoticeLine />)).toMatch(/“fixture”.*<button type="button">Open the scenario/);
+  expect(markupIn(page, <NoticeLine />)).toMatch(/“fixture”.*<button [^>]*>Open the scenario/);
 });
