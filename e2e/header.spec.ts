@@ -38,12 +38,15 @@ test('the menu of a phone has what does not fit, and Escape closes only the menu
   await page.keyboard.press('Escape');
   await pressInHeader(page, 'language-zh-CN');
   await expect(page.getByTestId('check-tab-history')).toHaveText('操作历史');
+  await expect(page.getByTestId('check-tab-history')).toBeInViewport({ ratio: 0.9 });
 });
 
 test('the menu of a card covers no card and no headline', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPage(page);
   await toEnd(page);
+  await page.keyboard.press('y');
+  await page.getByTestId('asked').click();
   await server(page, 'S3').click();
   await page.locator('[data-verb=more]').click();
   await page.getByTestId('menu').waitFor();

@@ -4,6 +4,7 @@ import { startJob } from '../features/check/client';
 import { RunLine } from '../features/check/ui/run-line';
 import { usePresenting } from '../state/page/talk/presenting';
 import { useNavigate, usePage } from '../state/page/use-page';
+import { Button } from '../ui/controls';
 import { useMeasures } from '../ui/layout/measures';
 import { BackToClass } from './back-to-class';
 import { ImpossibleBar } from './impossible-bar';
@@ -37,9 +38,9 @@ function AskMe(): JSX.Element | null {
   if (!isPhone || !isShown) return null;
   return (
     <aside className="story ask-me" data-kind="phone" aria-label={t('story.section.practise')}>
-      <button type="button" onClick={() => navigate({ screen: 'quiz' })}>
+      <Button kind="quiet" onClick={() => navigate({ screen: 'quiz' })}>
         {t('find.quiz')}
-      </button>
+      </Button>
     </aside>
   );
 }

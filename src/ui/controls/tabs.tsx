@@ -50,11 +50,13 @@ export function Tabs<Value extends string | number>(props: TabsProps<Value>): JS
   );
 }
 
-/** Scrolls only the row, and not the page. It waits a frame, because a dialog around it opens later. */
-export function reveal(tab: HTMLElement | null): () => void {
-  const frame = requestAnimationFrame(() => {
-    const row = tab?.parentElement;
-    if (row) row.scrollTo({ left: tab.offsetLeft + (tab.offsetWidth - row.clientWidth) / 2 });
-  });
-  return () => cancelAnimationFrame(frame);
+/** Scrolls only the row, and not the page. It waits for the size of the row, because a dialog around it opens later. */
+export function reveal(tab: HTMLElement | null): (() => void) | undefined {
+  const row = tab?.parentElement;
+  if (!row) return undefined;
+  const observer = new ResizeObserver(() =>
+    row.scrollTo({ left: tab.offsetLeft + (tab.offsetWidth - row.clientWidth) / 2 }),
+  );
+  observer.observe(row);
+  return () => observer.disconnect();
 }
