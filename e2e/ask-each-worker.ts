@@ -40,6 +40,7 @@ export async function askEachWorker({ until }) {
   await inPage(dropFiles, [['short.txt', '---\nprotocol: raft\nservers: 1\n---\nrun 1ms\n']]);
   await until(`location.hash === ''`);
   await press('[data-testid=open-export]');
+  await press('[data-testid=export-tab-animation]');
   await press('[data-testid=export-animation]');
   expect(await read('export-said', /frames?|could not/)).toMatch(/frame/);
 
