@@ -103,7 +103,7 @@ const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, docum
 };
 
 function showView({ entry }: Player, view: ViewName): void {
-  if (offeredViews(entry).includes(view)) chooseView(view);
+  if (offeredViews(entry).includes(view)) chooseView(view, entry);
 }
 
 /** Escape first leaves a text field, so that all other keys work again. */

@@ -67,9 +67,9 @@ async function openAddress(
 ): Promise<readonly Sentence[]> {
   const opened = await openFound(page, await readLink(address));
   if (opened?.ok === false) return [opened.problem];
-  chooseLinkedView(viewIn(address));
   setViewFull(isFullIn(address));
   if (opened !== null) showOpened(page, opened);
+  chooseLinkedView(viewIn(address), currentState(page).entry);
   return [];
 }
 

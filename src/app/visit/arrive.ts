@@ -55,7 +55,7 @@ export async function arriveAgain(page: PageStore, address: Address): Promise<vo
 async function arriveAtRun(page: PageStore, address: Address): Promise<Arrival | 'unread'> {
   const arrival = await openRunAt(page, address);
   if (arrival !== 'link') return arrival;
-  chooseLinkedView(viewIn(address));
+  chooseLinkedView(viewIn(address), currentState(page).entry);
   setViewFull(isFullIn(address));
   return arrival;
 }

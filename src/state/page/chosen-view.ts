@@ -7,16 +7,18 @@ import { usePlayer } from '../player/use-player';
 interface Choice {
   /** For every run that offers it. With null, a screen shows its usual view, and the sheet of a phone is closed. */
   readonly view: ViewName | null;
-  /** Whether the user or the latest link has asked for that. Otherwise the main view of a protocol comes first. */
-  readonly isExplicit: boolean;
+  /** Whether it was chosen for a run with a main view. A choice in another run must not hide that view. */
+  readonly replacesMain: boolean;
 }
 
-const store = createStore<Choice>()(() => ({ view: null, isExplicit: false }));
+const store = createStore<Choice>()(() => ({ view: null, replacesMain: false }));
 
-const viewOf = ({ view, isExplicit }: Choice, { mainView }: ProtocolEntry): ViewName | null =>
-  isExplicit ? view : (mainView ?? view);
+const viewOf = ({ view, replacesMain }: Choice, { mainView }: ProtocolEntry): ViewName | null =>
+  replacesMain ? view : (mainView ?? view);
 
-export const chooseView = (view: ViewName | null): void => store.setState({ view, isExplicit: true });
+/** `entry` is that of the run for which the view is chosen. */
+export const chooseView = (view: ViewName | null, entry: ProtocolEntry): void =>
+  store.setState({ view, replacesMain: entry.mainView !== undefined });
 export const chosenView = (entry: ProtocolEntry): ViewName | null => viewOf(store.getState(), entry);
 
 export function useChosenView(): ViewName | null {
@@ -25,5 +27,7 @@ export function useChosenView(): ViewName | null {
 }
 
 /** A link without a view is older than the views, and its author has seen the time line. */
-export const chooseLinkedView = (named: ViewName | null): void =>
-  store.setState(({ view }) => ({ view: named ?? view ?? 'time', isExplicit: named !== null }));
+export const chooseLinkedView = (named: ViewName | null, entry: ProtocolEntry): void =>
+  named === null
+    ? store.setState(({ view }) => ({ view: view ?? 'time', replacesMain: false }))
+    : chooseView(named, entry);

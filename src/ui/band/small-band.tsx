@@ -16,7 +16,8 @@ export function SmallBand(): JSX.Element {
   const t = useWords();
   const { boxes } = useLayout();
   const view = useShownView();
-  const names = offeredViews(usePlayer(({ entry }) => entry));
+  const entry = usePlayer((state) => state.entry);
+  const names = offeredViews(entry);
   const isTime = view === 'time';
   return (
     <div className={isTime ? 'band is-small is-clear' : 'band is-small'} data-testid="band">
@@ -26,7 +27,7 @@ export function SmallBand(): JSX.Element {
           value={view}
           values={names}
           say={(name) => t(`story.view.${name}`)}
-          choose={(name) => chooseView(name)}
+          choose={(name) => chooseView(name, entry)}
         />
         {!isTime && <ChapterSlider most={3} />}
       </div>

@@ -26,7 +26,8 @@ const keepFocus = (event: MouseEvent): void => event.preventDefault();
 /** A tab for each view that the protocol has, and the button that lets it fill the screen. */
 export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element {
   const t = useWords();
-  const names = offeredViews(usePlayer(({ entry }) => entry));
+  const entry = usePlayer((state) => state.entry);
+  const names = offeredViews(entry);
   const [first = 'time'] = names;
   const isFull = useIsViewFull();
   return (
@@ -37,7 +38,7 @@ export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element
         values={names}
         panelId={paneId}
         say={(name) => t(`story.view.${name}`)}
-        choose={chooseView}
+        choose={(name) => chooseView(name, entry)}
         propsOf={(name) => ({
           'aria-keyshortcuts': String(viewNames.indexOf(name) + 1),
           'data-testid': `view-${name}`,
@@ -65,7 +66,7 @@ export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element
           className="band-handle"
           aria-label={t('story.views')}
           aria-expanded={view !== null}
-          onClick={() => chooseView(view === null ? first : null)}
+          onClick={() => chooseView(view === null ? (entry.mainView ?? first) : null, entry)}
         >
           <Sign outline={view === null ? 'M5 15l7-7 7 7' : 'M5 9l7 7 7-7'} />
         </button>

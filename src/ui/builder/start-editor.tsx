@@ -12,6 +12,7 @@ import { useSpokenLanguages } from '../../engine/i18n/use-spoken-languages';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Answers } from '../../engine/kernel/answers';
 import { chooseView } from '../../state/page/chosen-view';
+import { currentState } from '../../state/page/current-run';
 import { replaceRun } from '../../state/page/open-and-play';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { usePageStore } from '../../state/page/use-page';
@@ -81,7 +82,7 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
     if (!scenario) return;
     drafts.discard();
     replaceRun(page, (player) => waitAtStart(player, scenario, read.opening));
-    if (read.seats.some(({ entries }) => entries.length > 0)) chooseView('logs');
+    if (read.seats.some(({ entries }) => entries.length > 0)) chooseView('logs', currentState(page).entry);
   };
   const cancel = (): void => {
     drafts.discard();

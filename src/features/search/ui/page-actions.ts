@@ -50,14 +50,14 @@ const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageS
 const refuse = (page: PageStore): void => currentState(page).tell({ kind: 'error', id: 'find.notOffered', values: {} });
 
 function showView(page: PageStore, view: ViewName): void {
-  if (offeredViews(currentState(page).entry).includes(view)) chooseView(view);
+  if (offeredViews(currentState(page).entry).includes(view)) chooseView(view, currentState(page).entry);
   else refuse(page);
 }
 
 function showAnswers(page: PageStore): void {
   if (currentState(page).entry.answers === undefined) refuse(page);
   else {
-    chooseView('logs');
+    chooseView('logs', currentState(page).entry);
     requestAnswers();
   }
 }
