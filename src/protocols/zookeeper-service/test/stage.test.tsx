@@ -124,6 +124,10 @@ it('a follower keeps the broken wire of its dead client', () => {
   ]);
 });
 
+it('a server that does not serve shows its answer to a four-letter word', () => {
+  expect(wordsOf('{}', 'crash S2 S3\nrun 1s\nS1 ruok', '')).toContain('ruok: imok');
+});
+
 it('the logs say who has asked for each transaction', () => {
   const { entry, trace } = runOf('{/x: old}', 'B set /x new\nrun settled\ncrash A');
   expect(

@@ -32,8 +32,9 @@ export function stopStage(
   room: StageRoom = {},
 ): LayoutRequest {
   const isTime = picture === 'time';
-  const hasDisks = picture === 'disks' || (isTime && kind !== 'phone');
   const hasMainView = hasViewBelow && viewOf(picture) === null;
+  // The disks say who has written what into the tree. Only a laptop always has room for both.
+  const hasDisks = picture === 'disks' || (isTime && kind !== 'phone') || (hasMainView && kind === 'laptop');
   return {
     box: { width: room.width ?? stopWidths[kind], height: hasViewBelow ? undefined : room.height },
     kind: kind === 'laptop' ? 'compact' : kind,

@@ -22,8 +22,8 @@ export function clientFace(
   const callers = callersOf(client, world);
   if (callers.length > 0) return { title, lines: [[say('stage.directCall', { callers })], own.stance], footer };
   if (own.stance.length > 0) return { title, lines: [own.stance], footer };
-  const text = latestOf(milestones, client.id);
-  return { title, lines: text === '' ? [] : [[{ id: 'story.plain', values: { text } }]], footer };
+  const lines = latestOf(milestones, client.id).map((text) => [{ id: 'story.plain', values: { text } }]);
+  return { title, lines, footer };
 }
 
 /** The consumers whose last call went to this provider. ZooKeeper does not carry such a call, so no message shows it. */

@@ -8,24 +8,28 @@ import { clipped, shortPath, withoutZeros } from '../overview';
 /** How many milestones it looks back. */
 const reach = 200;
 
-/** The last thing that a client has learnt, in the words of zkCli: a reply, or the event of a watch. */
-export function latestOf(milestones: Trace<Service>['milestones'], client: ProcessId): string {
+/** The last thing that a client has learnt, in the words of zkCli: a reply, or the event of a watch. Shorter forms follow. */
+export function latestOf(milestones: Trace<Service>['milestones'], client: ProcessId): readonly string[] {
   const end = milestones.length;
   for (let i = end - 1; i >= Math.max(0, end - reach); i--) {
     const { process, milestone, facts } = at(milestones, i) ?? {};
     if (process !== client || facts === undefined) continue;
     // What it had learnt before is no longer so.
-    if (milestone === 'released' || milestone === 'expired') return '';
+    if (milestone === 'released' || milestone === 'expired') return [];
     const path = typeof facts.path === 'string' ? shortPath(facts.path) : '';
-    if (milestone === 'notified' && path !== '') return `${facts.event} ${path}`;
+    if (milestone === 'notified' && path !== '') {
+      const event = String(facts.event).replace(/^Node/, '');
+      return [`${facts.event} ${path}`, `${event} ${path}`, event];
+    }
     if (milestone !== 'replied') continue;
     const result = facts.error ?? (facts.value === facts.path ? null : facts.value);
     const call = `${verbOf(String(facts.call))} ${path}`.trim();
     // The result of a create is the whole name of its znode.
-    if (result && call.startsWith('create ') && !facts.error) return `create ${shortPath(String(result))}`;
-    if (result) return `${call}: ${clipped(withoutZeros(String(result)), 24)}`;
+    if (result && call.startsWith('create ') && !facts.error) return [`create ${shortPath(String(result))}`];
+    const answer = result ? clipped(withoutZeros(String(result)), 24) : '';
+    if (answer !== '') return [`${call}: ${answer}`, answer];
     // After a read, OK would look like the data.
-    return /^(get|exists|list)/.test(String(facts.call)) ? call : `${call}: OK`;
+    return /^(get|exists|list)/.test(String(facts.call)) ? [call] : [`${call}: OK`, call];
   }
-  return '';
+  return [];
 }

@@ -5,9 +5,9 @@ import type { Running, World } from '../../../../engine/kernel/world';
 import { face as ensembleFace } from '../../../zookeeper/explain/story/face';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { serversIn } from '../../model/servers-only';
-import type { Service } from '../../model/state';
+import type { Service, ServiceResult } from '../../model/state';
 import { isStandalone } from '../../model/tree/members';
-import { askedBy } from '../call-text';
+import { type Asked, askedBy } from '../call-text';
 import { clipped, serves, shortPath } from '../overview';
 import { isReadOnly, place } from './place';
 import { say } from './say';
@@ -44,12 +44,20 @@ const callShownFor = milliseconds(1000);
 /** The newest request, if the user has sent it straight to this server. No client's card has it. */
 function callWithoutSession(server: Running<Service>, world: World<Service>): readonly Place['stance'][] {
   const newest = last(world.requests);
-  if (newest?.target !== server.id || !serves(server)) return [];
+  if (newest?.target !== server.id) return [];
   const { request, outcome } = newest;
   if (outcome?.type === 'lost' || world.now - (outcome ?? newest).at > callShownFor) return [];
   const { path, effect } = askedBy(request.words);
   const call = `${request.words[0]} ${shortPath(path)}`.trim();
-  const answer =
-    outcome && clipped(outcome.result.error ?? (effect === 'reads' ? outcome.result.value : null) ?? 'OK', 24);
+  // The vote of a server matters more than an earlier call. But it answers four-letter words at any time.
+  if (effect !== 'other' && !serves(server)) return [];
+  const answer = outcome && clipped(answerOf(outcome.result, effect), 24);
   return [...(answer ? [`${call}: ${answer}`] : []), call].map((text) => [{ id: 'story.plain', values: { text } }]);
+}
+
+/** Empty for an answer of several lines. */
+function answerOf({ error, value, output }: ServiceResult, effect: Asked['effect']): string {
+  if (error !== null) return error;
+  if (effect === 'other') return output.trim().includes('\n') ? '' : output.trim();
+  return effect === 'reads' ? (value ?? '') : 'OK';
 }

@@ -56,7 +56,7 @@ test('a phone has the tree with the cards in a run, a lesson, a question and an 
   await expectBoth('/x');
   await page.goto('/#lesson=sessions&stop=pings');
   await expectBoth('/a');
-  await page.goto('/#study');
+  await page.goto('/#practise=all');
   await page.getByTestId('question-set-with-a-version').getByRole('button').first().click();
   await expectBoth('/x');
   // Its Stat has the version that the question is about.
