@@ -11,7 +11,7 @@ test('the znodes of each server can be read by keyboard, with what a dead one la
   }
   await page.getByTestId('view-znodes').click();
   const view = page.getByTestId('znodes');
-  await expect(view.getByRole('treeitem', { name: 'not yet on S5' })).toHaveAccessibleName(
+  await expect(view.getByRole('treeitem', { name: 'a, new, not yet on S5' })).toHaveAccessibleName(
     /S5 \(on disk\): does not exist/,
   );
   const step = await stepNumber(page);

@@ -19,14 +19,14 @@ export function ClientLanes(props: LanesProps): JSX.Element {
   const countdowns = useMemo(() => countdownsIn(trace), [trace]);
   const t = useWords();
   const { layout } = props;
-  const labelSize = layout.type.duration * 0.85;
+  const labelSize = layout.type.duration;
   return (
     <>
       {props.telling.lanes.map((lane, i) =>
         trace.setup.processes[i]?.kind === 'client' ? (
           <g key={lane.id}>
             <path className="service-teeth" d={teeth(countdowns.get(lane.id) ?? [], i, props)} />
-            {laneTop(layout, i) - laneTop(layout, i - 1) - layout.bar > 1.4 * labelSize && (
+            {laneTop(layout, i) - laneTop(layout, i - 1) - layout.bar > 1.2 * labelSize && (
               <text className="service-note" x={layout.names[0]?.x} y={laneTop(layout, i) - 5} fontSize={labelSize}>
                 {t('zookeeper.service.stage.session')}
               </text>
@@ -68,7 +68,7 @@ type Lane = LanesProps['telling']['lanes'][number];
 
 function Stances({ lane, top, scale, layout }: LanesProps & { lane: Lane; top: number }): JSX.Element {
   const t = useWords();
-  const size = Math.min(16, layout.bar * 0.78);
+  const size = Math.min(Math.max(16, layout.type.duration), layout.bar * 0.78);
   const sayingOf = ({ stance: [part] }: Place): string => (part === undefined || isToken(part) ? '' : t(part));
   return (
     <>
