@@ -5,7 +5,9 @@ import { usePlayer } from '../../state/player/use-player';
 import { useLayout } from '../layout/use-layout';
 import { StoryTime, type StoryTimeProps } from '../views/time/story-time';
 import { BandMenu } from './band-menu';
+import { BandNotice } from './band-notice';
 import { ChapterSlider } from './chapter-slider';
+import { FillButton } from './fill-button';
 import { useShownView } from './shown-view';
 import { ViewPane } from './view-pane';
 import { offeredViews } from './views';
@@ -14,7 +16,7 @@ import './band.css';
 /** The band where the tabs have no room: a menu chooses the view, and the time line needs no second slider. */
 export function SmallBand(): JSX.Element {
   const t = useWords();
-  const { boxes } = useLayout();
+  const { boxes, parts } = useLayout();
   const view = useShownView();
   const entry = usePlayer((state) => state.entry);
   const names = offeredViews(entry);
@@ -30,8 +32,10 @@ export function SmallBand(): JSX.Element {
           choose={(name) => chooseView(name, entry)}
         />
         {!isTime && <ChapterSlider most={3} />}
+        {!isTime && parts.claim && <FillButton />}
       </div>
       {!isTime && <ViewPane view={view} box={boxes.view} />}
+      <BandNotice />
     </div>
   );
 }

@@ -1,11 +1,12 @@
-import type { JSX, MouseEvent } from 'react';
+import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { type ViewName, viewNames } from '../../engine/story/view-names';
 import { chooseView } from '../../state/page/chosen-view';
-import { setViewFull, useIsViewFull } from '../../state/page/full-view';
+import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
 import { Tabs } from '../controls';
 import { Sign } from '../views/time/time-buttons';
+import { FillButton, keepFocus } from './fill-button';
 import { offeredViews } from './views';
 
 interface ViewTabsProps {
@@ -14,14 +15,6 @@ interface ViewTabsProps {
   /** Whether the band is a sheet. */
   readonly canClose: boolean;
 }
-
-const corners = {
-  outwards: 'M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5',
-  inwards: 'M4 9h5V4M15 4v5h5M20 15h-5v5M9 20v-5H4',
-};
-
-/** A click does not take the focus, so the arrow keys still move through the run. */
-const keepFocus = (event: MouseEvent): void => event.preventDefault();
 
 /** A tab for each view that the protocol has, and the button that lets it fill the screen. */
 export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element {
@@ -45,21 +38,7 @@ export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element
           onMouseDown: keepFocus,
         })}
       />
-      {view !== null && (
-        <button
-          type="button"
-          className="band-handle"
-          aria-label={t('story.fillScreen')}
-          title={t('story.fillScreen')}
-          aria-pressed={isFull}
-          aria-keyshortcuts="f"
-          data-testid="fill-screen"
-          onMouseDown={keepFocus}
-          onClick={() => setViewFull(!isFull)}
-        >
-          <Sign outline={corners[isFull ? 'inwards' : 'outwards']} />
-        </button>
-      )}
+      {view !== null && <FillButton />}
       {canClose && !isFull && (
         <button
           type="button"

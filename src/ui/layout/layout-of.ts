@@ -60,7 +60,9 @@ export function pageBox({ kind, width, height }: Pick<Measures, 'kind' | 'width'
 
 /** A phone has its texts below the cards, and its controls under the thumb. */
 function orderOf(kind: Kind, { controls }: Parts): readonly (keyof Heights)[] {
-  if (kind !== 'phone' || controls === 'menu') return [...partNames, 'padding'];
+  // The time line reaches up behind a menu, so nothing can stand between them.
+  if (controls === 'menu') return [...partNames.filter((name) => name !== 'notice'), 'notice', 'padding'];
+  if (kind !== 'phone') return [...partNames, 'padding'];
   const stage = ['messages', 'cards', 'mainView', 'verbs'] as const;
   return [...stage, 'caption', 'claim', 'reason', 'quorum', 'padding', 'notice', 'view', 'controls'];
 }

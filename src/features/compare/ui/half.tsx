@@ -18,7 +18,6 @@ import { type Parts, stageParts } from '../../../ui/layout/parts';
 import { useLayoutOf } from '../../../ui/layout/use-layout';
 import { branchName } from '../../../ui/panels/branch-name';
 import { RunFrame } from '../../../ui/run-frame';
-import { MeasuresContext } from '../../../ui/use-story';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import { TimeView } from '../../../ui/views/time/time-view';
 import { pairHeights } from './pair-heights';
@@ -100,7 +99,7 @@ function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JS
   const layout = useLayoutOf({
     box: { top: title, width: page.width / 2, height: pageBox(page).height - taken },
     kind: isProjected ? 'projectorHalf' : 'half',
-    parts: { ...parts, controls: isProjected && full === null ? 'menu' : 'slider' },
+    parts: { ...parts, controls: isProjected ? 'menu' : 'slider' },
   });
   return (
     <div className="story has-band" data-kind={layout.kind}>
@@ -108,13 +107,7 @@ function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JS
         layout={layout}
         talk={{ answer, talliesIn: pair.crux && toldTallies }}
         stage={{ markedDisk }}
-        band={{
-          time: (box) => (
-            <MeasuresContext value={isProjected ? page : layout.around}>
-              <TimeView box={box} shared={time} />
-            </MeasuresContext>
-          ),
-        }}
+        band={{ time: (box) => <TimeView box={box} shared={time} /> }}
         shared={time}
       />
     </div>
