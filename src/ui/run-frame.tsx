@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { Band, type BandProps } from './band/band';
+import { MainView } from './band/main-view';
 import { SmallBand, SmallBandTime } from './band/small-band';
 import { StoryTalk, type StoryTalkProps } from './caption/story-talk';
 import { Frame, type FrameProps } from './layout/frame';
@@ -23,6 +24,7 @@ export function RunFrame({ layout, isInFlow, talk, stage, band, shared, children
   return (
     <Frame layout={layout} isInFlow={isInFlow}>
       <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} />}</MeasuresContext>
+      <MainView />
       <div className="story-near">
         {cards && <StoryStage {...stage} />}
         {isTime && controls === undefined && <StoryTime />}

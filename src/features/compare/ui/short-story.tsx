@@ -38,13 +38,16 @@ export function ShortStory({
   page,
   height: usual,
   time,
-  hasCards = false,
+  hasCards: wantsCards = false,
   markedDisk,
   children,
 }: ShortStoryProps): JSX.Element {
   const t = useWords();
   const name = useShownView();
   const isPhone = page.kind === 'phone';
+  const mainView = usePlayer(({ entry }) => entry.mainView !== undefined);
+  // A frame has no room for both the cards and their view.
+  const hasCards = wantsCards && (isPhone || !mainView);
   // A phone scrolls, so it can give a diagram the height that it needs.
   const isTall = !['time', 'logs'].includes(name) && isPhone && !hasCards;
   const height = isTall ? tallView : usual;
@@ -59,7 +62,11 @@ export function ShortStory({
   const width = !isPhone ? besideWidth : hasCards ? page.width : page.width - 2 * page.margin;
   const layout = useLayoutOf(
     hasCards
-      ? { box: { width, height }, kind: isPhone ? 'phone' : 'projectorHalf', parts: { messages: true, cards: 'whole' } }
+      ? {
+          box: { width, height: mainView ? undefined : height },
+          kind: isPhone ? 'phone' : 'projectorHalf',
+          parts: { messages: true, cards: 'whole', mainView },
+        }
       : {
           box: { width, height, margin: knobMargin },
           kind: page.kind,

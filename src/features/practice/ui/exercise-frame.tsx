@@ -29,7 +29,7 @@ export function ExerciseFrame({ exercise: { entry }, children }: ExerciseFramePr
 
 export const ExerciseStage = (): JSX.Element => (
   <>
-    <StoryStage isNumbered />
     <MainView />
+    <StoryStage isNumbered />
   </>
 );
