@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
+import { expect, type Locator, test } from '@playwright/test';
+import { claim } from './ensemble-page';
+
+test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
+
+/** The size on the screen of the smallest of some texts in a picture. */
+const smallest = (texts: Locator): Promise<number> =>
+  texts.evaluateAll((all: SVGTextElement[]) => {
+    const sizes = all.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0));
+    return sizes.length === 0 ? 0 : Math.round(Math.min(...sizes));
+  });
+
+test('a view fills the screen by a link, a button and a key, also in a talk', async ({ page }) => {
+  const { links } = JSON.parse(readFileSync(new URL('../test/stored-formats/full-view.json', import.meta.url), 'utf8'));
+  const [stage, view] = [page.getByTestId('stage'), page.getByRole('tabpanel')];
+  await page.goto(`/${new URL(links[0]).hash}`);
+  await expect(claim(page)).toBeVisible();
+  await expect(stage).toBeHidden();
+  await expect.poll(() => smallest(view.locator('text'))).toBeGreaterThanOrEqual(24);
+  await page.getByTestId('open-share').click();
+  await expect(page.getByTestId('share-link')).toHaveValue(/&view=states&full=1$/);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('fill-screen').click();
+  await expect(stage).toBeVisible();
+  await page.keyboard.press('s');
+  await expect(page.getByTestId('presenter')).toBeVisible();
+  await page.keyboard.press('f');
+  await expect(stage).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('presenter').getByTestId('stage')).toBeVisible();
+});
+
+test('the pinned picture of a phone keeps its height, and the votes of a slide are large', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/#lesson=electing-a-leader');
+  const picture = page.getByTestId('stop-picture');
+  const first = await picture.boundingBox();
+  const stops = await page.locator('[data-stop]').all();
+  expect(stops.length).toBeGreaterThan(2);
+  for (const stop of stops.toReversed()) {
+    await stop.evaluate((element) => element.scrollIntoView());
+    await expect(stop).toHaveAttribute('aria-current', 'step');
+    expect(await picture.boundingBox()).toEqual(first);
+    expect((await stop.boundingBox())?.y).toBeGreaterThan(first.y + first.height);
+  }
+  await page.getByTestId('lesson-present').click();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect.poll(() => smallest(page.getByTestId('slide').locator('.card .token-text'))).toBeGreaterThanOrEqual(24);
+});
+
+test('a list on a slide does not shrink the run beside it', async ({ page }) => {
+  const stage = '~~~stage\nopen {protocol: raft, servers: 3}\nshow disks\nrun settled\n~~~';
+  const lecture = `---\ntitle: Votes\n---\n\n## watch: One wins.\n\n${stage}\n\n> - The term\n> - The length\n`;
+  await page.goto(`/#lecture=${deflateRawSync(lecture).toString('base64url')}`);
+  await page.getByTestId('lesson-present').click();
+  const slide = page.getByTestId('slide');
+  await expect(slide.getByRole('listitem')).toHaveCount(2);
+  await expect(slide.getByTestId('stop-claim')).toHaveCSS('font-size', '26px');
+  expect(await smallest(slide.locator('.card-name'))).toBeGreaterThanOrEqual(24);
+});
