@@ -15,7 +15,8 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
     return { ...design, messages: { ...messages, most: messages.usual } };
   if (parts.claim) return design;
-  const wanted = kind === 'projector' ? forCards(design, box, parts) : design;
+  const sized = kind === 'projector' ? forCards(design, box, parts) : design;
+  const wanted = parts.hasExtraRow ? withExtraRow(sized) : sized;
   if (box.height === undefined || parts.view) return wanted;
   // In a low box, the stage is enlarged less.
   const share = Math.min(1, box.height / totalOf(heightsOf(wanted, parts, undefined)));
@@ -23,15 +24,16 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
 }
 
 /** An audience must read the cards. So they stand upright in a narrow box, and grow if they are alone in a large one. */
-function forCards(design: Design, { width, height }: RunBox, { cardCount, cards, view }: Parts): Design {
+function forCards(design: Design, { width, height }: RunBox, { cardCount, view }: Parts): Design {
   if (cardCount === undefined) return design;
   const each = width / cardCount;
   if (width < pageSizes.projector.width && each < fullCardWidth)
     return { ...designs.projectorHalf, kind: design.kind, margin: design.margin };
   if (height === undefined || view) return design;
-  const { stage } = design;
-  // Without its disk, a card has the epoch in a third row.
-  const memory = cards === 'memory' ? (stage.card.memory * 4) / 3 : stage.card.memory;
-  const stageZoom = Math.max(1, Math.min(largestZoom, each / roomyCardWidth));
-  return { ...design, stageZoom, stage: { ...stage, card: { ...stage.card, memory } } };
+  return { ...design, stageZoom: Math.max(1, Math.min(largestZoom, each / roomyCardWidth)) };
+}
+
+function withExtraRow(design: Design): Design {
+  const { card } = design.stage;
+  return { ...design, stage: { ...design.stage, card: { ...card, memory: (card.memory * 4) / 3 } } };
 }

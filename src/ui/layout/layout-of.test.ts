@@ -30,7 +30,7 @@ function requestsOn(page: Measures, view: ViewPart): Record<string, LayoutReques
     question: onPage(page, { ...stageParts, verbs: true, view: { name: 'time' } }),
     questionWithTree: onPage(page, { ...stageParts, mainView: true, view: { name: 'time' } }),
     shortStory: { box: { width, height: 176 }, kind, parts: { controls: 'menu', view } },
-    stop: { box: { width, height: 370 }, kind, parts: { ...alone, cards: 'memory', cardCount: 3 } },
+    stop: { box: { width, height: 370 }, kind, parts: { ...alone, cards: 'memory', hasExtraRow: true, cardCount: 3 } },
     stopBesideText: { box: { width: 0.6 * width, height: 370 }, kind, parts: { ...alone, cardCount: 5 } },
     realLogs: { box: { width }, kind, parts: { ...alone, view: { name: 'time' } } },
     exported: { box: { width }, kind, parts: stageParts },

@@ -105,5 +105,5 @@ const widestPitch = 60;
 function fittedLanes(usual: Lanes, height: number, count: number = usualLanes): Lanes {
   const head = Math.min(usual.head, 0.29 * height);
   const pitch = Math.min(widestPitch, (height - head) / count) * Math.max(1, count / usualLanes);
-  return { head, pitch, bar: (pitch * usual.bar) / usual.pitch };
+  return { head, pitch, bar: usual.bar * Math.min(2, pitch / usual.pitch) };
 }

@@ -9,6 +9,8 @@ export interface Parts {
   readonly messages?: boolean | 'low';
   /** With `fitting`, the disks give way if the view needs their room. */
   readonly cards?: 'whole' | 'fitting' | 'memory' | undefined;
+  /** Whether the upper half of the cards needs another row of words. */
+  readonly hasExtraRow?: boolean | undefined;
   /** Lets a stage without a claim choose the size of its cards for the box. */
   readonly cardCount?: number | undefined;
   /** The view that belongs to the protocol's cards, on a screen whose band shows something else. */

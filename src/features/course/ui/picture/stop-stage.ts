@@ -41,6 +41,8 @@ export function stopStage(
     parts: {
       messages: hasMainView && kind !== 'laptop' ? 'low' : true,
       cards: hasDisks ? 'whole' : 'memory',
+      // Without disks, the epoch and the session of a client move up.
+      hasExtraRow: picture === 'cards',
       cardCount,
       view: isTime ? { name: picture } : null,
     },
