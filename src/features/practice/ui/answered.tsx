@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { PageProvider } from '../../../state/page/use-page';
-import { Chevron } from '../../../ui/caption/chevron';
+import { Button } from '../../../ui/controls';
 import { useScene } from '../../../ui/use-story';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { Given } from '../model/round';
@@ -44,9 +44,9 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
   const steps = own?.steps.length ?? (prompts.at(-1) ?? first).past.steps.length;
   const [isAsked, toggle] = useReducer((is) => !is, false);
   const turn = (
-    <button type="button" className="study-link study-turn" data-testid="study-turn" onClick={toggle}>
+    <Button kind="quiet" className="study-turn" data-testid="study-turn" onClick={toggle}>
       {t(isAsked ? 'study.answerAgain' : 'study.questionAgain')}
-    </button>
+    </Button>
   );
   const asked = first.past.steps.length;
   return (
@@ -140,14 +140,9 @@ function Playing({ prompt, trace, asked, title, remark, turn }: ProofProps): JSX
         </p>
         {turn}
         {hasRun && (
-          <button
-            type="button"
-            className="study-link"
-            data-testid="study-watch"
-            onClick={() => watch(study, trace, asked, title)}
-          >
-            {t('study.watch')} <Chevron />
-          </button>
+          <Button data-testid="study-watch" onClick={() => watch(study, trace, asked, title)}>
+            {t('study.watch')}
+          </Button>
         )}
       </div>
     </>

@@ -8,7 +8,7 @@ import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import { sealedPlayer } from '../../../state/page/study-player';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
-import { Chevron } from '../../../ui/caption/chevron';
+import { Button } from '../../../ui/controls';
 import { Mark, markWidth } from '../../../ui/stage/mark';
 import { IsAsking } from '../../../ui/stage/ring';
 import { middleOf } from '../../../ui/stage/row';
@@ -84,9 +84,9 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
       </div>
       <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
       <div className="study-row">
-        <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
-          {t(isHomework ? 'study.homework.skip' : 'study.skip')} <Chevron />
-        </button>
+        <Button data-testid="study-skip" onClick={() => answer(null)}>
+          {t(isHomework ? 'study.homework.skip' : 'study.skip')}
+        </Button>
         {aside !== '' && !prompt.figure && <p className="study-caption is-aside">{aside}</p>}
       </div>
       {measures.kind === 'phone' || prompt.figure ? null : (

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { FlashCard } from '../../../engine/lessons/flash-cards';
-import { Check } from '../../../ui/controls';
+import { Button, Check } from '../../../ui/controls';
 import { pointsNeeded } from '../model/progress';
 import type { Round } from '../model/round';
 import { keyPointsIn } from '../model/subjects';
@@ -43,14 +43,9 @@ export function CardView({ card, name, round }: CardProps): JSX.Element {
             ))}
           </div>
           <div className="study-onward">
-            <button
-              type="button"
-              className="study-main"
-              data-testid="study-next"
-              onClick={() => finishCard(study, name, points.length)}
-            >
+            <Button kind="primary" data-testid="study-next" onClick={() => finishCard(study, name, points.length)}>
               {t('study.continue')}
-            </button>
+            </Button>
           </div>
         </>
       ) : (

@@ -1,5 +1,6 @@
 import { type JSX, type ReactNode, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Button, Notice } from '../../../ui/controls';
 import { csvOf } from '../../../ui/files/csv-of';
 import { saveFile } from '../../../ui/files/save-file';
 import type { Graded } from '../model/desk';
@@ -19,7 +20,7 @@ export function ClassReport({ name, graded }: { readonly name: string; readonly 
   const grades = useMemo(() => gradesIn(graded, library), [graded, library]);
   return (
     <Report name={name} title={title} grades={grades} tool={<OpenFiles label={t('study.grade.add')} />}>
-      {skipped.length > 0 && <p role="alert">{t('study.grade.skipped', { files: skipped })}</p>}
+      {skipped.length > 0 && <Notice tone="error">{t('study.grade.skipped', { files: skipped })}</Notice>}
     </Report>
   );
 }
@@ -63,17 +64,13 @@ export function Report({ name, title, grades, besides = [], isBusy, tool, childr
       <h1>{title || t('study.assignment.untitled')}</h1>
       <div className="study-tools">
         {tool}
-        <button type="button" className="study-link" data-testid="study-save-grades" disabled={isBusy} onClick={save}>
+        <Button data-testid="study-save-grades" disabled={isBusy} onClick={save}>
           {t('study.grade.save')}
-        </button>
-        <button type="button" className="study-link" onClick={() => show(study.store, { type: 'teacher' })}>
-          {t('study.grade.back')}
-        </button>
-        <button type="button" className="study-link" onClick={() => deleteClass(study.store, name)}>
-          {t('study.grade.close')}
-        </button>
+        </Button>
+        <Button onClick={() => show(study.store, { type: 'teacher' })}>{t('study.grade.back')}</Button>
+        <Button onClick={() => deleteClass(study.store, name)}>{t('study.grade.close')}</Button>
       </div>
-      {grades === null && <p role="alert">{t('study.grade.unknown', { hasFile: true })}</p>}
+      {grades === null && <Notice tone="error">{t('study.grade.unknown', { hasFile: true })}</Notice>}
       {children}
       <Marks head={head} table={table} count={rows.length} />
       <ol className="study-tasks">

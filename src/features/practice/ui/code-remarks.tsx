@@ -43,7 +43,7 @@ export function CodeRemarks({ homework, remarks, kind }: RemarksProps): JSX.Elem
             <button
               key={decision}
               type="button"
-              className="study-link"
+              className="text-link"
               onClick={() => changeCodes(store, homework, (codes) => decided(codes, each.submission, decision))}
             >
               {t(`study.code.${decision}`)}

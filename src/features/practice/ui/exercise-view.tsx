@@ -1,5 +1,6 @@
 import { type JSX, type ReactNode, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Button } from '../../../ui/controls';
 import type { Exercise } from '../model/exercise';
 import { type Given, isAnswered } from '../model/round';
 import { answerText } from '../model/sheet';
@@ -46,9 +47,9 @@ function CurrentPrompt(props: ExerciseProps): JSX.Element {
     return (
       <Decided exercise={exercise} prompt={decided} mine={given[read] ?? null}>
         <div className="study-onward">
-          <button type="button" className="study-main" data-testid="study-continue" onClick={() => setRead(read + 1)}>
+          <Button kind="primary" data-testid="study-continue" onClick={() => setRead(read + 1)}>
             {t('study.continue')}
-          </button>
+          </Button>
         </div>
       </Decided>
     );

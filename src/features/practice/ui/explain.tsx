@@ -1,7 +1,6 @@
 import { type JSX, useCallback, useEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Chevron } from '../../../ui/caption/chevron';
-import { Check } from '../../../ui/controls';
+import { Button, Check } from '../../../ui/controls';
 import type { Exercise } from '../model/exercise';
 import { toggled } from './toggled';
 import { useSay } from './use-study';
@@ -68,16 +67,10 @@ export function Aloud({ label, end }: { readonly label: string; end(): void }): 
   const [isTimed, setTimed] = useState(false);
   return (
     <div className="study-aloud">
-      {isTimed ? (
-        <Seconds end={end} />
-      ) : (
-        <button type="button" className="study-link" onClick={() => setTimed(true)}>
-          {t('study.explain.start')} <Chevron />
-        </button>
-      )}
-      <button type="button" className="study-main" data-testid="study-points" onClick={end}>
+      {isTimed ? <Seconds end={end} /> : <Button onClick={() => setTimed(true)}>{t('study.explain.start')}</Button>}
+      <Button kind="primary" data-testid="study-points" onClick={end}>
         {label}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Button } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import type { Exercise } from '../model/exercise';
 import { poseHomework, tasksFor } from '../model/homework';
@@ -44,7 +45,7 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
             {code !== null && <Sign item={item} />} {say(exercises[i]?.title ?? [])}
             <p className="study-how">
               <Mine item={item} exercise={exercises[i] ?? null} />{' '}
-              <button type="button" className="study-link" data-testid="study-task" onClick={() => open(i)}>
+              <button type="button" className="text-link" data-testid="study-task" onClick={() => open(i)}>
                 {t(code === null ? 'study.homework.again' : 'study.homework.explain')}
               </button>
             </p>
@@ -52,21 +53,15 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
         ))}
       </ol>
       <div className="study-onward">
-        <button type="button" className="study-link" data-testid="study-sheet" onClick={() => showList(study.store)}>
+        <Button data-testid="study-sheet" onClick={() => showList(study.store)}>
           {t('study.assignment.practise')}
-        </button>
-        <button
-          type="button"
-          className="study-link"
-          data-testid="study-another"
-          onClick={() => handOver(study, name, round)}
-        >
+        </Button>
+        <Button data-testid="study-another" onClick={() => handOver(study, name, round)}>
           {t('study.assignment.another')}
-        </button>
+        </Button>
         {code === null && (
-          <button
-            type="button"
-            className="study-main"
+          <Button
+            kind="primary"
             data-testid="study-hand-in"
             onClick={() => {
               handIn(study, name, exercises);
@@ -74,7 +69,7 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
             }}
           >
             {t('study.homework.handIn')}
-          </button>
+          </Button>
         )}
       </div>
     </div>

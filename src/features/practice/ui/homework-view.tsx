@@ -1,6 +1,7 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { problemText } from '../../../engine/scenario/transcript';
+import { Button, Field, Input, Notice } from '../../../ui/controls';
 import { longestName, poseHomework, tasksFor, tidyName } from '../model/homework';
 import { codeOf, type Item } from '../model/round';
 import { Answered, Decided } from './answered';
@@ -40,24 +41,22 @@ function Start({ name, round }: RoundProps): JSX.Element {
     >
       <h1>{assignment?.title || t('study.homework.untitled')}</h1>
       <p className="study-lead">{t('study.homework.about', { count: round.items.length })}</p>
-      <label className="study-field">
-        {t('study.homework.student')}
-        <input
+      <Field label={t('study.homework.student')}>
+        <Input
           ref={(field) => field?.setCustomValidity(problem)}
-          className="field"
           data-testid="study-student"
           value={assignment?.student}
           onChange={({ target }) =>
             changeRound(store, name, { ...round, assignment: assignment && { ...assignment, student: target.value } })
           }
         />
-      </label>
+      </Field>
       <p className="study-how">{t('study.homework.nameCounts')}</p>
       <p className="study-how">{t('study.homework.noExam')}</p>
       <div className="study-onward">
-        <button type="submit" className="study-main" data-testid="study-begin">
+        <Button kind="primary" type="submit" data-testid="study-begin">
           {t('study.assignment.begin')}
-        </button>
+        </Button>
       </div>
     </form>
   );
@@ -77,20 +76,21 @@ function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): 
   const isHandedIn = codeOf(round) !== null;
   const onward = (
     <div className="study-onward">
-      <button
-        type="button"
-        className="study-main"
+      <Button
+        kind="primary"
         data-testid="study-next"
         onClick={() => changeRound(store, name, isHandedIn ? { ...round, position: items.length } : atNextOpen(round))}
       >
         {t(isHandedIn ? 'study.homework.toCode' : 'study.continue')}
-      </button>
+      </Button>
     </div>
   );
   if (!posed.ok)
     return (
       <div className="study-paper">
-        <p role="alert">{t('study.notPosed', { line: posed.problem.line, problem: problemText(posed.problem, t) })}</p>
+        <Notice tone="error">
+          {t('study.notPosed', { line: posed.problem.line, problem: problemText(posed.problem, t) })}
+        </Notice>
         {onward}
       </div>
     );

@@ -1,6 +1,6 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { verbatim } from '../../../ui/controls';
+import { Button, Input, verbatim } from '../../../ui/controls';
 import { useStoryMeasures } from '../../../ui/use-story';
 import { isClearFor, type Prompt } from '../model/exercise';
 import { useRunKeys } from './use-run-keys';
@@ -75,12 +75,11 @@ function Typed({ prompt, answer, isHomework }: InputProps): JSX.Element {
         if (text.trim() !== '') answer(text);
       }}
     >
-      <input
-        className="field"
+      <Input
         aria-label={t('study.how.number')}
         data-testid="study-typed"
         inputMode="decimal"
-        // biome-ignore lint/a11y/noAutofocus: it is the only thing to do here. On a phone, the keyboard would cover the picture
+        // On a phone, the keyboard would cover the picture.
         autoFocus={kind !== 'phone'}
         data-limit={1000}
         required
@@ -91,9 +90,9 @@ function Typed({ prompt, answer, isHomework }: InputProps): JSX.Element {
           target.setCustomValidity(isClearFor(prompt.answer, target.value) ? '' : t('study.oneNumber'));
         }}
       />
-      <button type="submit" className="study-main">
+      <Button kind="primary" type="submit">
         {t(isHomework ? 'study.continue' : 'study.check')}
-      </button>
+      </Button>
     </form>
   );
 }

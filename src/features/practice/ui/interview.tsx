@@ -1,8 +1,7 @@
 import { type JSX, useEffect, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { usePage } from '../../../state/page/use-page';
-import { Chevron } from '../../../ui/caption/chevron';
-import { Check } from '../../../ui/controls';
+import { Button, Check, Field, Input } from '../../../ui/controls';
 import { type Calendar, daysLeft, openToday, planOf } from '../model/plan';
 import { type Scope, scopeOf } from '../model/progress';
 import { subjectsOf } from '../model/subjects';
@@ -28,15 +27,9 @@ export function Interview(): JSX.Element {
   const calendar = calendarAt(study.now());
   return (
     <div className="study-interview">
-      <label>
-        {t('study.sheet.interview')}{' '}
-        <input
-          type="date"
-          className="field"
-          ref={field}
-          onChange={({ target }) => setInterview(target.valueAsNumber)}
-        />
-      </label>
+      <Field label={t('study.sheet.interview')} isInline>
+        <Input type="date" ref={field} onChange={({ target }) => setInterview(target.valueAsNumber)} />
+      </Field>
       {daysLeft(progress, calendar) !== null && (
         <>
           <Topics />
@@ -91,14 +84,9 @@ function Plan({ calendar }: { readonly calendar: Calendar }): JSX.Element {
       {open.length === 0 ? (
         <span>{t('study.plan.done')}</span>
       ) : (
-        <button
-          type="button"
-          className="study-link"
-          data-testid="study-today"
-          onClick={() => beginPractice(study, open)}
-        >
-          {t('study.plan.today', { count: open.length })} <Chevron />
-        </button>
+        <Button data-testid="study-today" onClick={() => beginPractice(study, open)}>
+          {t('study.plan.today', { count: open.length })}
+        </Button>
       )}
       <details data-testid="study-plan">
         <summary>

@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import { buttonClass } from '../../../ui/controls';
 import type { Titled } from '../model/homework';
 import { openData } from './files';
 import { useStudy } from './use-study';
@@ -12,7 +13,7 @@ interface OpenFilesProps {
 export function OpenFiles({ label, drafted = null }: OpenFilesProps): JSX.Element {
   const study = useStudy();
   return (
-    <label className="study-link">
+    <label className={buttonClass()}>
       {label}
       <input
         type="file"

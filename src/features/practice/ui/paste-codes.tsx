@@ -1,6 +1,6 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { verbatim } from '../../../ui/controls';
+import { Button, Field, TextArea, verbatim } from '../../../ui/controls';
 import type { Titled } from '../model/homework';
 import { openPasted } from './open-codes';
 import { useStudy, useStudyState } from './use-study';
@@ -26,10 +26,8 @@ export function PasteCodes({ drafted, children }: PasteProps): JSX.Element {
         void openPasted(store, drafted);
       }}
     >
-      <label className="study-field">
-        {t('study.code.paste')}
-        <textarea
-          className="field"
+      <Field label={t('study.code.paste')}>
+        <TextArea
           data-testid="study-codes"
           data-limit={longestPaste}
           rows={2}
@@ -39,11 +37,11 @@ export function PasteCodes({ drafted, children }: PasteProps): JSX.Element {
           value={draft.pasted ?? ''}
           onChange={({ target }) => store.setState({ draft: { ...draft, pasted: target.value } })}
         />
-      </label>
+      </Field>
       <p className="study-grades">
-        <button type="submit" className="button" data-testid="study-grade-codes">
+        <Button type="submit" data-testid="study-grade-codes">
           {t('study.code.grade')}
-        </button>
+        </Button>
         {children}
       </p>
     </form>

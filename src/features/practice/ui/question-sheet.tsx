@@ -1,6 +1,6 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Chevron } from '../../../ui/caption/chevron';
+import { Button, Tabs } from '../../../ui/controls';
 import { useLessonName } from '../../../ui/use-lesson-name';
 import { day, nextDue, type Standing, standingOf } from '../model/progress';
 import { questionOf } from '../model/round';
@@ -66,7 +66,7 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
       </p>
       {(isOpen || round.length > 0) && (
         <div className="study-onward is-top">
-          <button type="button" className="study-main" data-testid="study-begin" onClick={begin}>
+          <Button kind="primary" data-testid="study-begin" onClick={begin}>
             {isOpen
               ? t('study.continue')
               : t('study.sheet.begin', {
@@ -74,13 +74,13 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
                   minutes: minutesEach * round.length,
                   topic: (isAll && topicName) || 'all',
                 })}
-          </button>
+          </Button>
         </div>
       )}
       {due.length > 0 && (
-        <button type="button" className="study-link" data-testid="study-due" onClick={() => beginPractice(study, due)}>
-          {t('study.sheet.review', { count: due.length })} <Chevron />
-        </button>
+        <Button data-testid="study-due" onClick={() => beginPractice(study, due)}>
+          {t('study.sheet.review', { count: due.length })}
+        </Button>
       )}
       <Interview />
       <EvictionNote />
@@ -117,19 +117,16 @@ function Topics(): JSX.Element {
   const chosenName = useTopicName();
   const topics = lessons.flatMap(({ id, part }) => [part ?? [], id === chosen ? id : []].flat());
   return (
-    <p className="study-topics">
-      {[...new Set(topics)].map((topic) => (
-        <button
-          key={topic}
-          type="button"
-          className="study-link"
-          aria-pressed={topic === chosen}
-          onClick={() => store.setState({ topic: topic === chosen ? null : topic })}
-        >
-          {topic === chosen ? chosenName : t(`course.part.${topic}`)}
-        </button>
-      ))}
-    </p>
+    <Tabs
+      className="study-topics"
+      label={t('study.sheet.topics')}
+      value={chosen ?? ''}
+      values={['', ...new Set(topics)]}
+      say={(topic) =>
+        topic === chosen ? chosenName : t(topic === '' ? 'study.sheet.allTopics' : `course.part.${topic}`)
+      }
+      choose={(topic) => store.setState({ topic: topic || null })}
+    />
   );
 }
 
@@ -213,12 +210,7 @@ function Assignments(): JSX.Element {
         assignment === null ? (
           []
         ) : (
-          <button
-            key={key}
-            type="button"
-            className="study-link study-assigned"
-            onClick={() => show(store, { type: 'round', key })}
-          >
+          <button key={key} type="button" className="text-link" onClick={() => show(store, { type: 'round', key })}>
             {t('study.assignment.state', {
               title: [assignment.title || t('study.assignment.untitled'), assignment.student]
                 .filter(Boolean)
@@ -240,18 +232,13 @@ function Tools(): JSX.Element {
   const progress = useStudyState((state) => state.progress);
   return (
     <footer className="study-tools">
-      <button
-        type="button"
-        className="study-link"
-        data-testid="study-save"
-        onClick={() => saveData('progress', progress)}
-      >
+      <Button data-testid="study-save" onClick={() => saveData('progress', progress)}>
         {t('study.sheet.save')}
-      </button>
+      </Button>
       <OpenFiles label={t('study.sheet.open')} />
-      <button type="button" className="study-link" data-testid="study-anki" onClick={() => saveDeck(study, language)}>
+      <Button data-testid="study-anki" onClick={() => saveDeck(study, language)}>
         {t('study.sheet.anki')}
-      </button>
+      </Button>
     </footer>
   );
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { sections } from '../../../state/page/routes';
+import { Button, Field, Input } from '../../../ui/controls';
 import { firstReview } from '../model/progress';
 import { questionOf, scoreOf, signOf, triesIn } from '../model/round';
 import { sequelOf } from './next-round';
@@ -28,9 +29,9 @@ export function RoundStart({ name, round }: RoundProps): JSX.Element {
       <p className="study-lead">{t('study.assignment.about', { count: round.items.length })}</p>
       <Student name={name} round={round} />
       <div className="study-onward">
-        <button type="submit" className="study-main" data-testid="study-begin">
+        <Button kind="primary" type="submit" data-testid="study-begin">
           {t('study.assignment.begin')}
-        </button>
+        </Button>
       </div>
     </form>
   );
@@ -42,17 +43,15 @@ function Student({ name, round }: RoundProps): JSX.Element | null {
   const { assignment } = round;
   return (
     assignment && (
-      <label className="study-field">
-        {t('study.assignment.student')}
-        <input
-          className="field"
+      <Field label={t('study.assignment.student')}>
+        <Input
           data-testid="study-student"
           value={assignment.student}
           onChange={({ target }) =>
             changeRound(store, name, { ...round, assignment: { ...assignment, student: target.value } })
           }
         />
-      </label>
+      </Field>
     )
   );
 }
@@ -109,33 +108,22 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
       </ul>
       <Student name={name} round={round} />
       <div className="study-onward">
-        <button type="button" className="study-link" data-testid="study-sheet" onClick={() => showList(study.store)}>
+        <Button data-testid="study-sheet" onClick={() => showList(study.store)}>
           {t(assignment ? 'study.assignment.practise' : 'study.end.sheet')}
-        </button>
+        </Button>
         {!assignment && (
-          <button type="button" className="study-link" onClick={() => study.main.getState().navigate(sections.course)}>
-            {t('study.end.course')}
-          </button>
+          <Button onClick={() => study.main.getState().navigate(sections.course)}>{t('study.end.course')}</Button>
         )}
-        {assignment && (
-          <button type="button" className="study-link" onClick={() => handOver(study, name, round)}>
-            {t('study.assignment.another')}
-          </button>
-        )}
+        {assignment && <Button onClick={() => handOver(study, name, round)}>{t('study.assignment.another')}</Button>}
         {assignment ? (
-          <button
-            type="button"
-            className="study-main"
-            data-testid="study-save-answers"
-            onClick={() => saveAnswers(round)}
-          >
+          <Button kind="primary" data-testid="study-save-answers" onClick={() => saveAnswers(round)}>
             {t('study.assignment.save')}
-          </button>
+          </Button>
         ) : (
           suggested && (
-            <button type="button" className="study-main" onClick={() => beginPractice(study, next)}>
+            <Button kind="primary" onClick={() => beginPractice(study, next)}>
               {t('study.end.more', { count: next.length })}
-            </button>
+            </Button>
           )
         )}
       </div>

@@ -5,6 +5,7 @@ import type { FlashCard } from '../../../engine/lessons/flash-cards';
 import { problemText } from '../../../engine/scenario/transcript';
 import { playRoute } from '../../../state/page/route';
 import { protocolNameIn } from '../../../ui/caption/protocol-name';
+import { Button, Notice } from '../../../ui/controls';
 import { poseTask } from '../model/assignment';
 import { type Exercise, historyIn } from '../model/exercise';
 import { standingOf } from '../model/progress';
@@ -76,14 +77,16 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
       position: position + 1,
     });
   const next = (
-    <button type="button" className="study-main" data-testid="study-next" onClick={() => goOn()}>
+    <Button kind="primary" data-testid="study-next" onClick={() => goOn()}>
       {t(position + 1 < items.length ? 'study.next' : 'study.finish')}
-    </button>
+    </Button>
   );
   if (!posed.ok)
     return (
       <div className="study-paper">
-        <p role="alert">{t('study.notPosed', { line: posed.problem.line, problem: problemText(posed.problem, t) })}</p>
+        <Notice tone="error">
+          {t('study.notPosed', { line: posed.problem.line, problem: problemText(posed.problem, t) })}
+        </Notice>
         {next}
       </div>
     );
@@ -112,9 +115,7 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
         />
         <div className="study-onward">
           {source && !isAssigned && (
-            <button type="button" className="study-link" onClick={() => goOn([itemOf(similarTask(study, exercise))])}>
-              {t('study.similar')}
-            </button>
+            <Button onClick={() => goOn([itemOf(similarTask(study, exercise))])}>{t('study.similar')}</Button>
           )}
           {next}
         </div>
@@ -137,12 +138,10 @@ export function LiveView({ exercise, given, asked }: NonNullable<StudyState['liv
         answer={(text) => store.setState({ live: { exercise, given: [text], asked } })}
       >
         <div className="study-onward">
-          <button type="button" className="study-link" onClick={() => askAboutRun(study)}>
-            {t('study.live.another')}
-          </button>
-          <button type="button" className="study-main" data-testid="study-next" onClick={leave}>
+          <Button onClick={() => askAboutRun(study)}>{t('study.live.another')}</Button>
+          <Button kind="primary" data-testid="study-next" onClick={leave}>
             {t('study.leave')}
-          </button>
+          </Button>
         </div>
       </ExerciseView>
     </>

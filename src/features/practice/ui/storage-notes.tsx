@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Button, Notice } from '../../../ui/controls';
 import { saveAnswers, saveData } from './save-data';
 import type { StudyStore } from './study-store';
 import { useStudyState } from './use-study';
@@ -12,7 +13,7 @@ export function UnsavedBar({ store }: { readonly store: StudyStore }): JSX.Eleme
   if (unsaved === null) return null;
   const hasHomework = unsaved.rounds.some((key) => rounds[key]?.assignment?.homework);
   return (
-    <div className="study-unsaved" role="alert" data-testid="study-unsaved">
+    <Notice tone="error" className="study-unsaved" data-testid="study-unsaved">
       <p>
         <strong>{t('study.unsaved.why', { reason: unsaved.reason })}</strong>{' '}
         {unsaved.hasGrades && t('study.unsaved.grades')} {unsaved.hasDraft && t('study.unsaved.draft')}{' '}
@@ -21,17 +22,13 @@ export function UnsavedBar({ store }: { readonly store: StudyStore }): JSX.Eleme
       {Object.entries(rounds)
         .filter(([key, { assignment }]) => unsaved.rounds.includes(key) && !assignment?.homework)
         .map(([key, round]) => (
-          <button key={key} type="button" className="button" onClick={() => saveAnswers(round)}>
+          <Button key={key} onClick={() => saveAnswers(round)}>
             {t('study.assignment.save')}
             {unsaved.rounds.length > 1 && ` (${round.assignment?.title} ${round.assignment?.student})`}
-          </button>
+          </Button>
         ))}
-      {unsaved.hasProgress && (
-        <button type="button" className="button" onClick={() => saveData('progress', progress)}>
-          {t('study.sheet.save')}
-        </button>
-      )}
-    </div>
+      {unsaved.hasProgress && <Button onClick={() => saveData('progress', progress)}>{t('study.sheet.save')}</Button>}
+    </Notice>
   );
 }
 
@@ -43,7 +40,7 @@ export function EvictionNote(): JSX.Element | null {
   return (
     <p className="study-storage" role="note" data-testid="study-eviction">
       {t('study.eviction')}{' '}
-      <button type="button" className="study-link" onClick={() => saveData('progress', progress)}>
+      <button type="button" className="text-link" onClick={() => saveData('progress', progress)}>
         {t('study.eviction.save')}
       </button>
     </p>
@@ -52,9 +49,5 @@ export function EvictionNote(): JSX.Element | null {
 
 export function UnreadableNote(): JSX.Element | null {
   const t = useWords();
-  return useStudyState((state) => state.hasUnreadable) ? (
-    <p className="study-storage" role="alert">
-      {t('study.unreadable')}
-    </p>
-  ) : null;
+  return useStudyState((state) => state.hasUnreadable) ? <Notice tone="error">{t('study.unreadable')}</Notice> : null;
 }

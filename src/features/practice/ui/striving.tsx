@@ -14,8 +14,8 @@ import { PageProvider, useDialogId } from '../../../state/page/use-page';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
-import { Chevron } from '../../../ui/caption/chevron';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
+import { Button } from '../../../ui/controls';
 import { useIsOver, useScene } from '../../../ui/use-story';
 import { StoryTime } from '../../../ui/views/time/story-time';
 import { PlayButtons } from '../../../ui/views/time/time-buttons';
@@ -136,32 +136,21 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
           </p>
         )}
         {way.length > 0 && (shown < way.length || (hasActed && !isHinted)) && (
-          <button type="button" className="study-link" data-testid="study-hint" onClick={showHint}>
+          <Button data-testid="study-hint" onClick={showHint}>
             {t('study.goal.hint')}
-          </button>
+          </Button>
         )}
-        {hasActed && (
-          <button type="button" className="study-link" onClick={startAgain}>
-            {t('study.again')}
-          </button>
-        )}
+        {hasActed && <Button onClick={startAgain}>{t('study.again')}</Button>}
         {hasActed && !isOver && !isSpoiled ? (
-          <button type="button" className="study-link" onClick={skipAhead}>
-            {t('study.toResult')} <Chevron />
-          </button>
+          <Button onClick={skipAhead}>{t('study.toResult')}</Button>
         ) : isHomework && hasActed ? (
-          <button
-            type="button"
-            className="study-link"
-            data-testid="study-keep"
-            onClick={() => answer(commandsToGrade(player.getState(), prompt))}
-          >
-            {t('study.homework.keep')} <Chevron />
-          </button>
+          <Button data-testid="study-keep" onClick={() => answer(commandsToGrade(player.getState(), prompt))}>
+            {t('study.homework.keep')}
+          </Button>
         ) : (
-          <button type="button" className="study-link" data-testid="study-skip" onClick={() => answer(null)}>
-            {t(isHomework ? 'study.homework.skip' : prompt.answer === '' ? 'study.giveUp' : 'study.skip')} <Chevron />
-          </button>
+          <Button data-testid="study-skip" onClick={() => answer(null)}>
+            {t(isHomework ? 'study.homework.skip' : prompt.answer === '' ? 'study.giveUp' : 'study.skip')}
+          </Button>
         )}
       </div>
       <div className="study-time">

@@ -2,7 +2,7 @@ import { type JSX, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { usePage } from '../../../state/page/use-page';
-import { Button } from '../../../ui/controls';
+import { Button, Notice } from '../../../ui/controls';
 import { Header } from '../../../ui/controls/header/header';
 import { ScreenTabs, SectionTabs } from '../../../ui/controls/header/section-tabs';
 import { useKeys } from '../../../ui/keys/use-keys';
@@ -28,7 +28,7 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
   useKeys('screen', ({ key: pressed, target, repeat }) => {
     // After an answer, the headline has the focus.
     if (pressed !== 'Enter' || repeat || !(target instanceof Element && target.matches('body, h1'))) return false;
-    document.querySelector<HTMLElement>('.study-band .study-onward .study-main, .study-card .study-main')?.click();
+    document.querySelector<HTMLElement>('.study-band .study-onward .primary, .study-card .primary')?.click();
     return true;
   });
   return (
@@ -47,7 +47,7 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
           <main>
             <Suspense fallback={<WaitingTitle />}>{children}</Suspense>
           </main>
-          <Notice />
+          <LastNotice />
         </div>
       </MeasuresContext>
     </StudyContext>
@@ -91,7 +91,7 @@ function PractiseHeader(): JSX.Element {
   );
 }
 
-function Notice(): JSX.Element | null {
+function LastNotice(): JSX.Element | null {
   const t = useWords();
   const { store } = useStudy();
   const notice = useStudyState((state) => state.notice);
@@ -99,13 +99,20 @@ function Notice(): JSX.Element | null {
     said.file ? t('study.inFile', { file: said.file, problem: t(said) }) : t(said);
   return (
     notice && (
-      <div className="study-notice" role={notice.isError ? 'alert' : 'status'} data-testid="study-notice">
-        {notice.earlier && `${textOf(notice.earlier)} `}
-        {textOf(notice)}
-        <button type="button" aria-label={t('app.close')} onClick={() => store.setState({ notice: null })}>
+      <Notice
+        className="study-notice"
+        tone={notice.isError ? 'error' : 'info'}
+        role={notice.isError ? 'alert' : 'status'}
+        data-testid="study-notice"
+      >
+        <p>
+          {notice.earlier && `${textOf(notice.earlier)} `}
+          {textOf(notice)}
+        </p>
+        <Button kind="quiet" aria-label={t('app.close')} onClick={() => store.setState({ notice: null })}>
           ✕
-        </button>
-      </div>
+        </Button>
+      </Notice>
     )
   );
 }

@@ -10,7 +10,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { problemText } from '../../../engine/scenario/transcript';
 import { currentState } from '../../../state/page/current-run';
 import type { PlayerState } from '../../../state/player/contract';
-import { Check, verbatim } from '../../../ui/controls';
+import { Button, Check, Field, Input, Notice, TextArea, verbatim } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import { isLocal } from '../../../ui/files/is-local';
 import { useLessonName } from '../../../ui/use-lesson-name';
@@ -64,7 +64,7 @@ export function Teacher(): JSX.Element {
           <button
             key={key}
             type="button"
-            className="study-link study-assigned"
+            className="text-link"
             onClick={() => show(study.store, { type: 'grades', of: key })}
           >
             {t('study.grade.open', {
@@ -76,35 +76,30 @@ export function Teacher(): JSX.Element {
       </PasteCodes>
       <Choice chosen={draft.questions} choose={choose} />
       <div>
-        <label className="study-field">
-          {t('study.teacher.name')}
-          <input className="field" value={draft.title} onChange={({ target }) => change({ title: target.value })} />
-        </label>
+        <Field label={t('study.teacher.name')}>
+          <Input value={draft.title} onChange={({ target }) => change({ title: target.value })} />
+        </Field>
         <Kinds isHomework={isHomework} choose={(is) => change({ isHomework: is })} />
         <details open={scenario !== null || undefined}>
           <summary>{t('study.teacher.goal')}</summary>
           <p className="study-how">{t('study.teacher.goalAbout', { title: currentState(study.main).title })}</p>
-          <label className="study-field">
-            {t('study.teacher.goalText')}
-            <input
-              className="field"
+          <Field label={t('study.teacher.goalText')}>
+            <Input
               data-testid="study-goal"
               value={draft.goal}
               onChange={({ target }) => change({ goal: target.value })}
             />
-          </label>
-          <label className="study-field">
-            {t('study.teacher.hidden')}
-            <textarea
-              className="field"
+          </Field>
+          <Field label={t('study.teacher.hidden')}>
+            <TextArea
               data-testid="study-hidden"
               placeholder="expect leader S1"
               {...verbatim}
               value={draft.hidden}
               onChange={({ target }) => change({ hidden: target.value })}
             />
-          </label>
-          {goal?.ok === false && <p role="alert">{problemText(goal.problem, t)}</p>}
+          </Field>
+          {goal?.ok === false && <Notice tone="error">{problemText(goal.problem, t)}</Notice>}
         </details>
         {tasks.length > 0 && (
           <Handout
@@ -139,18 +134,18 @@ function Kinds({ isHomework, choose }: { readonly isHomework: boolean; choose(is
   return (
     <fieldset className="study-kinds" aria-label={t('study.teacher.kind')}>
       {(['homework', 'exercise'] as const).map((kind) => (
-        <label key={kind}>
-          <input
-            type="radio"
-            name="kind"
-            data-testid={`study-kind-${kind}`}
-            checked={isHomework === (kind === 'homework')}
-            onChange={() => choose(kind === 'homework')}
-          />
+        <Check
+          key={kind}
+          type="radio"
+          name="kind"
+          data-testid={`study-kind-${kind}`}
+          checked={isHomework === (kind === 'homework')}
+          onChange={() => choose(kind === 'homework')}
+        >
           <span>
             {t(`study.teacher.${kind}`)} <small>{t(`study.teacher.${kind}About`)}</small>
           </span>
-        </label>
+        </Check>
       ))}
     </fieldset>
   );
@@ -234,9 +229,9 @@ function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
       {link && isLocal(link) && <p role="note">{t('study.teacher.local')}</p>}
       <div className="study-tools">
         {Object.entries(actions).map(([name, act]) => (
-          <button key={name} type="button" className="study-link" data-testid={`study-${name}`} onClick={act}>
+          <Button key={name} data-testid={`study-${name}`} onClick={act}>
             {t(`study.teacher.${name}`, { count: onPaper })}
-          </button>
+          </Button>
         ))}
       </div>
       {onPaper < assignment.tasks.length && <p className="study-how">{t('study.teacher.noPaper')}</p>}

@@ -87,7 +87,7 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
   return (
     <section>
       <header>
-        <button type="button" onClick={() => watch(study, trace, steps, `${name}: ${rule}`)}>
+        <button type="button" className="text-link" onClick={() => watch(study, trace, steps, `${name}: ${rule}`)}>
           {name}
         </button>
         <p>{rule}</p>
