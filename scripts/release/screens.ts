@@ -129,7 +129,7 @@ export async function beginClass(page: Page): Promise<URL> {
 
 const chosenFilter = (page: Page): Promise<string | undefined> =>
   page
-    .locator('[data-testid^=revise-][aria-pressed=true]')
+    .locator('[data-testid^=revise-]:is([aria-selected=true], [aria-pressed=true])')
     .evaluate(({ dataset }) => dataset.testid?.replace('revise-', ''));
 
 const draftOn = async (page: Page): Promise<ScreenSample['seen']> => ({

@@ -2,7 +2,7 @@ import { type JSX, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import { usePage } from '../../../state/page/use-page';
-import { Button, Select, verbatim } from '../../../ui/controls';
+import { Button, Field, Input, Notice, Select, verbatim } from '../../../ui/controls';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { PlaceLink } from '../../course/ui/around/links';
 import { useCourse } from '../../course/ui/use-course';
@@ -70,7 +70,7 @@ function Running({ session }: OfSession): JSX.Element {
   const page = useRoomPage(session);
   const csv = <SaveCounts counts={countsOf(state)}>{t('class.csv')}</SaveCounts>;
   if (state.room === null)
-    return link === 'network' ? <p role="alert">{t('class.noRelay')}</p> : <Trouble session={session} />;
+    return link === 'network' ? <Notice tone="error">{t('class.noRelay')}</Notice> : <Trouble session={session} />;
   if (state.isEnded)
     return (
       <>
@@ -96,11 +96,9 @@ function Running({ session }: OfSession): JSX.Element {
         </Button>
       </p>
       {pages.length > 1 && (
-        // biome-ignore lint/a11y/noLabelWithoutControl: `Select` is one
-        <label>
-          {t('class.address')}
+        <Field label={t('class.address')}>
           <Select value={page} values={pages} say={String} choose={choosePage} />
-        </label>
+        </Field>
       )}
       <HomeField session={session} />
     </>
@@ -115,10 +113,8 @@ function HomeField({ session }: OfSession): JSX.Element {
     session.change((before) => ({ ...before, home: homeIn(typed) }));
   };
   return (
-    <label>
-      {t('class.home')}
-      <input
-        className="field"
+    <Field label={t('class.home')}>
+      <Input
         inputMode="url"
         data-testid="class-home"
         {...verbatim}
@@ -126,6 +122,6 @@ function HomeField({ session }: OfSession): JSX.Element {
         onChange={({ target }) => type(target.value)}
       />
       <small role="status">{text.trim() !== '' && homeIn(text) === null && t('class.home.wrong')}</small>
-    </label>
+    </Field>
   );
 }

@@ -1,5 +1,6 @@
 import { type JSX, useEffect, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Notice } from '../../../ui/controls';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { useCourse } from '../../course/ui/use-course';
 import { unpackMisses } from '../model/misses';
@@ -16,7 +17,11 @@ export function MissesPage({ code }: { readonly code: string }): JSX.Element {
   return (
     <main className="course-sheet">
       <h1>{t('class.misses')}</h1>
-      {misses === null ? <p role="alert">{t('class.misses.damaged')}</p> : <MissList misses={misses} course={course} />}
+      {misses === null ? (
+        <Notice tone="error">{t('class.misses.damaged')}</Notice>
+      ) : (
+        <MissList misses={misses} course={course} />
+      )}
     </main>
   );
 }

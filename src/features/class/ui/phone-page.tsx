@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import { addressOf, routeAt } from '../../../state/page/routes';
 import { usePageStore } from '../../../state/page/use-page';
-import { Button, verbatim } from '../../../ui/controls';
+import { Button, Field, Input, Notice, verbatim } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import { reloadPage } from '../../../ui/late/reload-page';
 import { useLoaded } from '../../../ui/late/use-loaded';
@@ -52,17 +52,15 @@ function JoinForm({
     <main className="course-sheet class-desk">
       <h1>{t('class.join.title')}</h1>
       <form onSubmit={join}>
-        <label>
-          {t('class.join.field')}
-          <input
-            className="field"
+        <Field label={t('class.join.field')}>
+          <Input
             data-testid="class-field"
             {...verbatim}
             value={text}
             onChange={({ target }) => setText(target.value)}
           />
-        </label>
-        <p role="alert">{problem && t(problem)}</p>
+        </Field>
+        {problem && <Notice tone="error">{t(problem)}</Notice>}
         <Button type="submit" kind="primary">
           {t('class.join.button')}
         </Button>

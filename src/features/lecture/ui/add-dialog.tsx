@@ -12,7 +12,7 @@ import { isChanged, sharedSteps } from '../../../state/player/branches';
 import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/told-run';
 import { useShownView } from '../../../ui/band/shown-view';
-import { Select } from '../../../ui/controls';
+import { Button, Field, Select } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';
 import { headlineAt, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
 import { addStop, beginLecture } from './lecture-actions';
@@ -71,16 +71,14 @@ export function AddDialog(): JSX.Element {
     <Dialog id="lecture" title={t('story.addToLecture')}>
       <form className="lecture-form" onSubmit={add}>
         <p>{t('lecture.dialog.about')}</p>
-        {/* biome-ignore lint/a11y/noLabelWithoutControl: `Select` is the control */}
-        <label className="lecture-field">
-          <span>{t('lecture.dialog.which')}</span>
+        <Field label={t('lecture.dialog.which')}>
           <Select value={id} values={[...lectures.keys(), fresh]} say={nameOf} choose={(each: string) => setId(each)} />
-        </label>
+        </Field>
         <TextField name="headline" value={headline} set={setHeadline} />
         <ProblemLine problem={problem} about="change" />
-        <button type="submit" className="button primary" data-testid="lecture-take">
+        <Button kind="primary" type="submit" data-testid="lecture-take">
           {t('lecture.add')}
-        </button>
+        </Button>
       </form>
     </Dialog>
   );

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import { isEmbedded, mostPictureBytes } from '../../../engine/lessons/pictures';
 import { usePage } from '../../../state/page/use-page';
+import { buttonClass, Notice } from '../../../ui/controls';
 import { type PictureFile, withPicture } from '../model/add-pictures';
 import { droppedFiles, isPicture } from './dropped-files';
 import { useEditing } from './use-editing';
@@ -33,7 +34,7 @@ export function AddPicture(): JSX.Element {
   }, []);
   return (
     <>
-      <label className="button lecture-add-picture">
+      <label className={buttonClass()}>
         {t('lecture.add.picture')}
         <input
           type="file"
@@ -47,9 +48,7 @@ export function AddPicture(): JSX.Element {
         />
       </label>
       {refused !== '' && (
-        <p role="alert" className="lecture-problem">
-          {t('lecture.badPicture', { name: refused, most: mostPictureBytes / 1e6 })}
-        </p>
+        <Notice tone="error">{t('lecture.badPicture', { name: refused, most: mostPictureBytes / 1e6 })}</Notice>
       )}
     </>
   );

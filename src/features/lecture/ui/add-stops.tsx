@@ -5,6 +5,7 @@ import type { Stretch } from '../../../engine/lessons/staging';
 import { foresee } from '../../../engine/runs/foresee';
 import { playRoute } from '../../../state/page/route';
 import { usePage } from '../../../state/page/use-page';
+import { Button } from '../../../ui/controls';
 import type { Progress } from '../../course/ui/picture/stretch-player';
 import { type LectureStop, shownText } from '../model/lecture';
 import {
@@ -40,35 +41,20 @@ export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.
   return (
     <div className="course-row lecture-add">
       <strong>{t('lecture.add')}</strong>
-      <button
-        type="button"
-        className="button"
-        data-testid="lecture-add-slide"
-        onClick={() => insertStops(editing, [slideStop()])}
-      >
+      <Button data-testid="lecture-add-slide" onClick={() => insertStops(editing, [slideStop()])}>
         {t('lecture.add.slide')}
-      </button>
+      </Button>
       <AddPicture />
       {moment ? (
         <FromMoment {...moment} />
       ) : (
-        <button
-          type="button"
-          className="button"
-          data-testid="lecture-add-vote"
-          onClick={() => insertStops(editing, [voteStop()])}
-        >
+        <Button data-testid="lecture-add-vote" onClick={() => insertStops(editing, [voteStop()])}>
           {t('lecture.add.question')}
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className="button"
-        data-testid="lecture-add-run"
-        onClick={() => main.getState().navigate(playRoute)}
-      >
+      <Button data-testid="lecture-add-run" onClick={() => main.getState().navigate(playRoute)}>
         {t('lecture.add.run')}
-      </button>
+      </Button>
       <LessonChoice label={t('lecture.add.lesson')} take={({ stops }) => insertStops(editing, stops)} />
     </div>
   );
@@ -113,26 +99,22 @@ function FromMoment({ progress, shown, last, now }: Playhead): JSX.Element {
   };
   return (
     <>
-      <button
-        type="button"
-        className="button"
+      <Button
         data-testid="lecture-add-question"
         aria-expanded={offers !== null}
         onClick={() => (offers ? setOffers(null) : ask())}
       >
         {t('lecture.add.question')}
-      </button>
-      <button type="button" className="button" data-testid="lecture-add-next" onClick={goOn}>
+      </Button>
+      <Button data-testid="lecture-add-next" onClick={goOn}>
         {t(progress === 'own' ? 'lecture.add.own' : 'lecture.add.next')}
-      </button>
-      <button
-        type="button"
-        className="button"
+      </Button>
+      <Button
         data-testid="lecture-add-points"
         onClick={() => insertStops(editing, [pointsStop(after(), t('course.revise.title'))])}
       >
         {t('lecture.add.points')}
-      </button>
+      </Button>
       {offers && (
         <div className="lecture-offers">
           <p>{t('lecture.offers', { count: offers.offered.length })}</p>

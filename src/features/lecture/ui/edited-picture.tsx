@@ -7,7 +7,7 @@ import { stretchOf } from '../../../engine/lessons/position';
 import { pictures, type Stretch } from '../../../engine/lessons/staging';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
-import { Select } from '../../../ui/controls';
+import { Button, Select } from '../../../ui/controls';
 import { useRoom } from '../../../ui/layout/use-room';
 import { progressIn } from '../../course/ui/picture/stretch-player';
 import { useStopPage } from '../../course/ui/picture/use-stop-page';
@@ -66,37 +66,27 @@ function Tools({ stop, isTurned, turn }: ToolsProps): JSX.Element {
       <div className="course-row">
         <strong>{t('lecture.thisStop')}</strong>
         {'second' in stop && (
-          <button
-            type="button"
-            className="button"
-            data-testid="lecture-turn"
-            aria-pressed={isTurned}
-            onClick={() => turn(!isTurned)}
-          >
+          <Button data-testid="lecture-turn" aria-pressed={isTurned} onClick={() => turn(!isTurned)}>
             {t(`lecture.second.${stop.kind}`)}
-          </button>
+          </Button>
         )}
         {canBegin && hasRun && (
-          <button
-            type="button"
-            className="button"
+          <Button
             data-testid="lecture-begin"
             disabled={progress !== 'coming' && stretch.from === 0}
             onClick={() => setStretch({ ...stretch, from: progress === 'coming' ? upToPlayhead().to : instant(0) })}
           >
             {t(progress === 'coming' ? 'lecture.beginHere' : 'lecture.beginAtStart')}
-          </button>
+          </Button>
         )}
         {canEnd && hasRun && (
-          <button
-            type="button"
-            className="button"
+          <Button
             data-testid="lecture-end"
             disabled={progress === 'arrived'}
             onClick={() => setStretch(upToPlayhead())}
           >
             {t('lecture.endHere')}
-          </button>
+          </Button>
         )}
         {stop.kind !== 'remember' && !stop.hasNoRun && (
           <Select

@@ -4,6 +4,7 @@ import { declarationsOf, lineText } from '../../../engine/histories/write-histor
 import { useWords } from '../../../engine/i18n/use-words';
 import { mostOperations } from '../../../engine/lessons/staging';
 import { problemText } from '../../../engine/scenario/transcript';
+import { TextArea } from '../../../ui/controls';
 
 interface HistoryFieldProps {
   readonly history: string;
@@ -23,7 +24,7 @@ export function HistoryField({ history, onChange }: HistoryFieldProps): JSX.Elem
   };
   return (
     <div className="lecture-history">
-      <textarea
+      <TextArea
         aria-label={t('history.text')}
         aria-invalid={historyIn(text) === null}
         rows={4}

@@ -8,6 +8,7 @@ import type { Diagnostic } from '../../../engine/scenario/problem';
 import { moveToStop } from '../../../state/page/open-link';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import { usePage } from '../../../state/page/use-page';
+import { Button, Notice } from '../../../ui/controls';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { PlaceLink, Sheet } from '../../course/ui/around/links';
 import { PrintButtons } from '../../course/ui/lesson/printed-lesson';
@@ -46,7 +47,11 @@ export function LectureEditor({ id, stop }: Place): JSX.Element {
   const problem = [draft, lesson].find((each) => each?.ok === false)?.problem;
   return (
     <Sheet title={t('lecture.unopened')}>
-      {problem ? <ProblemLine problem={problem} about="file" /> : <p role="alert">{t('lecture.elsewhere')}</p>}
+      {problem ? (
+        <ProblemLine problem={problem} about="file" />
+      ) : (
+        <Notice tone="error">{t('lecture.elsewhere')}</Notice>
+      )}
       <p className="course-row">
         <PlaceLink to={{ screen: 'teach' }}>{t('course.back.teach')}</PlaceLink>
         <SaveFile id={id} />
@@ -118,32 +123,28 @@ function Opened({
             <div className="lesson-tools">
               {stop && (
                 <>
-                  <button type="button" data-testid="lesson-present" onClick={() => present(0)}>
+                  <Button kind="primary" data-testid="lesson-present" onClick={() => present(0)}>
                     {t('story.present')}
-                  </button>
-                  {at > 0 && (
-                    <button type="button" onClick={() => present(at)}>
-                      {t('lecture.presentHere')}
-                    </button>
-                  )}
+                  </Button>
+                  {at > 0 && <Button onClick={() => present(at)}>{t('lecture.presentHere')}</Button>}
                   <PrintButtons lesson={lesson} />
-                  <button type="button" data-testid="lecture-link" onClick={() => main.getState().openDialog('share')}>
+                  <Button data-testid="lecture-link" onClick={() => main.getState().openDialog('share')}>
                     {t('share.link')}
-                  </button>
+                  </Button>
                   <SaveFile id={id} />
                 </>
               )}
-              <button type="button" data-testid="lecture-undo" disabled={draft.past.length === 0} onClick={undo}>
+              <Button kind="quiet" data-testid="lecture-undo" disabled={draft.past.length === 0} onClick={undo}>
                 {t('lecture.undo')}
-              </button>
-              <button type="button" data-testid="lecture-redo" disabled={draft.future.length === 0} onClick={redo}>
+              </Button>
+              <Button kind="quiet" data-testid="lecture-redo" disabled={draft.future.length === 0} onClick={redo}>
                 {t('lecture.redo')}
-              </button>
+              </Button>
             </div>
             {refusal && (
-              <p role="alert" className="lecture-problem" data-testid="lecture-unsaved">
+              <Notice tone="error" data-testid="lecture-unsaved">
                 {t('lecture.unsaved')} <SaveFile id={id} />
-              </p>
+              </Notice>
             )}
             <ProblemLine problem={problem} about="change" />
             <NoteList notes={lecture.notes} />

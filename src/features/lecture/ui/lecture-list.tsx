@@ -7,6 +7,7 @@ import { gate } from '../../../engine/runs/consent';
 import type { Diagnostic } from '../../../engine/scenario/problem';
 import { readBlob } from '../../../engine/text/read-blob';
 import { usePage } from '../../../state/page/use-page';
+import { Button, buttonClass, Notice } from '../../../ui/controls';
 import { PlaceLink } from '../../course/ui/around/links';
 import { largestLecture } from '../model/lecture-link';
 import { lectureOf, performSource } from '../model/open-lecture';
@@ -51,31 +52,29 @@ export function LectureList(): JSX.Element {
               {inLanguage(title, language) || t('lecture.untitled')}
             </PlaceLink>
             <small>{new Date(changedAt).toLocaleDateString(language)}</small>
-            <button type="button" data-testid="lecture-delete" onClick={() => save(id, null)}>
+            <Button kind="quiet" data-testid="lecture-delete" onClick={() => save(id, null)}>
               {t('lecture.delete')}
-            </button>
+            </Button>
           </li>
         ))}
         {deleted && (
           <li>
             <span role="status">{t('lecture.deleted', { title: inLanguage(deleted.lecture.title, language) })}</span>
-            <button type="button" data-testid="lecture-restore" onClick={() => save(deleted.id, deleted.lecture)}>
+            <Button kind="quiet" data-testid="lecture-restore" onClick={() => save(deleted.id, deleted.lecture)}>
               {t('lecture.undo')}
-            </button>
+            </Button>
           </li>
         )}
       </ul>
       <div className="course-row">
         <LessonChoice label={t('lecture.fromLesson')} take={(lecture) => setProblem(beginLecture(desk, lecture))} />
-        <button
-          type="button"
-          className="course-button"
+        <Button
           data-testid="lecture-new"
           onClick={() => beginLecture(desk, { title: { en: t('lecture.untitled') }, stops: [] })}
         >
           {t('lecture.fromNothing')}
-        </button>
-        <label className="course-button">
+        </Button>
+        <label className={buttonClass()}>
           {t('lecture.open')}
           <input
             type="file"
@@ -89,11 +88,7 @@ export function LectureList(): JSX.Element {
         </label>
       </div>
       <ProblemLine problem={problem} about="file" />
-      {unread && (
-        <p role="alert" className="lecture-problem">
-          {t(unread)}
-        </p>
-      )}
+      {unread && <Notice tone="error">{t(unread)}</Notice>}
     </>
   );
 }

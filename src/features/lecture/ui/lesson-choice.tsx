@@ -1,5 +1,6 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Select } from '../../../ui/controls';
 import { useNamed } from '../../course/ui/around/links';
 import { useCourse } from '../../course/ui/use-course';
 import type { Lecture } from '../model/lecture';
@@ -18,24 +19,20 @@ export function LessonChoice({ label, take }: LessonChoiceProps): JSX.Element {
   const [failure, fail] = useState<unknown>(null);
   // The boundary of this part offers to load it again.
   if (failure !== null) throw failure;
+  const names = new Map(lessons.map((lesson) => [lesson.id, t('course.named', named(lesson))]));
   return (
-    <select
-      className="course-button lecture-lessons"
+    <Select
+      className="lecture-lessons"
       aria-label={label}
       data-testid="lecture-lessons"
       value=""
-      onChange={({ target }) =>
-        void lateLesson(target.value).then(({ links: _, ...lesson }) => take(lectureOf(lesson)), fail)
-      }
+      values={[...names.keys()]}
+      say={(id: string) => names.get(id) ?? id}
+      choose={(id) => void lateLesson(id).then(({ links: _, ...lesson }) => take(lectureOf(lesson)), fail)}
     >
       <option value="" disabled>
         {label}
       </option>
-      {lessons.map((lesson) => (
-        <option key={lesson.id} value={lesson.id}>
-          {t('course.named', named(lesson))}
-        </option>
-      ))}
-    </select>
+    </Select>
   );
 }

@@ -6,6 +6,7 @@ import type { Diagnostic } from '../../../engine/scenario/problem';
 import { moveToStop } from '../../../state/page/open-link';
 import type { RouteTo } from '../../../state/page/route';
 import { usePage } from '../../../state/page/use-page';
+import { Button, Notice } from '../../../ui/controls';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { Sheet } from '../../course/ui/around/links';
 import { LessonView } from '../../course/ui/lesson-view';
@@ -33,7 +34,11 @@ export function LinkedLecture({ id: code, stop }: RouteTo<'lecture'>): JSX.Eleme
   if (lesson?.ok) return <Opened lesson={lesson.value} {...{ code, stop }} />;
   return (
     <Sheet title={t('lecture.unopened')}>
-      {lesson ? <ProblemLine problem={lesson.problem} about="file" /> : <p role="alert">{t('lecture.damaged')}</p>}
+      {lesson ? (
+        <ProblemLine problem={lesson.problem} about="file" />
+      ) : (
+        <Notice tone="error">{t('lecture.damaged')}</Notice>
+      )}
     </Sheet>
   );
 }
@@ -51,13 +56,9 @@ function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLess
   );
   const tools = (
     <>
-      <button
-        type="button"
-        data-testid="lecture-copy"
-        onClick={() => setProblem(beginLecture(desk, lectureOf(lesson)))}
-      >
+      <Button data-testid="lecture-copy" onClick={() => setProblem(beginLecture(desk, lectureOf(lesson)))}>
         {t('lecture.copy')}
-      </button>
+      </Button>
       <ProblemLine problem={problem} about="file" />
       <NoteList notes={lesson.notes} />
     </>

@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Diagnostic } from '../../../engine/scenario/problem';
 import { problemText } from '../../../engine/scenario/transcript';
+import { Notice } from '../../../ui/controls';
 
 interface ProblemLineProps {
   readonly problem: Diagnostic | null;
@@ -13,9 +14,9 @@ export function ProblemLine({ problem, about }: ProblemLineProps): JSX.Element |
   const t = useWords();
   return (
     problem && (
-      <p role="alert" className="lecture-problem" data-testid="lecture-problem">
+      <Notice tone="error" data-testid="lecture-problem">
         {t(`lecture.problem.${about}`, { file: problem.file, line: problem.line, problem: problemText(problem, t) })}
-      </p>
+      </Notice>
     )
   );
 }

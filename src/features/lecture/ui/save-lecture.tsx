@@ -4,6 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { ownValue } from '../../../engine/kernel/own-value';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import { usePage } from '../../../state/page/use-page';
+import { Button } from '../../../ui/controls';
 import { saveFile } from '../../../ui/files/save-file';
 import { useDesk } from './use-desk';
 
@@ -19,12 +20,11 @@ export function SaveFile({ id }: { readonly id: string }): JSX.Element | null {
       ?.join('-')
       .slice(0, 80) ?? 'lecture';
   return (
-    <button
-      type="button"
+    <Button
       data-testid="lecture-save"
       onClick={() => saveFile(`${name}.md`, new Blob([saved.text], { type: 'text/markdown' }))}
     >
       {t('lecture.save')}
-    </button>
+    </Button>
   );
 }

@@ -5,6 +5,7 @@ import { letterOf, textOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import type { StopText } from '../../../engine/lessons/stop-text';
 import { usePage } from '../../../state/page/use-page';
+import { Button } from '../../../ui/controls';
 import { type LectureStop, shownText, withOptionCount, withText } from '../model/lecture';
 import { stageLines } from '../model/stage-lines';
 import { lineOf, notesIn, paragraphOf, remarkIn, withNotes, withRemark } from '../model/typed-text';
@@ -110,17 +111,16 @@ function Options({ stop }: { readonly stop: PerformedStop }): JSX.Element {
       ))}
       {stop.kind === 'predict' && (
         <div className="lesson-tools">
-          <button
-            type="button"
+          <Button
             data-testid="lecture-more"
             disabled={choices.length >= mostOptions}
             onClick={() => count(choices.length + 1)}
           >
             {t('lecture.options.add')}
-          </button>
-          <button type="button" disabled={choices.length <= 2} onClick={() => count(choices.length - 1)}>
+          </Button>
+          <Button disabled={choices.length <= 2} onClick={() => count(choices.length - 1)}>
             {t('lecture.options.remove')}
-          </button>
+          </Button>
         </div>
       )}
     </fieldset>

@@ -2,6 +2,7 @@ import { type JSX, useEffect, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { headingOf, textOf } from '../../../engine/lessons/lesson-text';
 import { usePage } from '../../../state/page/use-page';
+import { Button } from '../../../ui/controls';
 import { withStopMoved, withStops } from '../model/lecture';
 import { StopForm } from './stop-form';
 import { useEditing } from './use-editing';
@@ -36,22 +37,22 @@ function Moves(): JSX.Element {
   const t = useWords();
   const { lecture, at, change } = useEditing();
   const move = (name: string, stop: number): JSX.Element => (
-    <button
-      type="button"
+    <Button
+      kind="quiet"
       data-testid={`lecture-${name}`}
       disabled={lecture.stops[stop] === undefined}
       onClick={() => change(withStopMoved(lecture, at, stop), { stop })}
     >
       {t(`lecture.${name}`)}
-    </button>
+    </Button>
   );
   return (
     <div className="lesson-tools">
       {move('up', at - 1)}
       {move('down', at + 1)}
-      <button type="button" data-testid="lecture-remove" onClick={() => change(withStops(lecture, at, 1, []))}>
+      <Button kind="quiet" data-testid="lecture-remove" onClick={() => change(withStops(lecture, at, 1, []))}>
         {t('lecture.remove')}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { Field, Input, TextArea } from '../../../ui/controls';
 import { blank } from '../model/lecture-markdown';
 
 export interface TextFieldProps {
@@ -14,18 +15,15 @@ export interface TextFieldProps {
 
 export function TextField({ name, label, value, hasLines = false, placeholder, set }: TextFieldProps): JSX.Element {
   const t = useWords();
-  const Field = hasLines ? 'textarea' : 'input';
+  const Control = hasLines ? TextArea : Input;
   return (
-    // biome-ignore lint/a11y/noLabelWithoutControl: `Field` is the control
-    <label className="lecture-field" data-field={name}>
-      <span>{label ?? t(`lecture.field.${name}`)}</span>
-      <Field
-        className="field"
+    <Field label={label ?? t(`lecture.field.${name}`)} className="lecture-field" data-field={name}>
+      <Control
         data-testid={`lecture-${name}`}
         value={value === blank ? '' : value}
         placeholder={placeholder}
         onChange={({ target }) => set(target.value)}
       />
-    </label>
+    </Field>
   );
 }

@@ -4,12 +4,13 @@ import { assert } from '../../../../engine/kernel/assert';
 import { lessonOf } from '../../../../engine/lessons/contents';
 import { type Background, type Block, blocksOf } from '../../../../engine/questions/background';
 import { textsOf } from '../../../../engine/questions/question';
+import { Button } from '../../../../ui/controls';
 import { watch } from '../../../practice/ui/study-actions';
 import { useSay } from '../../../practice/ui/use-study';
 import { useCourse, useStudyFiles } from '../use-course';
 import { Contents } from './contents';
 import { LinkList } from './link-list';
-import { Lead, Sheet } from './links';
+import { Sheet } from './links';
 
 /** The background pages about other systems. */
 export function Systems(): JSX.Element {
@@ -106,14 +107,13 @@ function Watch({ block: { run }, text }: { readonly block: Block; readonly text?
   const title = text ?? t('study.background.run');
   return (
     run && (
-      <Lead
-        className="study-link"
+      <Button
         onClick={() =>
           watch({ ...loadedRegistry(), main }, run.trace, Math.max(run.since, run.trace.setup.processes.length), title)
         }
       >
         {text ?? t('study.background.watch')}
-      </Lead>
+      </Button>
     )
   );
 }

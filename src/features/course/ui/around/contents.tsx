@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { type ListedLesson, type Part, parts } from '../../../../engine/lessons/lesson';
-import { Chevron } from '../../../../ui/caption/chevron';
+import { Button, buttonClass, Notice } from '../../../../ui/controls';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import { useStoryMeasures } from '../../../../ui/use-story';
 import type { Strip } from '../../../../ui/views/time/strip';
@@ -10,7 +10,7 @@ import { dueOf, readingOf } from '../../../practice/model/progress';
 import { UnsavedBar } from '../../../practice/ui/storage-notes';
 import { lessonToRead, stopToRead } from '../../model/reading-on';
 import { type Course, useCourse, useProgress } from '../use-course';
-import { Lead, PlaceLink, useNamed } from './links';
+import { PlaceLink, useNamed } from './links';
 
 interface ContentsProps {
   /** What a link has named, although the course does not have it. */
@@ -28,7 +28,9 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
   return (
     <main className="contents" data-testid="contents">
       <UnsavedBar store={store} />
-      {missing && <p role="alert">{t(`course.missing.${missing.screen}`, { id: missing.id.slice(0, longestId) })}</p>}
+      {missing && (
+        <Notice tone="error">{t(`course.missing.${missing.screen}`, { id: missing.id.slice(0, longestId) })}</Notice>
+      )}
       <header>
         <h1>{t('course.title')}</h1>
         <p>{t('course.about', { count: lessons.length })}</p>
@@ -38,7 +40,7 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
         <PartList key={each.part} {...each} strip={isPhone ? null : each.strip} />
       ))}
       <footer className="course-row">
-        <Lead onClick={() => main.getState().openDialog('builder')}>{t('course.build')}</Lead>
+        <Button onClick={() => main.getState().openDialog('builder')}>{t('course.build')}</Button>
       </footer>
     </main>
   );
@@ -67,23 +69,21 @@ function Onward(): JSX.Element {
   const due = dueOf(progress, [...questions.map(({ id }) => id), ...cardIds], Date.now()).length;
   return (
     <div className="course-row">
-      <PlaceLink to={{ screen: 'revise', filter: 'frequent', lesson: null }} className="contents-revise">
-        {t('course.revise.title')} <Chevron />
+      <PlaceLink
+        to={{ screen: 'revise', filter: 'frequent', lesson: null }}
+        className={buttonClass('plain', 'contents-revise')}
+      >
+        {t('course.revise.title')}
       </PlaceLink>
       {due > 0 && (
-        <button
-          type="button"
-          className="course-button"
-          data-testid="course-due"
-          onClick={() => practise({ lesson: null })}
-        >
+        <Button data-testid="course-due" onClick={() => practise({ lesson: null })}>
           {t('course.due', { count: due })}
-        </button>
+        </Button>
       )}
       {next && (
         <PlaceLink
           to={{ screen: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
-          className="course-button is-main"
+          className={buttonClass('primary')}
           data-testid="course-go-on"
         >
           {t(progress.lessons === undefined ? 'course.begin' : 'course.goOn', named(next))}

@@ -3,9 +3,10 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { byLesson } from '../../../../engine/lessons/contents';
 import { usePage } from '../../../../state/page/use-page';
 import { Chevron } from '../../../../ui/caption/chevron';
+import { Button } from '../../../../ui/controls';
 import { useCourse } from '../use-course';
 import { LinkList } from './link-list';
-import { Lead, PlaceLink, Sheet, useNamed } from './links';
+import { PlaceLink, Sheet, useNamed } from './links';
 
 /** The shipped runs, by lesson. */
 export function EveryRun(): JSX.Element {
@@ -17,9 +18,9 @@ export function EveryRun(): JSX.Element {
     <Sheet title={t('course.runs.title')}>
       <p className="course-row">
         {(['tools', 'own'] as const).map((list) => (
-          <Lead key={list} onClick={() => main.getState().openDialog('picker', { list })}>
+          <Button key={list} onClick={() => main.getState().openDialog('picker', { list })}>
             {t(`find.${list}`)}
-          </Lead>
+          </Button>
         ))}
       </p>
       <div className="course-columns">

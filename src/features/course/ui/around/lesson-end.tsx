@@ -3,6 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { numberOf } from '../../../../engine/lessons/contents';
 import { followTo } from '../../../../state/page/open-link';
 import { usePage } from '../../../../state/page/use-page';
+import { Button, buttonClass } from '../../../../ui/controls';
 import { type OpenedLesson, useCourse } from '../use-course';
 import { LinkList } from './link-list';
 import { PlaceLink, useNamed } from './links';
@@ -23,25 +24,20 @@ export function LessonEnd({ lesson }: { readonly lesson: OpenedLesson }): JSX.El
           to={
             next ? { screen: 'lesson', id: next.id, stop: 0 } : { screen: 'revise', filter: 'frequent', lesson: null }
           }
-          className="course-button is-main"
+          className={buttonClass('primary')}
           data-testid="lesson-next"
         >
           {next ? t('course.next', named(next)) : t('course.last')}
         </PlaceLink>
         {(deeper.some(({ kind }) => kind === 'question') || lesson.stops.some(({ kind }) => kind === 'remember')) && (
-          <button
-            type="button"
-            className="course-button"
-            data-testid="lesson-practise"
-            onClick={() => practise({ lesson: lesson.id })}
-          >
+          <Button data-testid="lesson-practise" onClick={() => practise({ lesson: lesson.id })}>
             {t('course.practise')}
-          </button>
+          </Button>
         )}
         {offered.map(({ labelId, open }) => (
-          <button key={labelId} type="button" className="course-button" onClick={() => open(main)}>
+          <Button key={labelId} onClick={() => open(main)}>
             {t(labelId)}
-          </button>
+          </Button>
         ))}
       </p>
       {rules.length > 0 && (

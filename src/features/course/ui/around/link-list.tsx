@@ -1,7 +1,6 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { type LinkGroup, useFollow } from '../use-course';
-import { Lead } from './links';
 
 interface LinkListProps extends LinkGroup {
   /** It shows this many, until the user asks for the others. */
@@ -23,9 +22,9 @@ export function LinkList({ kind, links, most = 6 }: LinkListProps): JSX.Element 
       ))}
       {!isWhole && (
         <li>
-          <Lead onClick={() => setWhole(true)}>
+          <button type="button" className="text-link" onClick={() => setWhole(true)}>
             <small>{t('course.more', { count: links.length - most })}</small>
-          </Lead>
+          </button>
         </li>
       )}
     </ul>

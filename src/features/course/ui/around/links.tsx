@@ -34,13 +34,6 @@ export function PlaceLink({ to, isDetour = false, ...rest }: PlaceLinkProps): JS
   );
 }
 
-/** A button that leads further. */
-export const Lead = ({ children, ...rest }: ComponentProps<'button'>): JSX.Element => (
-  <button type="button" {...rest}>
-    {children} <Chevron />
-  </button>
-);
-
 /** The values of a text that names a lesson. */
 export function useNamed(): (lesson: LessonHead) => { readonly number: number; readonly title: string } {
   const { lessons } = useCourse();

@@ -9,6 +9,7 @@ import type { Registry } from '../../../../engine/runs/registry';
 import { followTo } from '../../../../state/page/open-link';
 import { type ReviseFilter, reviseFilters } from '../../../../state/page/route';
 import { usePage } from '../../../../state/page/use-page';
+import { Button, Tabs } from '../../../../ui/controls';
 import { useWhenLoaded } from '../../../../ui/late/use-when-loaded';
 import { usePrint } from '../../../../ui/use-print';
 import { poseTask } from '../../../practice/model/assignment';
@@ -20,7 +21,7 @@ import { KeyPointList } from '../lesson/key-points';
 import { Prose } from '../lesson/prose';
 import { useCourse, useProgress, useStudyFiles } from '../use-course';
 import { Contents } from './contents';
-import { Lead, PlaceLink, Sheet, useNamed } from './links';
+import { PlaceLink, Sheet, useNamed } from './links';
 
 interface ReviseProps {
   readonly filter: ReviseFilter;
@@ -53,25 +54,21 @@ export function Revise({ filter, lesson: id }: ReviseProps): JSX.Element {
     groups.map((group) => <Group key={group.lesson?.id ?? ''} {...group} isNamed={id === null} isLive={isLive} />);
   return (
     <Sheet {...{ title, lesson }}>
-      <p className="course-row is-filter">
-        {reviseFilters.map((each) => (
-          <button
-            key={each}
-            type="button"
-            className="course-button"
-            aria-pressed={each === filter}
-            data-testid={`revise-${each}`}
-            onClick={() => choose(each)}
-          >
-            {t(`course.revise.filter.${each}`)}
-          </button>
-        ))}
+      <div className="course-row is-filter">
+        <Tabs
+          label={title}
+          value={filter}
+          values={reviseFilters}
+          say={(each) => t(`course.revise.filter.${each}`)}
+          choose={choose}
+          propsOf={(each) => ({ 'data-testid': `revise-${each}` })}
+        />
         {groups.length > 0 && (
-          <button type="button" data-testid="revise-print" onClick={() => setPrinting(true)}>
+          <Button data-testid="revise-print" onClick={() => setPrinting(true)}>
             {t('course.lesson.print.answers')}
-          </button>
+          </Button>
         )}
-      </p>
+      </div>
       {groups.length === 0 && <p role="status">{t('course.revise.none', { filter })}</p>}
       {list(true)}
       {isPrinting && <Printed {...{ title, done }}>{list(false)}</Printed>}
@@ -130,7 +127,7 @@ function Group(props: Revised & { readonly isNamed: boolean; readonly isLive: bo
           <Prose blocks={blocks} />
           {isLive && (
             <p className="course-row">
-              <Lead onClick={() => practise({ question: id })}>{t('find.quiz')}</Lead>
+              <Button onClick={() => practise({ question: id })}>{t('find.quiz')}</Button>
             </p>
           )}
         </section>
@@ -172,8 +169,8 @@ function Further({ question, title }: { readonly question: Question; readonly ti
   const ask = (): void => practise({ question: id });
   return (
     <p className="course-row">
-      <Lead onClick={() => whenLoaded(loadOpenings(setupsOf(question)), show)}>{t('course.revise.watch')}</Lead>
-      <Lead onClick={ask}>{t('find.quiz')}</Lead>
+      <Button onClick={() => whenLoaded(loadOpenings(setupsOf(question)), show)}>{t('course.revise.watch')}</Button>
+      <Button onClick={ask}>{t('find.quiz')}</Button>
     </p>
   );
 }

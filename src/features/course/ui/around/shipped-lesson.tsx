@@ -3,6 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import type { StopName } from '../../../../engine/lessons/lesson';
 import { stopIndex, stopNameAt } from '../../../../engine/lessons/stop-names';
 import { moveToStop } from '../../../../state/page/open-link';
+import { buttonClass } from '../../../../ui/controls';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import { withStopRead } from '../../model/reading-on';
 import { LessonView } from '../lesson-view';
@@ -46,7 +47,12 @@ function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop
     </>
   );
   const tools = (
-    <PlaceLink to={{ screen: 'revise', filter: 'all', lesson: id }} isDetour data-testid="lesson-revise">
+    <PlaceLink
+      to={{ screen: 'revise', filter: 'all', lesson: id }}
+      isDetour
+      className={buttonClass()}
+      data-testid="lesson-revise"
+    >
       {t('course.revise.title')}
     </PlaceLink>
   );

@@ -3,6 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { parts } from '../../../../engine/lessons/lesson';
 import { followTo } from '../../../../state/page/open-link';
 import { presenting } from '../../../../state/page/talk/presenting';
+import { Button } from '../../../../ui/controls';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import { useCourse } from '../use-course';
 import { useNamed } from './links';
@@ -27,26 +28,16 @@ export function Teach(): JSX.Element {
         <section>
           <h2>{t('class.title')}</h2>
           <p>{t('class.about')}</p>
-          <button
-            type="button"
-            className="course-button"
-            data-testid="open-class"
-            onClick={() => followTo(main, { screen: 'class' })}
-          >
+          <Button data-testid="open-class" onClick={() => followTo(main, { screen: 'class' })}>
             {t('class.open.desk')}
-          </button>
+          </Button>
         </section>
         <section>
           <h2>{t('course.teach.homework')}</h2>
           <p>{t('course.teach.homework.about')}</p>
-          <button
-            type="button"
-            className="course-button"
-            data-testid="open-homework"
-            onClick={() => main.getState().navigate({ screen: 'homework' })}
-          >
+          <Button data-testid="open-homework" onClick={() => main.getState().navigate({ screen: 'homework' })}>
             {t('course.teach.homework.open')}
-          </button>
+          </Button>
         </section>
       </div>
       <div>

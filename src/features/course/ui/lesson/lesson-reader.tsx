@@ -6,6 +6,7 @@ import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/
 import { isAsking, stopsInSight } from '../../../../engine/lessons/position';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
+import { Button } from '../../../../ui/controls';
 import { useStoryMeasures } from '../../../../ui/use-story';
 import { StopPicture, type StopPictureProps } from '../picture/stop-picture';
 import type { StageRoom } from '../picture/stop-stage';
@@ -68,9 +69,9 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           <p>{caption}</p>
           <h1>{titleOf(lesson, language)}</h1>
           <div className="lesson-tools">
-            <button type="button" data-testid="lesson-present" onClick={() => presenting.begin(Date.now())}>
+            <Button data-testid="lesson-present" onClick={() => presenting.begin(Date.now())}>
               {t('story.present')}
-            </button>
+            </Button>
             <PrintButtons lesson={lesson} />
             {tools}
           </div>

@@ -15,6 +15,7 @@ import { toldRun } from '../../../../state/player/told-run';
 import { loadPrintedView } from '../../../../ui/band/load-printed-view';
 import { PrintedBand } from '../../../../ui/band/printed-band';
 import type { PrintedView } from '../../../../ui/band/printed-view';
+import { Button } from '../../../../ui/controls';
 import type { JudgedHistory } from '../../../../ui/history/judged-history';
 import { useWhenLoaded } from '../../../../ui/late/use-when-loaded';
 import { PrintedStage } from '../../../../ui/stage/printed-stage';
@@ -41,9 +42,8 @@ export function PrintButtons({ lesson }: { readonly lesson: PerformedLesson }): 
   return (
     <>
       {(['answers', 'questions'] as const).map((what) => (
-        <button
+        <Button
           key={what}
-          type="button"
           data-testid={`lesson-print-${what}`}
           onClick={() =>
             whenLoaded(Promise.all([load(), loadHistory(lesson), loadMaterial(lesson)]), ([views, History]) =>
@@ -52,7 +52,7 @@ export function PrintButtons({ lesson }: { readonly lesson: PerformedLesson }): 
           }
         >
           {t(`course.lesson.print.${what}`)}
-        </button>
+        </Button>
       ))}
       {printed && <PrintedLesson lesson={lesson} {...printed} done={done} />}
     </>

@@ -116,7 +116,7 @@ function PhraseView({ phrase }: { readonly phrase: Phrase }): ReactNode {
   return url === undefined ? (
     styled
   ) : (
-    <a className="lesson-link" href={url} target="_blank" rel="noreferrer">
+    <a className="text-link" href={url} target="_blank" rel="noreferrer">
       {styled}
     </a>
   );
@@ -142,7 +142,7 @@ function Picture({ text, source = '' }: Phrase): JSX.Element {
 function responding({ text, style, link }: Phrase, { names, point, follow }: Responses): ReactNode {
   if (link !== undefined)
     return (
-      <button type="button" className="lesson-link" onClick={() => follow(link)}>
+      <button type="button" className="text-link" onClick={() => follow(link)}>
         {text}
       </button>
     );

@@ -3,7 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { headingOf, textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { usePage } from '../../../../state/page/use-page';
-import { Chevron } from '../../../../ui/caption/chevron';
+import { Button } from '../../../../ui/controls';
 import { KeyPointList } from './key-points';
 import { HeadingText, Phrases, Prose } from './prose';
 
@@ -52,13 +52,9 @@ export function StopSection({ stop, choice, choose }: StopSectionProps): JSX.Ele
         <div className="lesson-box">
           {heading}
           <Prose blocks={blocks} />
-          <button
-            type="button"
-            className="lesson-skip"
-            onClick={() => choose(choice === undefined ? 'shown' : undefined)}
-          >
-            {t(choice === undefined ? 'course.lesson.show' : 'course.lesson.myself')} <Chevron />
-          </button>
+          <Button onClick={() => choose(choice === undefined ? 'shown' : undefined)}>
+            {t(choice === undefined ? 'course.lesson.show' : 'course.lesson.myself')}
+          </Button>
         </div>
       );
     case 'break':
@@ -139,9 +135,9 @@ function Prediction({
           </button>
         ))}
         {isOpen && (
-          <button type="button" className="lesson-skip" data-testid="lesson-skip" onClick={() => choose('shown')}>
-            {t('course.lesson.show')} <Chevron />
-          </button>
+          <Button data-testid="lesson-skip" onClick={() => choose('shown')}>
+            {t('course.lesson.show')}
+          </Button>
         )}
         <p role="status" data-testid="lesson-verdict">
           {typeof choice === 'number' &&

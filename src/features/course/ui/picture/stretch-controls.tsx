@@ -10,6 +10,7 @@ import { isByHandNow } from '../../../../state/player/by-hand';
 import { isMoving } from '../../../../state/player/shown';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';
+import { Button } from '../../../../ui/controls';
 import { useToldRun } from '../../../../ui/use-story';
 import { outlines, Sign } from '../../../../ui/views/time/time-buttons';
 import { usePlayhead } from '../../../../ui/views/time/use-playhead';
@@ -68,9 +69,9 @@ export function StretchControls({ stretch, isOpen, takesActs, reset }: StretchCo
       />
       {takesActs && (isDriven || isByHand(stretch.trace.head.world)) && <HandSwitch />}
       {progress === 'own' ? (
-        <button type="button" className="button primary" data-testid="stop-reset" onClick={reset}>
+        <Button kind="primary" data-testid="stop-reset" onClick={reset}>
           {t(isOpen ? 'study.again' : 'course.lesson.back')}
-        </button>
+        </Button>
       ) : (
         <small>{takesActs ? t('course.lesson.live') : ''}</small>
       )}
