@@ -6,6 +6,7 @@ import { useOpenDialog } from '../../../state/page/use-page';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
 import { Speed } from '../../../ui/band/speed';
+import { Button } from '../../../ui/controls';
 import { timeText } from '../../../ui/panels/time-text';
 import { BranchChip } from '../../../ui/views/time/branch-chip';
 import { outlines, PlayButton, Sign } from '../../../ui/views/time/time-buttons';
@@ -51,9 +52,9 @@ export function StopsButton(): JSX.Element {
   const count = usePlayer((state) => state.breakpoints.filter(({ isOn }) => isOn).length);
   const openDialog = useOpenDialog();
   return (
-    <button type="button" data-testid="stops" onClick={() => openDialog('stops')}>
+    <Button kind="quiet" data-testid="stops" onClick={() => openDialog('stops')}>
       {t('workbench.stops', { count })}
-    </button>
+    </Button>
   );
 }
 

@@ -7,7 +7,7 @@ import { usePageStore } from '../../../../state/page/use-page';
 import { inTreeOrder } from '../../../../state/player/branch-tree';
 import { longestName } from '../../../../state/player/branching';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
-import { Button } from '../../../../ui/controls';
+import { Button, Input } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
 import { branchName } from '../../../../ui/panels/branch-name';
 import './branches.css';
@@ -101,13 +101,12 @@ function NameField({ branch, done }: { readonly branch: Branch; readonly done: (
     done();
   };
   return (
-    <input
-      className="field is-wide"
+    <Input
+      className="is-wide"
       data-testid="branch-name"
       aria-label={t('branches.name')}
       data-limit={longestName}
       value={text}
-      // biome-ignore lint/a11y/noAutofocus: the user has just asked to rename this branch
       autoFocus
       onChange={({ target }) => write(target.value)}
       onKeyDown={({ key }) => (key === 'Enter' ? save() : undefined)}

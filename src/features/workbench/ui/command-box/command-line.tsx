@@ -3,7 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import { asksForHelp, type Completion, commandNow, complete, completionsOf } from '../../../../state/player/completion';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
-import { verbatim } from '../../../../ui/controls';
+import { Button, verbatim } from '../../../../ui/controls';
 import { type Recall, recalled } from '../../../../ui/panels/recall';
 import './command-line.css';
 
@@ -68,7 +68,9 @@ export function CommandLine(): JSX.Element {
         onChange={({ target }) => write(target.value)}
         onKeyDown={onKeyDown}
       />
-      <button type="submit">{t('command-box.run')}</button>
+      <Button kind="quiet" type="submit">
+        {t('command-box.run')}
+      </Button>
       <Suggestions id={listId} completions={completions} onChoose={(chosen) => write(complete(text, chosen))} />
     </form>
   );

@@ -4,6 +4,7 @@ import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { Step } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { Input, Tabs } from '../../../../ui/controls';
 import { ownName } from '../../../../ui/own-name';
 import { EventRows } from './event-rows';
 import { type Matches, matchSteps, passes } from './step-filter';
@@ -15,15 +16,15 @@ import './events.css';
 export const EventList = memo(function EventList(): JSX.Element {
   const t = useWords();
   const { portrait } = usePlayer((state) => state.entry);
-  const [chosen, choose] = useState<string | null>(null);
+  const [chosen, choose] = useState('');
   const [text, setText] = useState('');
-  const family = chosen !== null && portrait.families.includes(chosen) ? chosen : null;
+  const family = portrait.families.includes(chosen) ? chosen : null;
   const { rows } = useMatches(family, useDeferredValue(text.trim()));
   return (
     <section className="events" aria-label={t('events.title')} data-testid="events">
       <header>
         <h2>{t('events.title')}</h2>
-        <input
+        <Input
           type="search"
           value={text}
           placeholder={t('events.search')}
@@ -31,13 +32,13 @@ export const EventList = memo(function EventList(): JSX.Element {
           onChange={({ target }) => setText(target.value)}
         />
       </header>
-      <fieldset className="tab-list" aria-label={t('events.families')}>
-        {[null, ...portrait.families].map((each) => (
-          <button key={each} type="button" aria-pressed={each === family} onClick={() => choose(each)}>
-            {each === null ? t('events.all') : ownName(t, portrait, `family.${each}`)}
-          </button>
-        ))}
-      </fieldset>
+      <Tabs
+        label={t('events.families')}
+        value={family ?? ''}
+        values={['', ...portrait.families]}
+        say={(each) => (each === '' ? t('events.all') : ownName(t, portrait, `family.${each}`))}
+        choose={choose}
+      />
       <EventRows rows={rows} />
     </section>
   );

@@ -9,6 +9,7 @@ import { currentTrace, worldAtPlayhead, worldBefore } from '../../../../engine/r
 import { useOpenDialog } from '../../../../state/page/use-page';
 import { currentScene } from '../../../../state/player/told-run';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { Button, Tabs } from '../../../../ui/controls';
 import { ownName } from '../../../../ui/own-name';
 import { type LogSource, LogTable } from '../../../../ui/panels/log-table';
 import { chosenTab, type Overview, type ProtocolPanel } from '../../../../ui/panels/panel';
@@ -16,7 +17,6 @@ import { eraClass } from '../../../../ui/stage/mark';
 import { fieldRows } from './figure-changes';
 import { inspectedProcess } from './inspected';
 import { StateTable } from './state-table';
-import { TabList } from './tab-list';
 import { useFigure } from './use-figure';
 import './inspector.css';
 
@@ -46,6 +46,7 @@ export const Inspector = memo(function Inspector({ panels, tools }: InspectorPro
   // Some processes never have a log.
   const usual = panels.length === 0 && figure.log.length + figure.earlier === 0 ? tabs.at(-1) : tabs[0];
   const tab = (tabs.find(({ id }) => id === chosen) ?? usual)?.id ?? '';
+  const labels = new Map(tabs.map(({ id, labelId }) => [id, t(labelId)]));
   const Panel = own.find(({ id }) => id === tab)?.component;
   const phase = figure.phase === null ? [] : [ownName(t, portrait, `phase.${figure.phase}`)];
   const life = lifeOf(process);
@@ -56,22 +57,32 @@ export const Inspector = memo(function Inspector({ panels, tools }: InspectorPro
       {tools === undefined ? null : (
         <div className="inspector-tools to-overview">
           {tools.map(({ id, labelId }) => (
-            <button
-              key={id}
-              type="button"
-              aria-haspopup="dialog"
-              data-testid={`open-${id}`}
-              onClick={() => openDialog(id)}
-            >
+            <Button key={id} aria-haspopup="dialog" data-testid={`open-${id}`} onClick={() => openDialog(id)}>
               {t(labelId)}
-            </button>
+            </Button>
           ))}
         </div>
       )}
       <h2>
         {nameIn(world, process.id)} <small>{t('story.plain', { text: [state, ...phase] })}</small>
       </h2>
-      <TabList tabs={tabs} chosen={tab} onChoose={(id) => chosenTab.setState({ id })}>
+      <Tabs
+        label={t('inspector.tabs')}
+        value={tab}
+        values={[...labels.keys()]}
+        panelId="inspector-panel"
+        say={(id) => labels.get(id)}
+        choose={(id) => chosenTab.setState({ id })}
+        propsOf={(id) => ({ id: `inspector-tab-${id}` })}
+      />
+      <div
+        className="tab-panel"
+        id="inspector-panel"
+        role="tabpanel"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by key
+        tabIndex={0}
+        aria-labelledby={`inspector-tab-${tab}`}
+      >
         {Panel !== undefined ? (
           <Panel key={tab} process={process} world={world} before={before} trace={trace} />
         ) : tab === 'log' ? (
@@ -79,7 +90,7 @@ export const Inspector = memo(function Inspector({ panels, tools }: InspectorPro
         ) : (
           <StateTable rows={fieldRows(figureBefore?.fields ?? null, figure.fields)} />
         )}
-      </TabList>
+      </div>
     </section>
   );
 });

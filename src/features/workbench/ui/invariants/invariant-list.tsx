@@ -21,7 +21,7 @@ export function InvariantList({ states }: { readonly states: readonly InvariantS
           <p>{t(`${texts}.invariant.${id}`)}</p>
           {broken === null ? null : (
             <>
-              <button type="button" onClick={() => seekStep(broken.step)}>
+              <button type="button" className="text-link" onClick={() => seekStep(broken.step)}>
                 {t('invariants.seek', { time: timeText(broken.at) })}
               </button>
               <FactList facts={broken.facts} />

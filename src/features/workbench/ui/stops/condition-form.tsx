@@ -6,7 +6,7 @@ import { useOpenDialog } from '../../../../state/page/use-page';
 import { problemWith } from '../../../../state/player/breakpoints';
 import { complete, completionsOfCondition } from '../../../../state/player/completion';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
-import { Button, verbatim } from '../../../../ui/controls';
+import { Button, Input, verbatim } from '../../../../ui/controls';
 import { ProblemText } from '../../../../ui/panels/problem-text';
 
 interface ConditionFormProps {
@@ -47,11 +47,10 @@ export function ConditionForm({ text, write }: ConditionFormProps): JSX.Element 
     <div>
       <div className="condition field-row">
         <label htmlFor={`${id}-line`}>{t('stops.condition')}</label>
-        <input
+        <Input
           id={`${id}-line`}
           // The dialog opens later, and gives the focus to the element with this attribute. React does not write it.
           ref={(input) => input?.setAttribute('autofocus', '')}
-          className="field"
           data-testid="condition"
           list={`${id}-words`}
           aria-invalid={problem !== null}
