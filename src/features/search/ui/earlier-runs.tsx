@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/describe';
 import { playRoute } from '../../../state/page/route';
 import { useNavigate, usePage } from '../../../state/page/use-page';
+import { Button, Input, Notice } from '../../../ui/controls';
 import './earlier-runs.css';
 
 /** A run that this browser saved during an earlier visit or in another tab. */
@@ -59,40 +60,39 @@ export function EarlierRunList({ earlier }: { readonly earlier: EarlierRuns }): 
   };
   return (
     <section className="find-own" aria-label={t('find.own')}>
-      <button type="button" data-testid="open-file" onClick={() => chooseFile(earlier.openFile)}>
+      <Button data-testid="open-file" onClick={() => chooseFile(earlier.openFile)}>
         {t('find.file')}
-      </button>
+      </Button>
       {(runs.length > shortList || filter !== '') && (
         <div className="find-own-tools">
-          <input
+          <Input
             type="search"
-            className="field"
             aria-label={t('find.ownFilter')}
             placeholder={t('find.ownFilter')}
             value={filter}
             onChange={({ target }) => setFilter(target.value)}
           />
-          <button type="button" disabled={listed.length === 0} onClick={forgetListed}>
+          <Button disabled={listed.length === 0} onClick={forgetListed}>
             {t('find.forgetAll', { count: listed.length })}
-          </button>
+          </Button>
         </div>
       )}
-      {problem === null ? null : <p role="alert">{t(problem)}</p>}
+      {problem === null ? null : <Notice tone="error">{t(problem)}</Notice>}
       <ul>
         {listed.slice(0, length).map((run) => (
           <Row key={run.id} run={run} open={() => open(run.id)} forget={() => forget([run.id])} />
         ))}
       </ul>
       {listed.length > length && (
-        <button type="button" onClick={() => setLength(length + pageLength)}>
+        <Button onClick={() => setLength(length + pageLength)}>
           {t('find.ownMore', { count: listed.length - length })}
-        </button>
+        </Button>
       )}
       <div className="find-own-undo" role="status">
         {forgotten !== null && forgotten.count > 0 && (
           <p>
             {t('find.forgotten', { count: forgotten.count })}{' '}
-            <button type="button" onClick={() => update(null, forgotten.undo())}>
+            <button type="button" className="text-link" onClick={() => update(null, forgotten.undo())}>
               {t('find.forgetUndo')}
             </button>
           </p>
@@ -126,13 +126,13 @@ function Row({ run: { kind, title, savedAt, steps, branches }, open, forget }: R
       ) : (
         <p>{t(`sharing.storage.${kind}`)}</p>
       )}
-      <button
-        type="button"
+      <Button
+        kind="quiet"
         aria-label={isReadable ? t('find.forget', { title, when }) : t('find.forgetUnreadable')}
         onClick={forget}
       >
         ✕
-      </button>
+      </Button>
     </li>
   );
 }

@@ -3,8 +3,7 @@ import type { LanguageTag } from '../../../engine/i18n/languages';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Workshop } from '../../../state/page/compare/second-run';
 import { usePageStore } from '../../../state/page/use-page';
-import { Chevron } from '../../../ui/caption/chevron';
-import { verbatim } from '../../../ui/controls';
+import { Button, verbatim } from '../../../ui/controls';
 import { FindDialog } from '../../../ui/modal/find-dialog';
 import { useDrawnStrips } from '../../../ui/views/time/strips';
 import type { PackedIndex, PackedTerms } from '../model/packed-index';
@@ -58,18 +57,18 @@ export function FindPage(props: FindPageProps): JSX.Element {
         {group === 'own' ? <EarlierRunList earlier={earlier} /> : <Choices {...find} />}
       </div>
       <footer className="find-foot">
-        <button type="button" data-testid="all-runs" onClick={() => page.getState().navigate({ screen: 'runs' })}>
-          {t('course.runs.title')} <Chevron />
-        </button>
+        <Button kind="quiet" data-testid="all-runs" onClick={() => page.getState().navigate({ screen: 'runs' })}>
+          {t('course.runs.title')}
+        </Button>
         {(['tools', 'own'] as const).map((list) => (
-          <button key={list} type="button" onClick={() => openGroup(list === group ? null : list)}>
-            {t(list === group ? 'find.questions' : `find.${list}`)} <Chevron />
-          </button>
+          <Button kind="quiet" key={list} onClick={() => openGroup(list === group ? null : list)}>
+            {t(list === group ? 'find.questions' : `find.${list}`)}
+          </Button>
         ))}
         {(['quiz', 'build', 'share', 'export'] as const).map((action) => (
-          <button key={action} type="button" onClick={() => take(action, page)}>
-            {t(`find.${action}`)} <Chevron />
-          </button>
+          <Button kind="quiet" key={action} onClick={() => take(action, page)}>
+            {t(`find.${action}`)}
+          </Button>
         ))}
       </footer>
     </FindDialog>
