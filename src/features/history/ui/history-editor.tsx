@@ -3,7 +3,7 @@ import { historyLimits, initialOf, type Operation } from '../../../engine/histor
 import { linesOf, readHistory } from '../../../engine/histories/read-history';
 import { lineText, withChanged } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Button } from '../../../ui/controls';
+import { Button, TextArea } from '../../../ui/controls';
 import { HistoryPicture } from '../../../ui/history/history-picture';
 import { useMeasures } from '../../../ui/layout/measures';
 import { HistoryAnswer } from './history-answer';
@@ -51,7 +51,7 @@ export function HistoryEditor({ text, onChange, children }: HistoryEditorProps):
         />
       )}
       <div className="history-text">
-        <textarea
+        <TextArea
           ref={field}
           aria-label={t('history.text')}
           aria-invalid={problems.length > 0}

@@ -13,6 +13,7 @@ import { PageProvider, usePage, usePageStore } from '../../../state/page/use-pag
 import { beginStory } from '../../../state/player/beginning';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { browserClock } from '../../../ui/browser-clock';
+import { Button, Select } from '../../../ui/controls';
 import { useMeasures } from '../../../ui/layout/measures';
 import { useLayoutOf } from '../../../ui/layout/use-layout';
 import { RunFrame } from '../../../ui/run-frame';
@@ -102,39 +103,33 @@ function Played({ report: { chapters, moments, quotes }, run, playFrom, simulate
   const told = list.flatMap(({ at, said }) => {
     if (said === null || chapterAt(at) !== chosen) return [];
     const before = (
-      <button key={at} type="button" className="real-link" onClick={() => seek(at)}>
+      <button key={at} type="button" className="text-link" onClick={() => seek(at)}>
         {timeOfDay(start + at / 1000)}
       </button>
     );
     return [{ said, before }];
   });
+  const elections = chapters.map(({ at, title }) => `${dateAndTime(at).slice(5, 10)} ${t(title)}`);
   return (
     <section aria-label={t('real-logs.history')} data-testid="history">
       <div className="field-row">
         <PlayButtons />
-        <select
-          className="field is-wide"
+        <Select
+          className="is-wide"
           aria-label={t('real-logs.elections')}
           value={chosen}
-          onChange={({ target }) => choose(Number(target.value))}
-        >
-          {chapters.map(({ at, title }, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the elections keep their order
-            <option key={i} value={i}>{`${dateAndTime(at).slice(5, 10)} ${t(title)}`}</option>
-          ))}
-        </select>
-        <button type="button" className="button primary" onClick={goOn}>
+          values={[...elections.keys()]}
+          say={(i) => elections[i] ?? ''}
+          choose={choose}
+        />
+        <Button kind="primary" onClick={goOn}>
           {t('real-logs.continue')}
-        </button>
+        </Button>
       </div>
       <Picture quotes={quotes} />
       <p>{t('real-logs.key')}</p>
       <Sentences key={chosen} all={told} quotes={quotes} />
-      {run.end < moments.length && (
-        <button type="button" className="button" onClick={() => playFrom(run.end)}>
-          {t('real-logs.playOn')}
-        </button>
-      )}
+      {run.end < moments.length && <Button onClick={() => playFrom(run.end)}>{t('real-logs.playOn')}</Button>}
     </section>
   );
 }

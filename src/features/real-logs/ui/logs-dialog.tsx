@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Registry } from '../../../engine/runs/registry';
 import { usePageStore } from '../../../state/page/use-page';
+import { Button, Notice, TextArea } from '../../../ui/controls';
 import { CheckScreen } from '../../check/ui/check-screen';
 import type { Report } from '../model/report';
 import { realLogsDialog } from '../tool';
@@ -33,11 +34,7 @@ export function LogsDialog({ registry }: { readonly registry: Registry }): JSX.E
     <CheckScreen id={realLogsDialog} label={t('real-logs.title')} tab="logs" tools={isShown ? [other] : []}>
       {/* The first load of the page has no room for it. React waits until it has arrived. */}
       <link rel="stylesheet" href={styles} precedence="late" />
-      {problem && (
-        <p className="real-problem" role="alert">
-          {t(problem)}
-        </p>
-      )}
+      {problem && <Notice tone="error">{t(problem)}</Notice>}
       <div className="real">
         {percent !== null ? <Progress percent={percent} /> : report ? <Diagnosis report={report} /> : <Invitation />}
         {isShown && report.servers.length > 0 && <History {...{ report, registry }} />}
@@ -54,12 +51,10 @@ function Invitation(): JSX.Element {
       <h1 tabIndex={-1}>{t('real-logs.question')}</h1>
       <p>{t('real-logs.invitation')}</p>
       <p className="field-row">
-        <button type="button" className="button primary" onClick={() => chooser.current?.click()}>
+        <Button kind="primary" onClick={() => chooser.current?.click()}>
           {t('real-logs.choose')}
-        </button>
-        <button type="button" className="button" onClick={() => startReading('example')}>
-          {t('real-logs.example')}
-        </button>
+        </Button>
+        <Button onClick={() => startReading('example')}>{t('real-logs.example')}</Button>
       </p>
       <input
         ref={chooser}
@@ -69,8 +64,7 @@ function Invitation(): JSX.Element {
         onChange={({ target: { files } }) => files?.length && startReading([...files])}
       />
       {/* The page takes a paste itself. But a phone pastes only into a field, and its keyboard can do that without the event. */}
-      <textarea
-        className="field"
+      <TextArea
         rows={5}
         onChange={({ target: { value } }) => /\d:\d\d:\d/.test(value) && startReading([new File([value], 'pasted')])}
         aria-label={t('real-logs.paste')}
@@ -96,9 +90,7 @@ function Progress({ percent }: { readonly percent: number }): JSX.Element {
       <label>
         {t('real-logs.reading', { percent })} <progress max={100} value={percent} />
       </label>
-      <button type="button" className="button" onClick={() => stopReading()}>
-        {t('real-logs.cancel')}
-      </button>
+      <Button onClick={() => stopReading()}>{t('real-logs.cancel')}</Button>
     </p>
   );
 }
@@ -121,7 +113,7 @@ function Diagnosis({ report }: { readonly report: Report }): JSX.Element {
                 <strong>{t('real-logs.next')}</strong> {t(finding.advice)}{' '}
                 <button
                   type="button"
-                  className="real-link"
+                  className="text-link"
                   onClick={() => page.getState().navigate({ screen: 'lesson', id: finding.lesson, stop: 0 })}
                 >
                   {t('real-logs.lesson')}
