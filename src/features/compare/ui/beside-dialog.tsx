@@ -11,6 +11,7 @@ import { usePageStore } from '../../../state/page/use-page';
 import type { BuildOffer } from '../../../state/player/cluster-draft';
 import { headingIn } from '../../../state/player/heading';
 import { usePlayerStore } from '../../../state/player/use-player';
+import { Button, Check } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';
 import { branchName } from '../../../ui/panels/branch-name';
 import { ProblemText } from '../../../ui/panels/problem-text';
@@ -66,15 +67,15 @@ export function BesideDialog({ workshop, offers, lessons }: BesidePorts): JSX.El
               <ProblemText problem={problem} />
             ) : null}
           </div>
-          <button
+          <Button
+            kind="primary"
             type="submit"
             form="beside-form"
-            className="button primary"
             data-testid="put-beside"
             disabled={typeof way !== 'number' && !source}
           >
             {t('lock-step.dialog.begin')}
-          </button>
+          </Button>
         </>
       }
     >
@@ -82,10 +83,9 @@ export function BesideDialog({ workshop, offers, lessons }: BesidePorts): JSX.El
         <fieldset className="beside-ways">
           <legend>{t('lock-step.dialog.way')}</legend>
           {ways.map(({ way: each, name, hint }) => (
-            <label key={each}>
-              <input type="radio" name="way" value={each} checked={way === each} onChange={() => choose(each)} />
+            <Check key={each} type="radio" name="way" value={each} checked={way === each} onChange={() => choose(each)}>
               {name} {hint === null ? null : <small>{t(`lock-step.dialog.${hint}`)}</small>}
-            </label>
+            </Check>
           ))}
         </fieldset>
         {way === 'setup' ? <SetupChoice {...{ offers, registry }} choose={setReady} report={setExpected} /> : null}

@@ -22,6 +22,7 @@ import { currentScene } from '../../../state/player/told-run';
 import { hasEnded } from '../../../state/player/transport';
 import { usePlayer, usePlayerStore, useRun } from '../../../state/player/use-player';
 import { Speed } from '../../../ui/band/speed';
+import { Button, Check } from '../../../ui/controls';
 import { describeStatus } from '../../../ui/stage/describe-card';
 import { useStoryMeasures } from '../../../ui/use-story';
 import { outlines, PlayButtons, Sign } from '../../../ui/views/time/time-buttons';
@@ -66,29 +67,26 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
       )}
       {hasControls ? <Again pair={pair} /> : null}
       {parting === null || pair.offer !== null ? null : (
-        <button
-          type="button"
+        <Button
           className="pair-parting"
           data-testid="parting"
           onClick={() => (next ? pair.stopApart(...next.at) : player.getState().stopAt(parting))}
         >
           {t(next ? `lock-step.go.${next.kind}` : 'lock-step.parting', { isFirst: next === pair.crux?.moments[0] })}
-        </button>
+        </Button>
       )}
       {hasControls ? (
         <>
-          <label>
-            <input
-              type="checkbox"
-              checked={pair.isMirrored}
-              data-testid="mirror"
-              onChange={({ target }) => setMirrored(page, target.checked)}
-            />
+          <Check
+            checked={pair.isMirrored}
+            data-testid="mirror"
+            onChange={({ target }) => setMirrored(page, target.checked)}
+          >
             {t('lock-step.mirror')}
-          </label>
-          <button type="button" data-testid="end-pair" onClick={() => endPair(page)}>
+          </Check>
+          <Button data-testid="end-pair" onClick={() => endPair(page)}>
             {t('lock-step.end')}
-          </button>
+          </Button>
         </>
       ) : null}
     </footer>
@@ -108,8 +106,8 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
           <Sign outline={outlines.pause} />
         </span>
       )}
-      <button
-        type="button"
+      <Button
+        kind="quiet"
         className="pair-end"
         title={end}
         aria-label={end}
@@ -117,7 +115,7 @@ export function PairSigns({ pair }: { readonly pair: Pair }): JSX.Element {
         onClick={() => endPair(page)}
       >
         ✕
-      </button>
+      </Button>
       {offer === null ? (
         pair.crux ? (
           <WayBack />
@@ -156,9 +154,9 @@ function Again({ pair }: { readonly pair: Pair }): JSX.Element | null {
   // Playing would also move a counterexample on, to pictures that no longer fit its alarm.
   const go = runs[0].getState()[crux ? 'nextScene' : 'play'];
   return text === null ? null : (
-    <button type="button" className="pair-again button primary" data-testid="again" onClick={go}>
+    <Button kind="primary" className="pair-again" data-testid="again" onClick={go}>
       {text}
-    </button>
+    </Button>
   );
 }
 
@@ -174,7 +172,7 @@ function VerdictText({ says, back }: Verdict): JSX.Element {
     <p data-testid="verdict">
       {t(says)}{' '}
       {back === null ? null : (
-        <button type="button" onClick={() => stopAt(back)}>
+        <button type="button" className="text-link" onClick={() => stopAt(back)}>
           {t('lock-step.back')}
         </button>
       )}
@@ -188,10 +186,15 @@ function OfferText({ offer: { to, text } }: { readonly offer: Offer }): JSX.Elem
   return (
     <p role="status" data-testid="offer">
       {t('lock-step.offer', { number: otherSide(to) + 1 })} <code>{text}</code>{' '}
-      <button type="button" data-testid="take-offer" onClick={() => takeOffer(page)}>
+      <button type="button" className="text-link" data-testid="take-offer" onClick={() => takeOffer(page)}>
         {t('lock-step.take')}
       </button>{' '}
-      <button type="button" aria-label={t('lock-step.decline')} onClick={() => declineOffer(page)}>
+      <button
+        type="button"
+        className="text-link"
+        aria-label={t('lock-step.decline')}
+        onClick={() => declineOffer(page)}
+      >
         ✕
       </button>
     </p>

@@ -1,10 +1,11 @@
-import { type JSX, useId } from 'react';
+import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { byLesson } from '../../../engine/lessons/contents';
 import type { LessonHead } from '../../../engine/lessons/lesson';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
 import { usePage } from '../../../state/page/use-page';
 import { headingIn } from '../../../state/player/heading';
+import { Field } from '../../../ui/controls';
 import { useLessonName } from '../../../ui/use-lesson-name';
 
 interface ScenarioChoiceProps {
@@ -17,13 +18,11 @@ export function ScenarioChoice({ registry, lessons, choose }: ScenarioChoiceProp
   const t = useWords();
   const language = usePage((state) => state.language);
   const { scenarios } = registry;
-  const id = useId();
   const change = (wanted: string): void => choose(scenarios.find((scenario) => scenario.id === wanted) ?? null);
   const lessonName = useLessonName();
   return (
-    <div>
-      <label htmlFor={id}>{t('lock-step.dialog.scenario')}</label>
-      <select id={id} className="field" name="scenario" defaultValue="" onChange={({ target }) => change(target.value)}>
+    <Field label={t('lock-step.dialog.scenario')}>
+      <select className="field" name="scenario" defaultValue="" onChange={({ target }) => change(target.value)}>
         <option value="" disabled>
           {t('lock-step.dialog.choose')}
         </option>
@@ -37,6 +36,6 @@ export function ScenarioChoice({ registry, lessons, choose }: ScenarioChoiceProp
           </optgroup>
         ))}
       </select>
-    </div>
+    </Field>
   );
 }

@@ -2,7 +2,7 @@ import { type JSX, type ReactNode, useEffect, useEffectEvent, useState, useSyncE
 import { useWords } from '../../../engine/i18n/use-words';
 import type { NotedRun, NotedSentence } from '../../../state/page/talk/speaker-notes';
 import { clockText } from '../../../state/player/clock-text';
-import { Button } from '../../../ui/controls';
+import { Button, Notice, TextArea } from '../../../ui/controls';
 import { useFieldLimits } from '../../../ui/use-field-limits';
 import { type Channel, isToNotes, type NotesAsk, type NotesState, type ToNotes } from './notes-channel';
 import './presenter.css';
@@ -53,9 +53,9 @@ export function NotesPage({ channel, follow, own }: NotesPageProps): JSX.Element
         <Clock since={state.since} isOver={isOver} />
       </header>
       {isOver ? (
-        <p className="notes-over" role="status" data-testid="notes-over">
+        <Notice tone="warning" role="status" data-testid="notes-over">
           {t('presenter.notes.over')}
-        </p>
+        </Notice>
       ) : null}
       <div className="notes-body">
         <Own own={own} scenario={state.scenario} chapter={state.runs[0]?.chapter ?? state.title} />
@@ -150,8 +150,7 @@ function Own({ own, scenario, chapter }: OwnProps): JSX.Element {
   };
   return (
     <Part name={t('presenter.notes.own')} id="own">
-      <textarea
-        className="field"
+      <TextArea
         aria-label={t('presenter.notes.own')}
         rows={2}
         value={typed[place] ?? kept ?? ''}
