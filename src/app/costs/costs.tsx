@@ -87,7 +87,7 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
             {rows.map((each) => (
               <tr key={each.entry.protocol.id} data-testid={`costs-${each.entry.protocol.id}`}>
                 <th scope="row">
-                  <button type="button" aria-label={runName(each)} onClick={() => watch(each)}>
+                  <button type="button" className="text-link" aria-label={runName(each)} onClick={() => watch(each)}>
                     {nameOf(each)}
                   </button>
                   {isPhone && <p className="costs-remark">{remarkOn(each)}</p>}

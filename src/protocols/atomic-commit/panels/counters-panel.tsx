@@ -4,6 +4,7 @@ import { instant } from '../../../engine/kernel/ids';
 import { nameIn } from '../../../engine/kernel/world';
 import { useNavigate } from '../../../state/page/use-page';
 import { useCalmPlayer } from '../../../state/player/use-player';
+import { Button } from '../../../ui/controls';
 import { timeText } from '../../../ui/panels/time-text';
 import { type Counters, countersIn, runningIn } from '../explain/counters';
 import type { Tallies } from '../explain/tallies';
@@ -25,9 +26,8 @@ export function CountersPanel({ trace, world, process }: CommitPanelProps): JSX.
     <div className="counters" data-testid="counters">
       <div className="counters-head">
         <p className="panel-note">{t('atomic-commit.panel.counters.soFar', { count: transactionsAt(trace, step) })}</p>
-        <button
-          type="button"
-          className="button to-overview"
+        <Button
+          className="to-overview"
           data-testid="open-overview"
           onClick={() => {
             forgetView();
@@ -35,7 +35,7 @@ export function CountersPanel({ trace, world, process }: CommitPanelProps): JSX.
           }}
         >
           {t('atomic-commit.panel.compare.show')}
-        </button>
+        </Button>
       </div>
       <RunTable trace={trace} counters={counters} />
       <CountTable {...of} />

@@ -6,7 +6,7 @@ import { currentState } from '../../../../state/page/current-run';
 import { isStartByHand } from '../../../../state/page/open-and-play';
 import { showAlone } from '../../../../state/page/show-alone';
 import { usePageStore } from '../../../../state/page/use-page';
-import { Tabs } from '../../../../ui/controls';
+import { Button, Tabs } from '../../../../ui/controls';
 import { textWidth } from '../../../../ui/layout/text-width';
 import { Cover } from '../../../../ui/modal/cover';
 import { type FaultName, faultNames, type VariantName } from '../../explain/faults/fault-run';
@@ -99,9 +99,9 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
   };
   // The buttons follow three-phase commit, because it has more moments.
   const stepButton = (name: 'earlier' | 'later', place: number): JSX.Element => (
-    <button type="button" disabled={!rows[1]?.moments[place]} onClick={() => show({ ...view, row: 1, place })}>
+    <Button disabled={!rows[1]?.moments[place]} onClick={() => show({ ...view, row: 1, place })}>
       {t(`atomic-commit.panel.compare.${name}`)}
-    </button>
+    </Button>
   );
 
   return (

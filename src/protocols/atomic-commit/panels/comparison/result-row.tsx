@@ -1,6 +1,7 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { durationText } from '../../../../state/player/duration-text';
+import { Button, Select } from '../../../../ui/controls';
 import {
   afterRepair,
   type FaultName,
@@ -36,29 +37,21 @@ export function ResultRow(props: ResultRowProps): JSX.Element | null {
   return (
     <section className="compare-result" data-outcome={outcome} data-testid={`result-${variant}`}>
       <div className="compare-says">
-        <p>
+        <p className="compare-variant">
           <strong>{protocol}</strong>{' '}
-          <select
+          <Select
             aria-label={t('atomic-commit.panel.compare.variant', { protocol })}
             value={variant}
-            onChange={({ target }) => {
-              const chosen = variants.find((each) => each === target.value);
-              if (chosen !== undefined) chooseVariant(chosen);
-            }}
-          >
-            {variants.map((each) => (
-              <option key={each} value={each}>
-                {t(`atomic-commit.variant.${each}`)}
-              </option>
-            ))}
-          </select>
-          <span aria-hidden="true">▾</span>
+            values={variants}
+            say={(each) => t(`atomic-commit.variant.${each}`)}
+            choose={chooseVariant}
+          />
         </p>
         <h2>{t(says.id, says.values)}</h2>
         <p className="compare-reason">{because === null ? null : t(because.id, because.values)}</p>
-        <button type="button" className="compare-watch" onClick={watch}>
+        <Button className="compare-watch" onClick={watch}>
           {t('atomic-commit.panel.compare.watch')}
-        </button>
+        </Button>
       </div>
       <div className="compare-lanes">
         <span className="compare-fault">{t(`atomic-commit.panel.compare.${fault}`)}</span>

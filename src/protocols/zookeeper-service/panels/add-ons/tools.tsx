@@ -3,6 +3,7 @@ import type { Trace } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { useOpenDialog } from '../../../../state/page/use-page';
 import { usePlayer } from '../../../../state/player/use-player';
+import { Button } from '../../../../ui/controls';
 import { staleReads } from '../../explain/history/consistency';
 import { operationsIn } from '../../explain/history/operations';
 import type { Service } from '../../model/state';
@@ -27,9 +28,8 @@ export function Tools(): JSX.Element | null {
       {['console', 'consistency', 'zoo-cfg'].map((name) => {
         const isStale = name === 'consistency' && count > 0;
         return (
-          <button
+          <Button
             key={name}
-            type="button"
             className={isStale ? 'is-stale' : ''}
             aria-haspopup="dialog"
             title={say(`${name}.about`)}
@@ -38,7 +38,7 @@ export function Tools(): JSX.Element | null {
           >
             {say(name)}
             {isStale && <b title={say('consistency.found', { count })}>{count}</b>}
-          </button>
+          </Button>
         );
       })}
     </div>

@@ -13,7 +13,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import { usePresenting } from '../../../../state/page/talk/presenting';
 import { useOpenDialog } from '../../../../state/page/use-page';
 import { usePlayer } from '../../../../state/player/use-player';
-import { Button, Check, Select, verbatim } from '../../../../ui/controls';
+import { Button, Check, Input, Select, verbatim } from '../../../../ui/controls';
 import { useMeasures } from '../../../../ui/layout/measures';
 import { type Recall, recalled } from '../../../../ui/panels/recall';
 import { clipped } from '../../explain/overview';
@@ -159,7 +159,7 @@ function Prompt({ prompt, history, enter, enterPasted, refuse, complete }: Promp
   return (
     <form onSubmit={submit}>
       <span data-testid="console-prompt">{prompt}</span>
-      <input
+      <Input
         ref={input}
         aria-label={t('zookeeper.service.panel.console.command')}
         enterKeyHint="send"

@@ -4,7 +4,7 @@ import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
 import { memoryOver } from '../../../../state/page/memory';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
-import { Button, verbatim } from '../../../../ui/controls';
+import { Button, Notice, verbatim } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import { tellerIn } from '../../explain/overview';
@@ -85,7 +85,7 @@ export function ZooCfgDialog(): JSX.Element {
   return (
     <Dialog id="zoo-cfg" title="zoo.cfg" footer={footer}>
       <p className="hint">{say('zoo-cfg.hint')}</p>
-      {isSaved ? null : <p role="alert">{say('zoo-cfg.notSaved')}</p>}
+      {isSaved ? null : <Notice tone="error">{say('zoo-cfg.notSaved')}</Notice>}
       <form id="zoo-cfg-form" className="zoo-cfg" onSubmit={apply}>
         <LineNumbers count={lines.length} wrong={wrong} />
         <textarea
