@@ -12,6 +12,7 @@ export function edgesOf(layout: Layout): Readonly<Record<string, number>> {
     '--reason-top': boxes.reason.top,
     '--messages-top': boxes.messages.top,
     '--cards-end': bottomOf(boxes.cards),
+    '--main-view-top': boxes.mainView.top,
     '--quorum-top': boxes.quorum.top,
     '--band-top': layout.bandTop,
     '--controls-top': boxes.controls.top,

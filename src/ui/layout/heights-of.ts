@@ -9,7 +9,7 @@ const logHeight = 32;
 /** The outline of a card reaches this far below it. */
 const cardBorder = 5;
 /** In lines of small text. */
-const [noticeLines, mainViewLines] = [2.8, 8];
+const [noticeLines, mainViewLines] = [2.8, 8.4];
 
 /** The height of each part, and 0 for those that are left out. They add up to at most `room`, if the least heights fit at all. */
 export function heightsOf(design: Design, parts: Parts, room: number | undefined): Heights {
@@ -36,14 +36,16 @@ function usualHeights(design: Design, parts: Parts): Heights {
   const view = isTimeAlone ? (lanes.head + usualLanes * lanes.pitch) * stageZoom : heights.view;
   // Without a line between them, the cards or the reason would touch the band.
   const gap = parts.view && (parts.cards ? !parts.claim : parts.claim) ? stage.gap / 2 : 0;
+  // The main view can spare only a line for a word below a card, and less for the scissors.
+  const aboveMainView = (parts.verbs ? 1.7 : 0.5) * fonts.small;
   return {
     caption: parts.claim ? heights.caption : 0,
     claim: parts.claim ? heights.claim : 0,
     reason: parts.claim ? heights.reason : 0,
     messages: parts.messages ? design.messages[parts.messages === 'low' ? 'least' : 'usual'] : 0,
     cards: parts.cards ? cards * stageZoom : 0,
-    mainView: parts.mainView ? mainViewLines * fonts.small : 0,
-    verbs: parts.verbs ? heights.verbs : gap,
+    mainView: parts.mainView ? mainViewLines * fonts.small - aboveMainView : 0,
+    verbs: parts.mainView ? aboveMainView : parts.verbs ? heights.verbs : gap,
     quorum: parts.quorum ? heights.quorum : 0,
     controls: parts.controls ? design.controls[parts.controls] : 0,
     notice: parts.notice ? noticeLines * fonts.small : 0,

@@ -63,7 +63,7 @@ function orderOf(kind: Kind, { controls }: Parts): readonly (keyof Heights)[] {
   // The time line reaches up behind a menu, so nothing can stand between them.
   if (controls === 'menu') return [...partNames.filter((name) => name !== 'notice'), 'notice', 'padding'];
   if (kind !== 'phone') return [...partNames, 'padding'];
-  const stage = ['messages', 'cards', 'mainView', 'verbs'] as const;
+  const stage = ['messages', 'cards', 'verbs', 'mainView'] as const;
   return [...stage, 'caption', 'claim', 'reason', 'quorum', 'padding', 'notice', 'view', 'controls'];
 }
 
@@ -91,7 +91,7 @@ function stageIn(frame: Omit<Layout, 'stage' | 'around'>, { stage }: Design): Me
     card: { ...card, top: boxes.cards.top / stageZoom },
     fullCard,
     hidesDisks: boxes.cards.height <= card.memory * stageZoom,
-    hasVerbsBelow: kind === 'compact' || (parts.verbs === true && boxes.verbs.height > 0),
+    hasVerbsBelow: kind === 'compact' || (parts.verbs === true && !parts.mainView && boxes.verbs.height > 0),
     smallestFont,
     time: { ...(hasLanes ? fittedLanes(lanes, bandHeight, parts.view?.rows) : lanes), top: frame.bandTop / stageZoom },
   };

@@ -14,7 +14,7 @@ interface ExerciseFrameProps {
 }
 
 /** An exercise has the parts of a run, but fills them itself: its question is the claim, and its answers stand in the band. */
-export function ExerciseFrame({ exercise: { entry }, children }: ExerciseFrameProps): JSX.Element {
+export function ExerciseFrame({ exercise: { entry, kind }, children }: ExerciseFrameProps): JSX.Element {
   const page = useStoryMeasures();
   const box = pageBox(page);
   const mainView = entry.mainView !== undefined;
@@ -22,7 +22,7 @@ export function ExerciseFrame({ exercise: { entry }, children }: ExerciseFramePr
     // On a phone, the page grows with the exercise.
     box: page.kind === 'phone' ? { ...box, height: undefined } : box,
     kind: page.kind,
-    parts: { ...stageParts, mainView, verbs: !mainView, view: { name: 'time' } },
+    parts: { ...stageParts, mainView, verbs: !mainView || kind === 'server', view: { name: 'time' } },
   });
   return <Frame layout={layout}>{children}</Frame>;
 }
