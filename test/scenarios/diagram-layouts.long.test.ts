@@ -31,7 +31,7 @@ const boxes = [
 
 const projected = [
   { name: 'band', width: 1200, height: 214, leastText: 24 },
-  { name: 'half', width: 584, height: 250, leastText: 24 },
+  { name: 'half', width: 584, height: 200, leastText: 24 },
   { name: 'full', width: 1200, height: 544, leastText: 24 },
   { name: 'full laptop', width: 1520, height: 616, leastText: 30.4 },
 ];

@@ -98,7 +98,7 @@ describe('the view Algorithm', () => {
     [664, 218, 13],
     [358, 375, 0],
     [1200, 214, 24],
-    [584, 250, 24],
+    [584, 200, 24],
     [1200, 544, 24],
   ])('has the lit line in sight, and all code in a box of %i by %i', async (width, height, leastText) => {
     const layout = layoutOf(
