@@ -32,21 +32,9 @@ test('a view fills the screen by a link, a button and a key, also in a talk', as
   await expect(page.getByTestId('presenter').getByTestId('stage')).toBeVisible();
 });
 
-test('the pinned picture of a phone keeps its height, and the votes of a slide are large', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('the votes on a slide with three cards have 24 px', async ({ page }) => {
   await page.goto('/#lesson=electing-a-leader');
-  const picture = page.getByTestId('stop-picture');
-  const first = await picture.boundingBox();
-  const stops = await page.locator('[data-stop]').all();
-  expect(stops.length).toBeGreaterThan(2);
-  for (const stop of stops.toReversed()) {
-    await stop.evaluate((element) => element.scrollIntoView());
-    await expect(stop).toHaveAttribute('aria-current', 'step');
-    expect(await picture.boundingBox()).toEqual(first);
-    expect((await stop.boundingBox())?.y).toBeGreaterThan(first.y + first.height);
-  }
   await page.getByTestId('lesson-present').click();
-  await page.setViewportSize({ width: 1280, height: 720 });
   await expect.poll(() => smallest(page.getByTestId('slide').locator('.card .token-text'))).toBeGreaterThanOrEqual(24);
 });
 

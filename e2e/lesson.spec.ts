@@ -76,19 +76,19 @@ test('on a phone, an open question stays below the picture at the end of the pag
   expect(option.y).toBeGreaterThan(await picture.evaluate((element) => element.getBoundingClientRect().bottom));
 });
 
-test('on a phone, a low picture leaves its room to the text, and a taller one does not move it', async ({ page }) => {
+test('on a phone, the picture keeps its height from stop to stop, and does not cover the text', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/#lesson=electing-a-leader');
   const picture = page.getByTestId('stop-picture');
   const edge = () => picture.evaluate((element) => element.getBoundingClientRect().bottom);
   const textTop = () => page.locator('.lesson-text').evaluate((text) => text.getBoundingClientRect().top + scrollY);
   await expect(picture).toHaveAttribute('data-picture', 'cards', { timeout: 60_000 });
-  const [low, top] = [await edge(), await textTop()];
-  expect(Math.abs(top - low)).toBeLessThan(16);
+  const [first, top] = [await edge(), await textTop()];
+  expect(Math.abs(top - first)).toBeLessThan(16);
 
   await scrollTo(page, 3);
   await expect(picture).toHaveAttribute('data-picture', 'states');
-  expect(await edge()).toBeGreaterThan(low + 60);
+  expect(await edge()).toBeCloseTo(first, 0);
   expect(await textTop()).toBeCloseTo(top, 0);
   expect((await page.locator('[data-stop="3"]').boundingBox()).y).toBeGreaterThan(await edge());
 });
