@@ -10,7 +10,7 @@ import { type RunHeading, withoutRepeats } from './run-heading';
 /** The protocol, its variant and the title of the run. */
 export function useRunHeading(): RunHeading {
   const title = usePlayer((state) => state.title);
-  const isShipped = usePlayer(({ scenario }) => 'covers' in scenario.parts.fields);
+  const isShipped = usePlayer(({ scenario }) => 'group' in scenario.parts.fields);
   const heading = { ...useProtocolName(), title };
   // The question of a shipped run may mention a protocol in passing.
   return isShipped && !title.startsWith(heading.name) ? heading : withoutRepeats(heading);
