@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { describePart } from '../../engine/story/describe-disk';
 import { textWidth } from '../layout/text-width';
 import type { CardProps } from './card-props';
-import { dialOf, insetOf, narrowestHeading } from './dial';
+import { dialOf, hasHeading, insetOf } from './dial';
 import { padlock, pauseBars, Sign } from './pieces';
 import { middleOf } from './row';
 import { wrap } from './wrap';
@@ -24,9 +24,9 @@ const leading = 1.08;
 /** A narrower card has only its sign. */
 const narrowestText = 29.5;
 
-/** A laptop scales the page down, and a phone does not. */
-const smallestOn = ({ row, sizes }: CardProps): number =>
-  row.smallestFont ?? Math.max(13, Math.round(sizes.kept * 0.8));
+/** A low laptop scales the page down, so that 18 units are 13 pixels. Its cards are then wide enough for that size. */
+const smallestOn = ({ box, row, sizes }: CardProps): number =>
+  row.smallestFont ?? Math.round(Math.max(13, sizes.kept * 0.8, Math.min(18, sizes.kept, box.width / 9)));
 
 /** Where the footer of a card is. The lines above it have the same edges. */
 export function footerLineOf(props: CardProps): TextLine {
@@ -35,7 +35,7 @@ export function footerLineOf(props: CardProps): TextLine {
   const room = box.width - 2 * inset;
   const height = row.bottom - row.top;
   const font = Math.max(smallestOn(props), Math.floor(Math.min(sizes.kept, room / 8, height / 5)));
-  const isCentred = box.width < narrowestHeading;
+  const isCentred = !hasHeading(props);
   const y = row.bottom - Math.max(5, height * 0.075);
   return { x: isCentred ? middleOf(box) : box.x + inset, y, textAnchor: isCentred ? 'middle' : 'start', room, font };
 }
@@ -50,8 +50,7 @@ export function WrappedWords({ longName, ...props }: CardProps & { readonly long
   const top = dial.y + dial.radius + (isCentred ? signSize : 0);
   const height = footer.y - footer.font * 0.85 - top;
   const said = (face.lines ?? []).map((parts) => parts.map((part) => describePart(part, words)).join(' '));
-  const alone = said.map((text) => [text]);
-  const choices = said.length === 0 ? [[rest]] : [...said.map((text) => [rest, text]), ...alone];
+  const choices = said.length === 0 ? [[rest]] : said.flatMap((text) => [[rest, text], [text]]);
   const { lines, font } = blockOf(room < narrowestText ? [] : choices, { room, height }, props);
   const first = top + (height - font * leading * (lines.length - 1)) / 2 + font * 0.32;
   return (
@@ -100,7 +99,7 @@ function headOf(longName: string, props: CardProps): Head {
   const { box, sizes, place, face, words } = props;
   const dial = dialOf(props);
   const left = dial.x + dial.radius + insetOf(props) * 0.8;
-  const room = box.width < narrowestHeading ? 0 : box.x + box.width - insetOf(props) - left;
+  const room = hasHeading(props) ? box.x + box.width - insetOf(props) - left : 0;
   const whole = [longName, face.title && words(face.title)].filter(Boolean).join(' ');
   const fits = (text: string, width: number): boolean => textWidth(text, smallestOn(props), true) <= width;
   const signSize = Math.min(sizes.words * 1.1, box.width);

@@ -6,6 +6,8 @@ export interface Dial {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
+  /** The size of the name, if it is larger than usual for that radius. */
+  readonly nameSize?: number;
 }
 
 type Shape = Pick<CardProps, 'box' | 'row' | 'sizes' | 'place' | 'face'>;
@@ -20,8 +22,8 @@ export const memoryOf = ({ row, place, face }: Shape): { readonly top: number; r
   bottom: face.footer ? row.bottom : place.kept === null ? row.foot : row.line,
 });
 
-/** A card with a footer has its title next to its name from this width on. */
-export const narrowestHeading = 60;
+/** Whether a card with a footer has its title next to its name. Otherwise all of it is centred. */
+export const hasHeading = ({ box, row }: Shape): boolean => box.width >= 60 && row.form !== 'column';
 
 /** Between the edge of such a card and its words. */
 export const insetOf = ({ box, sizes }: Shape): number => Math.min(sizes.pad, Math.max(1.5, (box.width - 40) * 0.07));
@@ -31,9 +33,11 @@ export function dialOf(shape: Shape): Dial {
   const { top, bottom } = memoryOf(shape);
   const height = bottom - row.top;
   if (shape.face.footer) {
-    const radius = Math.min(sizes.name, box.width * 0.45, Math.max(12, Math.min(height * 0.18, box.width * 0.17)));
-    const x = box.width < narrowestHeading ? middleOf(box) : box.x + insetOf(shape) + radius;
-    return { x, y: top + Math.min(insetOf(shape), height * 0.05) + radius, radius };
+    const ofWidth = box.width * (row.form === 'column' ? 0.4 : 0.17);
+    const radius = Math.min(sizes.name, box.width * 0.45, Math.max(12, Math.min(height * 0.2, ofWidth)));
+    const x = hasHeading(shape) ? box.x + insetOf(shape) + radius : middleOf(box);
+    const y = top + Math.min(insetOf(shape), height * 0.05) + radius;
+    return { x, y, radius, nameSize: Math.min(sizes.name * 0.92, radius * 1.3) };
   }
   if (isUpright(shape)) {
     const radius = Math.min(box.width * 0.45, Math.max(13, height * 0.23));

@@ -33,7 +33,10 @@ interface RingedNameProps {
 /** The name of a process, and around it what is left of its timer. */
 export function RingedName({ name, dial, ring, era, now }: RingedNameProps): JSX.Element {
   const { x, y, radius } = dial;
-  const size = Math.min(Math.max(radius * 0.92, 15), (radius * (ring ? 1.45 : 2)) / textWidth(name, 1, true));
+  const size = Math.min(
+    Math.max(dial.nameSize ?? radius * 0.92, 15),
+    (radius * (ring ? 1.45 : 2)) / textWidth(name, 1, true),
+  );
   return (
     <g className={ring ? `ring ${eraClass(era)}` : undefined}>
       {ring && (

@@ -112,7 +112,7 @@ interface SignsProps extends Pick<AskingProps, 'prompt'> {
 }
 
 /** A question mark above each card that can be the answer, or "you" above the one that the user plays. */
-function Signs({ prompt: { input, by, arrives }, flight }: SignsProps): JSX.Element {
+function Signs({ prompt: { input, by, arrives, options }, flight }: SignsProps): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
   const world = usePlayer(worldAtPlayhead);
@@ -151,7 +151,8 @@ function Signs({ prompt: { input, by, arrives }, flight }: SignsProps): JSX.Elem
               )}
             </g>
           );
-        return input === 'process' && places[i]?.life === 'up' ? (
+        const isOption = input === 'process' && options.some(({ name }) => name === nameIn(world, box.id));
+        return isOption && places[i]?.life === 'up' ? (
           <g key={box.id} className="study-sign" transform={`translate(${middleOf(box)} ${row.top - 2 * radius})`}>
             <circle r={radius} />
             <text y={radius * 0.4} fontSize={radius * 1.15}>

@@ -1,7 +1,8 @@
-import type { JSX, SVGProps } from 'react';
+import { type JSX, type SVGProps, use } from 'react';
 import type { ZnodeCopy } from '../../../engine/kernel/znodes';
 import { eraColour } from '../../stage/era-colour';
 import { checkMark, crossMark, padlock } from '../../stage/pieces';
+import { IsAsking } from '../../stage/ring';
 import { cellPadding, edge, type PlacedRow, type TreeLayout } from './layout';
 import { fontSize, hasSign, isBold, type PlacedNote, quoted, signWidth } from './notes';
 
@@ -16,7 +17,10 @@ interface RowDrawingProps {
 }
 
 export function RowDrawing({ row, layout }: RowDrawingProps): JSX.Element {
-  const { znode, x, name, suffix, notes } = row;
+  const { znode, x, name, suffix } = row;
+  // “S2 still has old” would read as the answer to a question. The cells show the situation.
+  const isAsking = use(IsAsking) && layout.servers.length > 1;
+  const notes = row.notes.filter(({ kind }) => !isAsking || kind !== 'difference');
   const isFaint = row.isMinor || znode?.reference.data === null;
   const isDeleted = znode?.reference.change === 'deleted' || znode?.notes.some(({ kind }) => kind === 'deletion');
   const hasCells = row.parent !== null && !row.isMinor;

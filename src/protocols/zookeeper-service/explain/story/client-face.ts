@@ -1,6 +1,6 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { instant, milliseconds } from '../../../../engine/kernel/ids';
-import { type Face, type Footer, isDown, type Past } from '../../../../engine/kernel/story';
+import { type Face, type Footer, isDown, type Past, type Place } from '../../../../engine/kernel/story';
 import { nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { clientOf, clientsIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
@@ -21,9 +21,17 @@ export function clientFace(
   const title = own.life === 'paused' ? say('stage.silent') : own.called;
   const callers = callersOf(client, world);
   if (callers.length > 0) return { title, lines: [[say('stage.directCall', { callers })], own.stance], footer };
-  if (own.stance.length > 0) return { title, lines: [own.stance], footer };
+  if (own.stance.length > 0) return { title, lines: [own.stance, ...inOneWord(client, own)], footer };
   const lines = latestOf(milestones, client.id).map((text) => [{ id: 'story.plain', values: { text } }]);
   return { title, lines, footer };
+}
+
+/** For a card that would cut off the whole phrase. */
+function inOneWord(client: Process<Service>, { role }: Place): readonly Place['stance'][] {
+  // The padlock says it.
+  if (role === 'holds') return [[]];
+  if (role === 'stale') return [[say('stage.unaware')]];
+  return clientOf(client)?.program?.shows?.key === 'waits' ? [[say('stage.waits')]] : [];
 }
 
 /** The consumers whose last call went to this provider. ZooKeeper does not carry such a call, so no message shows it. */

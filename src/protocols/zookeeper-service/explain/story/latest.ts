@@ -27,7 +27,9 @@ export function latestOf(milestones: Trace<Service>['milestones'], client: Proce
     // The result of a create is the whole name of its znode.
     if (result && call.startsWith('create ') && !facts.error) return [`create ${shortPath(String(result))}`];
     const answer = result ? clipped(withoutZeros(String(result)), 24) : '';
-    if (answer !== '') return [`${call}: ${answer}`, answer];
+    // With a space, the name of an error can take two lines.
+    const spaced = facts.error ? [answer.replace(/^(BAD|NODE|NOT|CONNECTION|SESSION)/, '$1 ')] : [];
+    if (answer !== '') return [`${call}: ${answer}`, answer, ...spaced];
     // After a read, OK would look like the data.
     return /^(get|exists|list)/.test(String(facts.call)) ? [call] : [`${call}: OK`, call];
   }

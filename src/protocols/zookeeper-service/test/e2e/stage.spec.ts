@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { claim, pick, server, showView } from '../../../../../e2e/ensemble-page';
+import { claim, pick, server, showView, toEnd } from '../../../../../e2e/ensemble-page';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -7,6 +7,11 @@ const proposed = '#scenario=session-stale-read&step=93';
 const staleRead = '#scenario=session-stale-read&step=102';
 const undo = (page: Page): Locator => page.locator('.verbs-undo');
 const tree = (page: Page): Locator => page.getByRole('tree');
+
+async function ask(page: Page, question: string): Promise<void> {
+  await page.goto('/#practise=all');
+  await page.getByTestId(`question-${question}`).getByRole('button').first().click();
+}
 
 test('the picture shows why a read is stale, and the scissors cut between two servers', async ({ page }) => {
   await page.goto(`/${staleRead}`);
@@ -39,6 +44,22 @@ for (const [item, command, says] of [
     await expect(claim(page)).toContainText(says);
   });
 
+test('the buttons of the tools leave room for the end of a run', async ({ page }) => {
+  await page.goto(`/${staleRead}`);
+  const tool = await page.getByTestId('tool-console').boundingBox();
+  await toEnd(page);
+  const line = await page.locator('.story-row').boundingBox();
+  expect(line.x + line.width).toBeLessThanOrEqual(tool.x);
+});
+
+test('a question marks only its options, and does not say that a copy is old', async ({ page }) => {
+  await ask(page, 'sender-of-the-event');
+  await expect(page.locator('.study-sign')).toHaveCount(3);
+  await ask(page, 'read-on-a-lagging-server');
+  await expect(page.locator('[data-znode="/x"]')).toContainText('old');
+  await expect(tree(page)).not.toContainText('still has');
+});
+
 test('a view that was chosen in a run without clients does not hide the tree', async ({ page }) => {
   await page.goto('/');
   await showView(page, 'logs');
@@ -56,8 +77,7 @@ test('a phone has the tree with the cards in a run, a lesson, a question and an 
   await expectBoth('/x');
   await page.goto('/#lesson=sessions&stop=pings');
   await expectBoth('/a');
-  await page.goto('/#practise=all');
-  await page.getByTestId('question-set-with-a-version').getByRole('button').first().click();
+  await ask(page, 'set-with-a-version');
   await expectBoth('/x');
   // Its Stat has the version that the question is about.
   await page.locator('[data-znode="/x"]').click();

@@ -108,11 +108,13 @@ test('the panels, the history and zoo.cfg are accessible, and a wrong zoo.cfg is
   await expect(stage(page).locator('[data-process="S9"]')).toBeVisible();
 });
 
-test('an exported picture has the colours of the tree on the stage', async ({ page }) => {
+test('an exported picture has the tree, and the colours of the cards', async ({ page }) => {
   await page.goto('/#scenario=session-stale-read');
   await expect(stage(page)).toBeVisible();
   await toEnd(page);
   await openExport(page);
-  // Without its style sheet, the box around the tree has no fill, and SVG paints it black.
-  expect((await saved(page, 'stage-svg')).text).not.toMatch(/<rect(?![^>]* fill=)/);
+  const { text } = await saved(page, 'stage-svg');
+  expect(text).toContain('>zookeeper');
+  // Without its style sheet, a card has no fill, and SVG paints it black.
+  expect(text).not.toMatch(/<rect(?![^>]* fill=)/);
 });
