@@ -33,5 +33,6 @@ function ruleFor(kind: Kind): string {
 export const pageStyles: string = `${(['laptop', 'projector', 'phone', 'compact'] as const).map(ruleFor).join('\n')}
 @media (min-width: ${widestPhone + 1}px) and (max-width: ${zoomedWindow.width}px) and (max-height: ${zoomedWindow.height}px) {
   .story[data-kind="phone"] { --u: max(1px, ${fitting(zoomedWindow.units)}); }
+  html:root { --type-unit: max(1px, ${fitting(zoomedWindow.units)}); }
 }
 `;
