@@ -3,7 +3,6 @@ import type { Notice } from '../../engine/runs/notice';
 import { scenarioLimits } from '../../engine/scenario/limits';
 import { readBlob } from '../../engine/text/read-blob';
 import { traceLimits } from '../../engine/trace-formats/limits';
-import { readTrace } from '../../engine/trace-formats/read-trace';
 import { droppedFiles, isPicture } from '../../features/lecture/ui/dropped-files';
 import { openAsLogs } from '../../features/real-logs/ui/log-files';
 import { packages } from '../../protocols/packages';
@@ -90,6 +89,7 @@ async function openText(page: PageStore, text: string, fileName: string): Promis
     if (notice !== null) currentState(page).tell(notice);
     return scenario !== null;
   }
+  const { readTrace } = await import('../../engine/trace-formats/read-trace');
   const read = await withConsent(page, { type: 'trace', text }, () => readTrace(text, entries));
   if (read === null) return refused(page, codeRefused);
   if (!read.ok) {
