@@ -74,3 +74,12 @@ test('the settings of every protocol have plain names, and stand in rows and col
     expect([...new Set(fields.map(({ top }) => top))], label).toEqual(firstInRow);
   }
 });
+
+test('the tabs of Check keep the chosen protocol', async ({ page }) => {
+  await page.goto('/#check');
+  await page.getByTestId('check-protocol').selectOption('two-phase-commit');
+  await page.getByTestId('check-tab-history').click();
+  await page.getByTestId('history-answer').waitFor();
+  await page.getByTestId('check-tab-cluster').click();
+  await expect(page.getByTestId('check-protocol')).toHaveValue('two-phase-commit');
+});

@@ -6,6 +6,7 @@ import { presenting } from '../../../state/page/talk/presenting';
 import { useNavigate } from '../../../state/page/use-page';
 import { SectionTabs } from '../../../ui/controls/header/section-tabs';
 import { Cover } from '../../../ui/modal/cover';
+import { useKeptProtocol } from './chosen-protocol';
 
 const tabs = {
   cluster: checkRoute(checkDialogs.cluster),
@@ -28,6 +29,7 @@ interface CheckScreenProps extends Omit<ComponentProps<typeof Cover>, 'choices' 
 export function CheckScreen({ tab: current, onShow, tools = [], ...cover }: CheckScreenProps): JSX.Element {
   const t = useWords();
   const navigate = useNavigate();
+  useKeptProtocol();
   const open = (tab: CheckTab): void => {
     // The address would lose the typed history.
     if (tab === 'history' && tab === current) return;

@@ -11,7 +11,7 @@ import { usePage } from '../../../state/page/use-page';
 import { usePlayerStore } from '../../../state/player/use-player';
 import { CheckScreen, type CheckTab } from './check-screen';
 import type { Checker } from './checker-ports';
-import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { chosenProtocol } from './chosen-protocol';
 import { DecidedView, obstacleIn, useExample } from './decided-view';
 import { InquiryView } from './inquiry-view';
 import { isKnown } from './is-known';
@@ -31,7 +31,6 @@ export function CheckerDialog({ id, checker }: { readonly id: OverviewId; readon
   const player = usePlayerStore();
   const route = usePage(({ where }) => where.route);
   const isMissing = route.screen === 'check' && !isKnown(route, checker);
-  useKeptProtocol();
   const openExample = useExample(checker);
   const offerExample = (next: CheckTab): void => {
     const state = player.getState();

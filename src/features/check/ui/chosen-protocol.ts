@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import type { Inquiry } from '../../../engine/findings/inquiry';
 import type { ScenarioSource } from '../../../engine/runs/registry';
 import { currentState } from '../../../state/page/current-run';
+import { factsOf } from '../../../state/page/routes';
 import { usePageStore } from '../../../state/page/use-page';
-import { isChecker } from '../../../state/page/way-back';
 import type { PlayerState } from '../../../state/player/contract';
 
 /** The protocol that the checker has shown last, and the run in which the user asked. */
@@ -34,8 +34,9 @@ export function useKeptProtocol(protocol: string | null = null, variant?: number
     const { scenario } = currentState(page);
     if (protocol !== null) keepProtocol(currentState(page), protocol, variant);
     return () => {
-      // The user has left the checker. The next visit is about the current run again.
-      if (!isChecker(page.getState().where.route) && currentState(page).scenario === scenario) last = null;
+      // The user has left Check. The next visit is about the current run again.
+      if (factsOf(page.getState().where.route).section !== 'check' && currentState(page).scenario === scenario)
+        last = null;
     };
   }, [page, protocol, variant]);
 }
