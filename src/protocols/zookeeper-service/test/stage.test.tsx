@@ -128,6 +128,13 @@ it('a server that does not serve shows its answer to a four-letter word', () => 
   expect(wordsOf('{}', 'crash S2 S3\nrun 1s\nS1 ruok', '')).toContain('ruok: imok');
 });
 
+it('a client that has heard of a deletion no longer waits for that znode', () => {
+  expect(wordsOf('{/lock: ""}', line)).toContain('waits for n-0');
+  expect(wordsOf('{/lock: ""}', `${line}\nS1 delete /lock/n-0000000000\nrun until B sends CALL`, '')).not.toContain(
+    'waits for n-0',
+  );
+});
+
 it('the logs say who has asked for each transaction', () => {
   const { entry, trace } = runOf('{/x: old}', 'B set /x new\nrun settled\ncrash A');
   expect(

@@ -23,7 +23,7 @@ export function RowDrawing({ row, layout }: RowDrawingProps): JSX.Element {
   const notes = row.notes.filter(({ kind }) => !isAsking || kind !== 'difference');
   const isFaint = row.isMinor || znode?.reference.data === null;
   const isDeleted = znode?.reference.change === 'deleted' || znode?.notes.some(({ kind }) => kind === 'deletion');
-  const hasCells = row.parent !== null && !row.isMinor;
+  const hasCells = row.parent !== null && (!row.isMinor || isDeleted);
   const copies = hasCells ? znode?.copies.filter(({ server }) => layout.servers.includes(server)) : [];
   return (
     <g fontSize={fontSize} fill="var(--ink)">

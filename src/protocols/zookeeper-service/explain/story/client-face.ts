@@ -21,9 +21,16 @@ export function clientFace(
   const title = own.life === 'paused' ? say('stage.silent') : own.called;
   const callers = callersOf(client, world);
   if (callers.length > 0) return { title, lines: [[say('stage.directCall', { callers })], own.stance], footer };
-  if (own.stance.length > 0) return { title, lines: [own.stance, ...inOneWord(client, own)], footer };
+  if (own.stance.length > 0 && !isRechecking(client))
+    return { title, lines: [own.stance, ...inOneWord(client, own)], footer };
   const lines = latestOf(milestones, client.id).map((text) => [{ id: 'story.plain', values: { text } }]);
   return { title, lines, footer };
+}
+
+/** A waiter that has woken up still names the znode that it waited for, until its next calls have their answers. */
+function isRechecking(client: Process<Service>): boolean {
+  const program = clientOf(client)?.program;
+  return program?.shows?.key === 'waits' && program.holds === null && program.waitsFor === 'answer';
 }
 
 /** For a card that would cut off the whole phrase. */

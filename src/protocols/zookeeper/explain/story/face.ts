@@ -63,7 +63,8 @@ function ofLeader(server: Running<ZooKeeper>, world: World<ZooKeeper>): readonly
   if (status !== 'up') return [say('face.silent', { leader })];
   if (isCut(world, server.id, role.leader)) return [say('face.cutOff', { leader })];
   const { phase } = placeOf(server);
-  if (phase === 'broadcast') return [say('face.hears', { leader }), { id: 'story.plain', values: { text: leader } }];
+  if (phase === 'broadcast')
+    return [say('face.hears', { leader }), { id: 'story.plain', values: { text: `→${leader}` } }];
   return phase === 'discovery' ? [say('face.joins', { leader })] : [];
 }
 
