@@ -44,7 +44,7 @@ export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
       <CourseStyles />
       <MeasuresContext value={measures}>
         <div className="story course" data-kind={measures.kind} data-testid="course">
-          <CourseHeader />
+          <CourseHeader hasLesson={lesson !== undefined} />
           <Awaited fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Awaited>
         </div>
       </MeasuresContext>
@@ -53,13 +53,14 @@ export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
 }
 
 /** A pinned picture and the ballot of a class need the height of the second row. */
-function CourseHeader(): JSX.Element {
+function CourseHeader({ hasLesson }: { readonly hasLesson: boolean }): JSX.Element {
   const t = useWords();
   const openDialog = useOpenDialog();
   const route = usePage(({ where }) => where.route);
   const section = factsOf(route).section === 'teach' ? 'teach' : 'course';
   const share = { id: 'open-share', label: t('story.share'), act: () => openDialog('share') };
-  const hasTabs = !('stop' in route) && route.screen !== 'join';
+  // The link to an unknown lesson shows the contents.
+  const hasTabs = route.screen === 'lesson' ? !hasLesson : !('stop' in route) && route.screen !== 'join';
   return <Header tools={section === 'course' ? [share] : []}>{hasTabs && <ScreenTabs section={section} />}</Header>;
 }
 

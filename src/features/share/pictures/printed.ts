@@ -61,5 +61,7 @@ function stacked(whole: SvgNode): SvgNode {
   });
   const title = parts[0]?.children.filter((child) => typeof child !== 'string' && child.name === 'title') ?? [];
   const viewBox = `0 0 ${children[0]?.attributes.width} ${topOf(parts.length)}`;
-  return { ...whole, attributes: { viewBox }, children: [...title, ...children] };
+  // Parts that meet within a pixel would leave a translucent seam.
+  const ground = { name: 'rect', attributes: { width: '100%', height: '100%', fill: 'var(--paper)' }, children: [] };
+  return { ...whole, attributes: { viewBox }, children: [...title, ground, ...children] };
 }
