@@ -76,12 +76,12 @@ test('pictures and handouts have the view on the screen, or any other', async ({
   await toEnd(page);
   await page.getByTestId('view-znodes').click();
   await openExport(page);
-  expect((await saved(page, 'handout')).text.match(/>Tree of S\d<\/text>/g)).toHaveLength(6);
+  expect((await saved(page, 'handout')).text.match(/>zookeeper</g)).toHaveLength(6);
   const signs = {
     states: 'discovery',
     algorithm: ', on ',
     logs: 'only in memory',
-    znodes: 'Tree of S5',
+    znodes: 'zookeeper +2',
     time: 'epoch 1 (S5)',
   };
   for (const view of [...Object.keys(signs), 'none']) {

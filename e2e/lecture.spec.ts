@@ -100,17 +100,17 @@ test('a stop can have each view, in the editor, on paper and on the projector', 
     .getByTestId('lecture-open')
     .setInputFiles({ name: 'views.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
   await page.getByTestId('lecture-picture').selectOption('znodes');
-  await expect(page.getByTestId('stop-znodes')).toContainText('Tree of S3');
+  await expect(page.getByTestId('stop-znodes')).toContainText('zookeeper +2');
   await page.getByTestId('lesson-print-answers').dispatchEvent('click');
   await expect(page.getByTestId('lesson-printed').locator('section')).toContainText([
-    'Tree of S3',
+    'zookeeper +2',
     'discovery',
     'on LEADERINFO',
   ]);
   await page.getByTestId('lesson-present').click();
   await expect(page.locator('.lesson-talk')).toBeVisible();
   for (const [view, sign] of Object.entries({
-    znodes: 'Tree of S3',
+    znodes: 'zookeeper +2',
     states: 'discovery',
     algorithm: 'on LEADERINFO',
   })) {

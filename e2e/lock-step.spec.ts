@@ -123,7 +123,7 @@ test('each label of the dialog has room while presenting', async ({ page }) => {
   await expect(page.getByTestId('presenter')).toBeVisible();
   await page.keyboard.press('v');
   await page.getByRole('radio', { name: 'another setup' }).check();
-  const labels = page.locator('.draft-field > label > span:visible');
+  const labels = page.locator('.draft-field > label:visible');
   await expect(labels.first()).toBeVisible();
   const cramped = await labels.evaluateAll((all) =>
     all

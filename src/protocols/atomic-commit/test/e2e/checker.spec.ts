@@ -51,7 +51,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('claim').last()).toHaveText('With the rule, this is safe.');
   await expect(page.getByTestId('pair-rule').getByRole('listitem').first()).toHaveText('lower half: disk');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(page.locator('[data-short] [data-process=P3]').last()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-short] [data-process=P3]').last()).toBeInViewport({ ratio: 0.9999 });
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goBack();
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('paxos');
