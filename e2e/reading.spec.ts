@@ -44,7 +44,7 @@ async function tour(page: Page, look: (where: string, part: string) => Promise<v
   await look('at the menu of a server', '.acts');
   await page.keyboard.press('Escape');
   for (const dialog of ['picker', 'builder', 'export', 'keys']) {
-    await page.getByTestId(`open-${dialog}`).click();
+    await page.getByTestId(dialog === 'builder' ? 'edit-start' : `open-${dialog}`).click();
     await expect(page.getByTestId(`dialog-${dialog}`)).toBeVisible();
     await look(`at the dialog: ${dialog}`, `[data-testid=dialog-${dialog}]`);
     await page.getByTestId(`dialog-${dialog}`).press('Escape');
