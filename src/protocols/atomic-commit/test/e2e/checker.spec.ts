@@ -100,7 +100,10 @@ test('the checker says what it has not checked, and a long search can be cancell
   await lookFor(page, 'two-outcomes');
   await expect(page.getByTestId('bounds')).toContainText(/commit \(timeout-only/);
   await chooseProtocol(page, 'Two-phase commit');
-  await page.getByRole('button', { name: 'Fewer than: 1 crash' }).click();
+  // The form has kept its numbers.
+  for (const fault of ['lost message', 'crash'])
+    for (let count = 6; count > 0; count--)
+      await page.getByRole('button', { name: `Fewer than: ${count} ${fault}` }).click();
   await page.setViewportSize({ width: 390, height: 500 });
   for (const name of ['be blocked?', 'two outcomes?']) await answer.getByRole('button', { name }).click();
   await answer.getByRole('button', { name: 'Try it with 1 process cut off' }).click({ timeout: 60_000 });

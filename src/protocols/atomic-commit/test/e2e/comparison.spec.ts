@@ -66,7 +66,7 @@ test('a button returns from a run to the comparison, and the search opens it ane
   await result(page, 'skeen').getByRole('combobox').selectOption('book');
   await result(page, 'book').getByRole('button', { name: 'Watch it' }).click();
   await expect(dialog(page)).toHaveCount(0);
-  expect(await violationsIn(page, { part: '.way-back' })).toEqual([]);
+  expect(await violationsIn(page, { part: '.header' })).toEqual([]);
   await page.getByRole('button', { name: 'Back to the table' }).click();
   await expect(result(page, 'book')).toBeVisible();
   await page.keyboard.press('Escape');
