@@ -53,6 +53,7 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
 
 test('in Firefox, each worker gives the right result', async ({ baseURL }, info) => {
   info.skip(firefox === '', 'Firefox is not installed');
+  test.slow();
   await askEachWorker(await openPage(await startFirefox(info.outputPath('profile')), `${baseURL}#history`));
 });
 

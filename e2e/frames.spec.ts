@@ -6,6 +6,9 @@ test('a step computes the styles of what it changes, and not of the whole page',
   await openPage(page);
   await page.getByTestId('workbench').click();
   await page.getByRole('listbox', { name: 'Events' }).waitFor();
+  // A part that arrives during the measurement would count as a change.
+  await page.getByTestId('inspector').waitFor();
+  await page.waitForLoadState('networkidle');
   await page.keyboard.press('End');
   const last = await stepNumber(page);
   await browser.startTracing(page, { categories: ['devtools.timeline'] });

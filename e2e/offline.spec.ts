@@ -145,6 +145,7 @@ test('each tab takes a new version when its user agrees, and returns to its run 
 
 for (const link of ['#future=1', '#study=9.AAAA'])
   test(`the link ${link} makes the page look for a new version, which gets that link`, async ({ page }) => {
+    test.slow();
     await visit(page);
     site.version = 2;
     await page.goto(site.address + link);

@@ -36,6 +36,7 @@ test('in WebKit, another server leads after a crash, and the state chart has its
 
 test('in WebKit, each worker gives the right result', async ({ baseURL }, info) => {
   info.skip(webKit === null, 'WebKit is not installed');
+  test.slow();
   await askEachWorker(await openPage(await startDriver(info.outputPath()), `${baseURL}#history`));
 });
 

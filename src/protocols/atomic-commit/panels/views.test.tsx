@@ -76,7 +76,7 @@ describe('the counters', () => {
 describe('the inspector', () => {
   it('contains the panels of this protocol', () => {
     currentState(page).open(shipped('cell-b1'));
-    const tabs = [...markupOf(<Inspector panels={panels} />).matchAll(/inspector-tab-(\w+)" type/g)];
+    const tabs = [...markupOf(<Inspector panels={panels} />).matchAll(/ id="inspector-tab-(\w+)"/g)];
     expect(tabs.map(([, id]) => id)).toEqual(['counters', 'accounts', 'log', 'state']);
   });
 });

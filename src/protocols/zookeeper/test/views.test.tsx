@@ -102,7 +102,7 @@ describe('the inspector', () => {
 
   it('adds the panels of the protocol, and replaces a general tab with the same id', () => {
     const tabs = (panels: typeof zooKeeperPanels): readonly string[] =>
-      [...markupIn(page, <Inspector panels={panels} />).matchAll(/inspector-tab-(\w+)" type/g)].map(
+      [...markupIn(page, <Inspector panels={panels} />).matchAll(/ id="inspector-tab-(\w+)"/g)].map(
         ([, id]) => id ?? '',
       );
     expect(tabs([])).toEqual(['log', 'state']);

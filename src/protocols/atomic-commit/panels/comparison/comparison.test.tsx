@@ -41,7 +41,7 @@ it.each(['cell-b1', 'cell-b1-cooperation', 'cell-b1-skeen'])(
     const markup = markupIn(page, <Comparison registry={commitRegistry} />);
     expect([...markup.matchAll(/data-testid="result-(\w+)"/g)].map(([, name]) => name)).toEqual(['alone', 'skeen']);
     // The name of a variant is a menu, not a definition.
-    expect(markup.match(/<\/select><span[^>]*>▾/g)).toHaveLength(2);
+    expect(markup.match(/<select[^>]*class="field/g)).toHaveLength(2);
   },
 );
 
