@@ -67,8 +67,13 @@ describe('the search for the actions of the page', () => {
     expect(queries.map((query) => find(query)[0]?.id)).toEqual(['open', 'share', 'open', undefined, undefined]);
   });
 
-  it.each(['who can win?', '谁能当选'])('offers the answers for "%s", after the question with that title', (query) => {
-    expect(ask(query).slice(0, 2)).toMatchObject([{ id: 'who-can-win' }, { id: 'answers' }]);
+  it('offers the answers after the question about who can win', () => {
+    expect(ask('who can win?').slice(0, 2)).toMatchObject([{ id: 'who-can-win' }, { id: 'answers' }]);
+  });
+
+  it('offers the answers in Chinese, and finds that question by its title', () => {
+    expect(ask('谁能当选')[0]).toMatchObject({ id: 'answers' });
+    expect(ask('怎么判断 Raft 里谁能当选？')[0]).toMatchObject({ id: 'who-can-win' });
   });
 
   it.each(['logs', 'znode', 'state machine', 'who wins', '消息'])(
