@@ -21,7 +21,11 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
   const isPresenting = usePresenting((now) => now.isOn);
   const page = useMeasures(isPresenting);
   const { kind } = page;
-  const layout = useLayoutOf({ box: pageBox(page), kind, parts: { ...useRunParts(kind), controls: 'buttons' } });
+  const layout = useLayoutOf({
+    box: pageBox(page),
+    kind,
+    parts: { ...useRunParts(kind), shortcuts: true, controls: 'buttons' },
+  });
   useLife();
   const Tools = useAddOns()?.Tools;
   const buttons =

@@ -14,6 +14,8 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   // In a frame or a zoomed window, a higher sky would push the claim out of sight.
   if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
     return { ...design, messages: { ...messages, most: messages.usual } };
+  if (kind === 'laptop' && parts.shortcuts && isTall(box))
+    return { ...design, shortcuts: { ...design.shortcuts, isOwnRow: true } };
   if (parts.claim) return design;
   const sized = kind === 'projector' ? forCards(design, box, parts) : design;
   const wanted = parts.hasExtraRow ? withExtraRow(sized) : sized;
@@ -22,6 +24,9 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   const share = Math.min(1, box.height / totalOf(heightsOf(wanted, parts, undefined)));
   return { ...wanted, stageZoom: Math.max(1, share * wanted.stageZoom) };
 }
+
+/** A run in such a box is enlarged, which leaves too little width for the tally and the buttons in one line. */
+const isTall = ({ width, height = 0 }: RunBox): boolean => height > 0.59 * width;
 
 /** An audience must read the cards. So they stand upright in a narrow box, and grow if they are alone in a large one. */
 function forCards(design: Design, { width, height }: RunBox, { cardCount, view }: Parts): Design {

@@ -36,6 +36,8 @@ export interface Design {
   readonly heights: Readonly<Record<'caption' | 'claim' | 'reason' | 'verbs' | 'quorum' | 'view', number>>;
   readonly messages: Readonly<Record<'least' | 'usual' | 'most', number>>;
   readonly controls: Readonly<Record<'buttons' | 'slider' | 'menu', number>>;
+  /** Their width at the end of the quorum's line, or with `isOwnRow` below it. */
+  readonly shortcuts: { readonly width: number; readonly height: number; readonly isOwnRow: boolean };
   /** Between the view and the outer edge of the band. */
   readonly padding: number;
   /** From the baseline of the caption to the claim. A caption without a height shares the line above the box. */
@@ -58,6 +60,7 @@ const laptop: Design = {
   heights: { caption: 0, claim: 48, reason: 34, verbs: 56, quorum: 70, view: 262 },
   messages: { least: 84, usual: 158, most: 300 },
   controls: { buttons: 66, slider: 66, menu: 32 },
+  shortcuts: { width: 500, height: 50, isOwnRow: false },
   padding: 12,
   captionRise: 18,
   fonts: { caption: 18, claim: 46, reason: 24, 'row-title': 23, row: 21, small: 18 },
@@ -78,6 +81,7 @@ const projector: Design = {
   heights: { caption: 38, claim: 52, reason: 36, verbs: 56, quorum: 66, view: 214 },
   messages: { least: 84, usual: 146, most: 300 },
   controls: { buttons: 46, slider: 46, menu: 38 },
+  shortcuts: { width: 600, height: 50, isOwnRow: false },
   padding: 4,
   captionRise: 8,
   fonts: { caption: 24, claim: 44, reason: 28, 'row-title': 29, row: 24, small: 22 },
@@ -96,8 +100,9 @@ const phone: Design = {
   },
   stageZoom: 1,
   heights: { caption: 0, claim: 40, reason: 48, verbs: 0, quorum: 120, view: 145 },
-  messages: { least: 54, usual: 90, most: 180 },
+  messages: { least: 54, usual: 90, most: 160 },
   controls: { buttons: 141, slider: 88, menu: 26 },
+  shortcuts: { width: Number.POSITIVE_INFINITY, height: 44, isOwnRow: true },
   padding: 4,
   captionRise: 0,
   fonts: { caption: 16, claim: 30, reason: 20, 'row-title': 20, row: 16, small: 16 },
@@ -118,6 +123,7 @@ const compact: Design = {
   heights: { caption: 32, claim: 46, reason: 28, verbs: 44, quorum: 70, view: 230 },
   messages: { least: 76, usual: 116, most: 260 },
   controls: { buttons: 52, slider: 52, menu: 28 },
+  shortcuts: { ...laptop.shortcuts, isOwnRow: true },
   padding: 6,
   captionRise: 6,
   fonts: { caption: 16, claim: 36, reason: 20, 'row-title': 19, row: 17, small: 15 },

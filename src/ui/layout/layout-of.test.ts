@@ -14,7 +14,7 @@ const phone = measure({ width: 390, height: 844 }, false);
 
 const onPage = (page: Measures, parts: Parts): LayoutRequest => ({ box: pageBox(page), kind: page.kind, parts });
 const play = (page: Measures, view: ViewPart | null): Layout =>
-  layoutOf(onPage(page, { ...stageParts, controls: 'buttons', view }));
+  layoutOf(onPage(page, { ...stageParts, shortcuts: true, controls: 'buttons', view }));
 
 /** What the screens ask for on a page. */
 function requestsOn(page: Measures, view: ViewPart): Record<string, LayoutRequest> {
@@ -22,8 +22,8 @@ function requestsOn(page: Measures, view: ViewPart): Record<string, LayoutReques
   const { width, height } = pageBox(page);
   const alone: Parts = { messages: true, cards: 'whole' };
   const everywhere = {
-    play: onPage(page, { ...stageParts, controls: 'buttons', view }),
-    clients: onPage(page, { ...stageParts, cards: 'whole', controls: 'buttons', view }),
+    play: onPage(page, { ...stageParts, shortcuts: true, controls: 'buttons', view }),
+    clients: onPage(page, { ...stageParts, cards: 'whole', shortcuts: true, controls: 'buttons', view }),
     full: onPage(page, { claim: true, notice: true, controls: 'buttons', view }),
     embed: onPage(page, { ...stageParts, controls: 'slider', view }),
     stageOnly: onPage(page, { ...stageParts, controls: 'slider' }),
@@ -70,7 +70,9 @@ function faultsOf(request: LayoutRequest): readonly string[] {
   };
   let edge = top / zoom;
   for (const [name, each] of shown) {
-    demand(edge, each.top, `${name} overlaps what is above it`);
+    if (name === 'shortcuts' && each.top === boxes.quorum.top && boxes.quorum.height > 0)
+      demand(boxes.quorum.left + boxes.quorum.width, each.left, 'the buttons overlap the quorum');
+    else demand(edge, each.top, `${name} overlaps what is above it`);
     demand(0, Math.min(each.height, each.width), `${name} has no size`);
     demand((each.left + each.width) * zoom, box.width, `${name} is too wide`);
     edge = bottomOf(each);
@@ -115,6 +117,17 @@ it('leaves the cards and the claim of a phone in sight, with every view', () => 
     const { bandTop, boxes } = play(phone, { name, rows: 5 });
     expect(bandTop - bottomOf(boxes.cards), name).toBeGreaterThan(80);
     expect(boxes.controls, name).toEqual(play(phone, null).boxes.controls);
+  }
+});
+
+it('puts the buttons at the end of the quorum’s line, and on a phone in a row above the sheet', () => {
+  for (const page of [laptop, projector]) {
+    const { shortcuts, quorum } = play(page, { name: 'states' }).boxes;
+    expect([shortcuts.top, shortcuts.left + shortcuts.width]).toEqual([quorum.top, page.width - page.margin]);
+  }
+  for (const view of [null, ...viewNames.map((name) => ({ name }))]) {
+    const { boxes, bandTop } = play(phone, view);
+    expect(boxes.shortcuts).toEqual({ left: 16, top: bandTop - 44, width: 358, height: 44 });
   }
 });
 

@@ -42,12 +42,22 @@ export function layoutOf(request: LayoutRequest): Layout {
     width: width - 2 * margin,
     height: heights[name],
   });
-  const boxes = Object.fromEntries(partNames.map((name) => [name, boxOf(name)])) as Layout['boxes'];
+  const rows = Object.fromEntries(partNames.map((name) => [name, boxOf(name)])) as Layout['boxes'];
+  const boxes = parts.shortcuts && parts.cards ? withShortcuts(rows, design) : rows;
   const bottom = top + totalOf(heights);
-  const bandTop = bottomOf(boxes.quorum);
+  const bandTop = bottomOf(rows.shortcuts);
   const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise };
   const stage = stageIn(frame, design);
   return { ...frame, stage, around: { ...stage, kind, width, margin } };
+}
+
+/** Puts the buttons at the right end of their own row, or of the quorum's line, which then ends before them. */
+function withShortcuts(rows: Layout['boxes'], design: Design): Layout['boxes'] {
+  const { isOwnRow } = design.shortcuts;
+  const row = isOwnRow ? rows.shortcuts : rows.quorum;
+  const width = Math.min(row.width, design.shortcuts.width);
+  const shortcuts: Box = { ...row, left: row.left + row.width - width, width };
+  return { ...rows, shortcuts, quorum: isOwnRow ? rows.quorum : { ...row, width: row.width - width } };
 }
 
 export const bottomOf = ({ top, height }: Box): number => top + height;
@@ -64,7 +74,7 @@ function orderOf(kind: Kind, { controls }: Parts): readonly (keyof Heights)[] {
   if (controls === 'menu') return [...partNames.filter((name) => name !== 'notice'), 'notice', 'padding'];
   if (kind !== 'phone') return [...partNames, 'padding'];
   const stage = ['messages', 'cards', 'verbs', 'mainView'] as const;
-  return [...stage, 'caption', 'claim', 'reason', 'quorum', 'padding', 'notice', 'view', 'controls'];
+  return [...stage, 'caption', 'claim', 'reason', 'quorum', 'shortcuts', 'padding', 'notice', 'view', 'controls'];
 }
 
 /** Five wide cards and the controls need this width. */

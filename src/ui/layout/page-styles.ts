@@ -20,7 +20,7 @@ function ruleFor(kind: Kind): string {
     '--page-width': page.width,
     '--page-height': page.height,
     '--header-room': page.header,
-    ...edgesOf(layoutOf({ box, kind, parts: { ...stageParts, controls: 'buttons', view } })),
+    ...edgesOf(layoutOf({ box, kind, parts: { ...stageParts, shortcuts: true, controls: 'buttons', view } })),
   };
   const lines = Object.entries(properties).map(([name, value]) => `${name}: ${value};`);
   return `[data-edges="${kind}"], ${kind === 'laptop' ? '.story' : `.story[data-kind="${kind}"]`} { ${lines.join(' ')} }`;

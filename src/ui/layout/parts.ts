@@ -18,6 +18,8 @@ export interface Parts {
   /** Free room below the cards for their verbs. */
   readonly verbs?: boolean;
   readonly quorum?: boolean;
+  /** The buttons for the usual acts. They share the quorum's line if that is wide enough, and need the cards. */
+  readonly shortcuts?: boolean;
   /** The slider and the tabs with `buttons` to play, only that `slider` and the tabs, or a `menu` of the views. */
   readonly controls?: 'buttons' | 'slider' | 'menu';
   readonly view?: ViewPart | null;
@@ -39,6 +41,7 @@ export const partNames = [
   'verbs',
   'mainView',
   'quorum',
+  'shortcuts',
   'controls',
   'notice',
   'view',
