@@ -1,4 +1,5 @@
 import type { StepIndex } from '../kernel/ids';
+import { oncePer } from '../kernel/once-per';
 import type { Claim } from '../kernel/story';
 
 /** What the page has said up to a step. */
@@ -35,5 +36,5 @@ export function speak(
   return { since, told: [...told, keyOf(best)], said: isSame ? said : best };
 }
 
-const textOf = ({ says, because }: Claim): string => JSON.stringify([says, because]);
-const keyOf = (claim: Claim): string => `${claim.step} ${textOf(claim)}`;
+const textOf = oncePer(({ says, because }: Claim): string => JSON.stringify([says, because]));
+const keyOf = oncePer((claim: Claim): string => `${claim.step} ${textOf(claim)}`);

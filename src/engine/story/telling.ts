@@ -222,14 +222,14 @@ function withoutRepeated(scenes: Telling['scenes'], { says }: Claim, now: Instan
 }
 
 /** Who counts in a tally, and why others do not. With many writes on their way, the whole tallies are too long to compare. */
-const countedIn = ({ of, quorums }: Tally): string =>
-  [
-    JSON.stringify(of),
-    ...quorums.flatMap(({ have, missing }) => [
-      ...have.map(({ id, coming }) => `${id}${coming ? '+' : ''}`),
-      ...missing.map(({ why }) => why.sentence.id),
-    ]),
-  ].join();
+function countedIn({ of, quorums }: Tally): string {
+  let text = JSON.stringify(of);
+  for (const { have, missing } of quorums) {
+    for (const { id, coming } of have) text += `,${id}${coming ? '+' : ''}`;
+    for (const { why } of missing) text += `,${why.sentence.id}`;
+  }
+  return text;
+}
 
 /** Returns the same array if every process looks the same as before. */
 function lanesAt(

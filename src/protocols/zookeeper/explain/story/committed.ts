@@ -24,20 +24,20 @@ export interface Committed {
  */
 export function committedBefore(world: World<ZooKeeper>): Committed {
   const { log, length } = sharedByWinners(world.processes, configIn(world));
-  const counted = lastCounted(world);
-  let longest = {
-    log,
-    length: Math.min(
-      length,
-      lowerBound(log, ({ zxid }) => zxid > counted),
-    ),
-  };
+  let known = { log, length: 0 };
   for (const server of world.processes) {
     const context = contextOf(server);
-    if (context !== null && context.committed > longest.length)
-      longest = { log: context.stable.history, length: context.committed };
+    if (context !== null && context.committed > known.length)
+      known = { log: context.stable.history, length: context.committed };
   }
-  return longest;
+  // The search for a proof reads every message in flight. It matters only if the disks have more than any server knows.
+  if (sharedLength(known.log, log, known.length) >= length) return known;
+  const counted = lastCounted(world);
+  const proven = Math.min(
+    length,
+    lowerBound(log, ({ zxid }) => zxid > counted),
+  );
+  return proven >= known.length ? { log, length: proven } : known;
 }
 
 /** The last zxid up to which a leader must have counted the disks: the run began so, or there is another proof. */
@@ -51,12 +51,12 @@ function lastCounted({ setup, processes, requests, agenda }: World<ZooKeeper>): 
   for (const item of unordered(agenda)) {
     if (item.type !== 'arrive' || item.parcel.type !== 'message') continue;
     const { type, zxid } = item.parcel.message;
+    if (type !== 'COMMIT' && type !== 'INFORM') continue;
     // A new leader also sends COMMIT for older writes, before a quorum has them.
     const isOwn = epochOf(zxid) === processes.find(({ id }) => id === item.from)?.disk.stable.currentEpoch;
-    if ((type === 'COMMIT' || type === 'INFORM') && isOwn) proofs.push(zxid);
+    if (isOwn) proofs.push(zxid);
   }
-  for (const { disk } of processes) {
-    const { currentEpoch } = disk.stable;
+  for (const currentEpoch of new Set(processes.map(({ disk }) => disk.stable.currentEpoch))) {
     const since = processes.filter((server) => server.disk.stable.currentEpoch >= currentEpoch).map(({ id }) => id);
     // Once a leader knows that a quorum has its epoch on disk, it serves, and that commits all older writes.
     const isServed = processes.every((server) => {

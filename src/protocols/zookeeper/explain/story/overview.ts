@@ -1,7 +1,7 @@
 import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { at, lowerBound, slice, type Vector } from '../../../../engine/kernel/vector';
-import { positionOf, processOf, sidesOf, type World } from '../../../../engine/kernel/world';
+import { positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { isBetter, isLarger } from '../../model/election/vote';
 import type { Transaction, Vote } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';
@@ -62,12 +62,26 @@ export function overviewOf(world: World<ZooKeeper>): Overview {
 
 /** Those of these servers that are on the side of a cut that can elect a leader. Only they can pass a vote on. */
 export function majoritySide(world: World<ZooKeeper>, ids: readonly ProcessId[]): readonly ProcessId[] | undefined {
-  const isMeant = (_: unknown, i: number): boolean => ids.some((id) => id === world.processes[i]?.id);
-  const processes = world.processes.filter(isMeant);
-  const sides = sidesOf({ processes, links: world.links.filter(isMeant).map((row) => row.filter(isMeant)) });
-  return sides
-    .map((side) => processes.flatMap(({ id }, i) => (sides[i] === side ? [id] : [])))
-    .find((group) => isQuorum(configIn(world), group));
+  const config = configIn(world);
+  let unreached = world.processes.map(({ id }) => id).filter((id) => ids.includes(id));
+  while (isQuorum(config, unreached)) {
+    const others = beyondFirst(world, unreached);
+    const side = unreached.filter((id) => !others.includes(id));
+    if (isQuorum(config, side)) return side;
+    unreached = others;
+  }
+  return undefined;
+}
+
+/** Those of these servers that the first one cannot reach, not even through the others. Without a cut, it reads one link for each. */
+function beyondFirst(world: World<ZooKeeper>, ids: readonly ProcessId[]): ProcessId[] {
+  const reached = ids.slice(0, 1);
+  let beyond = ids.slice(1);
+  for (const from of reached) {
+    reached.push(...beyond.filter((id) => !isCut(world, from, id)));
+    beyond = beyond.filter((id) => isCut(world, from, id));
+  }
+  return beyond;
 }
 
 /** The elected server that does not serve yet. A paused one can miss that the others have elected another since. */
