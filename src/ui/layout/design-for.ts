@@ -15,7 +15,11 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
     return { ...design, messages: { ...messages, most: messages.usual } };
   if (kind === 'laptop' && parts.shortcuts && isTall(box))
-    return { ...design, shortcuts: { ...design.shortcuts, isOwnRow: true } };
+    return {
+      ...design,
+      heights: { ...design.heights, quorum: 56 },
+      shortcuts: { ...design.shortcuts, isOwnRow: true },
+    };
   if (parts.claim) return design;
   const sized = kind === 'projector' ? forCards(design, box, parts) : design;
   const wanted = parts.hasExtraRow ? withExtraRow(sized) : sized;

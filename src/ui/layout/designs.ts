@@ -60,7 +60,7 @@ const laptop: Design = {
   heights: { caption: 0, claim: 48, reason: 34, verbs: 56, quorum: 70, view: 262 },
   messages: { least: 84, usual: 158, most: 300 },
   controls: { buttons: 66, slider: 66, menu: 32 },
-  shortcuts: { width: 500, height: 50, isOwnRow: false },
+  shortcuts: { width: 500, height: 46, isOwnRow: false },
   padding: 12,
   captionRise: 18,
   fonts: { caption: 18, claim: 46, reason: 24, 'row-title': 23, row: 21, small: 18 },
