@@ -46,9 +46,9 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
   await click('[data-process=S5]');
   await click('[data-verb=crash]');
   await until(`${said}.includes('S5 dies')`);
-  // The story goes on until the new leader has committed a write.
+  // The story goes on until a new leader serves.
   await readToEnd();
-  await until(`${said}.includes('2.1 is committed')`);
+  await until(`${said}.includes('S4 leads epoch 2')`);
 });
 
 test('in Firefox, each worker gives the right result', async ({ baseURL }, info) => {

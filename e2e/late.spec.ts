@@ -23,7 +23,7 @@ test('the user kills the leader without the Workbench, which shows an error and 
   await page.locator('[data-verb="crash"]').click();
   await expect(page.getByTestId('claim')).toContainText('S5 dies');
   await page.keyboard.press('End');
-  await expect(page.getByTestId('claim')).toContainText('2.1 is committed');
+  await expect(page.getByTestId('claim')).toContainText('S4 leads epoch 2');
   // Missing texts would show as their ids.
   expect(await page.locator('body').innerText()).not.toMatch(/\b[a-z-]+\.[a-z][\w.-]*[a-z]\b/i);
   await page.getByTestId('workbench').click();

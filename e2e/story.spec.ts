@@ -9,15 +9,14 @@ async function openStory(page: Page, moves = false): Promise<void> {
 const claim = (page: Page) => page.getByTestId('claim');
 const chapters = (page: Page) => page.getByTestId('chapters');
 
-test('after the leader dies, the story goes on to the first write of the next one', async ({ page }) => {
+test('after the leader dies, the story goes on until the next one leads', async ({ page }) => {
   await openStory(page, true);
   await page.keyboard.press('End');
   await page.keyboard.press('k');
   await expect(claim(page)).toContainText('S5 dies');
   await expect(page.getByTestId('play')).toHaveAccessibleName('Pause');
-  await expect(chapters(page)).toContainText('New leader’s first write');
   await page.keyboard.press('End');
-  await expect(claim(page)).toContainText('2.1 is committed');
+  await expect(claim(page)).toContainText('S4 leads epoch 2');
   // The chapters that do not fit into the line are in a list.
   await page.keyboard.press('k');
   await expect(claim(page)).toContainText('S4 dies');

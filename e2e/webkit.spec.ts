@@ -26,7 +26,7 @@ test('in WebKit, another server leads after a crash, and the state chart has its
   await click('[data-verb=crash]');
   await until(`${said}.includes('S5 dies')`);
   await press(end);
-  await until(`${said}.includes('2.1 is committed')`);
+  await until(`${said}.includes('S4 leads epoch 2')`);
 
   await click('[data-testid=workbench]');
   await click('[data-process=S4]');

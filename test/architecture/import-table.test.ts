@@ -162,7 +162,7 @@ describe('the import table', () => {
     ['src/state/player/store.ts', "import { useMemo } from 'react';"],
     ['src/state/player/store.ts', "import { pair } from '../page/compare/pair';"],
     ['src/state/player/store.ts', "import { check } from '../../engine/checker/check';"],
-    ['src/engine/runs/finish.ts', "import { createStore } from 'zustand/vanilla';"],
+    ['src/engine/runs/foresee.ts', "import { createStore } from 'zustand/vanilla';"],
     ['src/engine/findings/plan.ts', "import type { Player } from '../../state/player/contract';"],
     ['src/features/practice/model/live.ts', "import type { Player } from '../../../state/player/contract';"],
     ['src/engine/sharing/link.ts', "import type { Pair } from '../../state/page/compare/pair';"],

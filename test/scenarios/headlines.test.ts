@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
 import { last } from '../../src/engine/kernel/vector';
-import { finish } from '../../src/engine/runs/finish';
+import { foresee } from '../../src/engine/runs/foresee';
 import { perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 import { tell } from '../../src/engine/story/telling';
@@ -16,7 +16,7 @@ function toneOf(id: string, more = ''): string | undefined {
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const entry = entries.find(({ protocol }) => protocol.id === read.script.setup.protocol);
   const { trace } = perform(read.script);
-  return entry && last(tell(more === '' ? finish(trace, entry) : trace, entry.story).scenes)?.claim.tone;
+  return entry && last(tell(more === '' ? foresee(trace, entry) : trace, entry.story).scenes)?.claim.tone;
 }
 
 /** The tone after the next act. Nothing repairs two outcomes of one transaction, so they stay the reason of the headline. */

@@ -42,7 +42,7 @@ export type Act<P extends ProtocolTypes> =
       readonly type: 'request';
       readonly process: ProcessId;
       readonly request: P['request'];
-      /** The page added it to finish the story of the run. */
+      /** An earlier release added it, to test a new leader. */
       readonly isAdded?: true;
     };
 

@@ -30,8 +30,6 @@ export interface Story<P extends ProtocolTypes> {
   tallies(world: World<P>): readonly Tally[];
   /** The present period, for the time line: "epoch 1", "cannot write". */
   period(world: World<P>): PeriodName;
-  /** Commands that finish the story once the run is quiet: a client writes to a new leader. */
-  sequel(past: Past<P>): readonly string[];
   /** What to try at the end of a run, if the protocol knows something better than a crash of its leader. */
   offer?(world: World<P>): WhatIf | null;
   /** What people call the success and the failure of this request, such as commit and abort. */

@@ -43,13 +43,16 @@ describe('the scenario of a run', () => {
   });
 });
 
-describe('the write that the page adds after an election', () => {
+describe('the write that earlier releases added after an election', () => {
   it('has a comment in the scenario, and its own sentence', () => {
     const scenarios = [sourceOf('three', '---\nservers: 3\n---\nrun settled\n')];
     const player = createPlayer({ entries: [entry], scenarios }, stillClock());
     player.getState().setManner({ isWorkbench: false });
     player.getState().toEnd();
     player.getState().command('crash leader');
+    player.getState().toEnd();
+    const request = { type: 'create', path: '/epoch-2', data: '2' };
+    player.getState().act({ type: 'request', process: processId(1), request, isAdded: true });
     const lines = scenarioText(player.getState()).split('\n');
     const added = lines.filter((line) => line.includes('# The page added this'));
     expect(added).toEqual([expect.stringMatching(/^S\d create \/epoch-\d+ "\d+" {2}#/)]);
@@ -64,7 +67,7 @@ describe('the write that the page adds after an election', () => {
     );
     player.getState().toEnd();
     for (const line of ['crash leader', 'run settled']) player.getState().command(line);
-    const [line = ''] = entry.story.sequel(currentTrace(player.getState()));
+    const line = 'S1 create /epoch-2 "2"';
     expect(player.getState().command(line)).toBe(true);
     const text = scenarioText(player.getState());
     expect(text).toContain(line);

@@ -1,7 +1,7 @@
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Carrier } from '../../engine/lessons/carrier';
 import type { AnyTrace } from '../../engine/runs/any-trace';
-import { finish } from '../../engine/runs/finish';
+import { foresee } from '../../engine/runs/foresee';
 import { openScenario } from '../../engine/runs/opening';
 import type { Parts } from '../../engine/scenario/parts';
 import { reopen } from '../../engine/sharing/reopen';
@@ -12,7 +12,7 @@ import { lastUnnamedRevision } from '../../engine/trace-formats/version';
 export async function rehearse(carrier: Carrier, entries: readonly ProtocolEntry[]): Promise<void> {
   for (const trace of await tracesOf(carrier, entries)) {
     const entry = entries.find(({ protocol }) => protocol.id === trace.protocol.id);
-    if (entry && trace.setup.code) finish(trace, entry);
+    if (entry && trace.setup.code) foresee(trace, entry);
   }
 }
 

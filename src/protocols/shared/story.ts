@@ -114,7 +114,6 @@ export function plainStory<P extends ProtocolTypes>({ narrate, process: figureOf
       id: 'story.plain',
       values: { text: world.processes.map(({ id }) => nameIn(world, id)).join(', ') },
     }),
-    sequel: () => [],
     write: () => null,
   };
 }

@@ -8,7 +8,7 @@ import { toArray } from '../../engine/kernel/vector';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { runLine } from '../../engine/runs/command-line';
 import { commandText } from '../../engine/runs/command-text';
-import { finish } from '../../engine/runs/finish';
+import { foresee } from '../../engine/runs/foresee';
 import { maxBranches } from '../../engine/runs/limits';
 import type { Notice } from '../../engine/runs/notice';
 import { placeAt } from '../../engine/runs/place-at';
@@ -142,7 +142,7 @@ const left: Notice = { kind: 'info', about: 'leftScenario', id: 'commands.left',
 function changed(state: PlayerState, trace: AnyTrace, text: string, notice: Notice | null): Deed {
   // By hand, the next choice must not wait for a film of disks and connections.
   const skips = isByHand(trace.head.world);
-  const told = state.isWorkbench && !skips ? trace : finish(trace, state.entry);
+  const told = state.isWorkbench && !skips ? trace : foresee(trace, state.entry);
   const reached = skips ? told : trace;
   const forked = fork(state, told, text);
   if (forked.branches.length > maxBranches)

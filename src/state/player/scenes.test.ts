@@ -34,7 +34,7 @@ describe('the story on the page', () => {
     expect(openingOf('opens: 2\n')).toMatchObject({ zxid: '1.1' });
   });
 
-  it('goes on after an act, until the new leader has committed a write', () => {
+  it('goes on after an act, until a new leader serves, and adds no request', () => {
     const { player } = begin();
     player.getState().toEnd();
     player.getState().command('crash leader');
@@ -44,11 +44,7 @@ describe('the story on the page', () => {
     const { world } = currentTrace(state).head;
     expect(entry.dialect.isSettled(currentTrace(state))).toBe(true);
     expect(entry.dialect.roles.leader?.(world)).not.toBeNull();
-    const written = currentTrace(state).milestones;
-    const last = Array.from({ length: written.length }, (_, i) => at(written, i)).findLast(
-      (each) => each?.milestone === 'committed',
-    );
-    expect(String(last?.facts.zxid)).toMatch(/^2\./);
+    expect(last(currentTrace(state).interventions)?.act.type).toBe('crash');
   });
 
   it('is over when only heartbeats remain. Play then begins again where the story opens', () => {

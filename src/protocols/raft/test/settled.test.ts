@@ -5,7 +5,7 @@ import { entryOf } from '../../../engine/kernel/entry';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';
 import { isRunning } from '../../../engine/kernel/world';
-import { finish } from '../../../engine/runs/finish';
+import { foresee } from '../../../engine/runs/foresee';
 import { tell } from '../../../engine/story/telling';
 import { raftEntry } from '../entries';
 import type { Raft } from '../model/state';
@@ -28,7 +28,7 @@ it.each([
 it('a run settles although a missing rule has brought two leaders of one term', () => {
   const path = new URL('../scenarios/raft-without-vote-on-disk.txt', import.meta.url);
   const trace = played(readFileSync(path, 'utf8'));
-  expect(finish(trace as never, entryOf(raftEntry)).steps.length - trace.steps.length).toBeLessThan(50);
+  expect(foresee(trace as never, entryOf(raftEntry)).steps.length - trace.steps.length).toBeLessThan(50);
 });
 
 it('a run goes on after the network heals, if a server with a newer term will replace the leader', () => {
@@ -85,7 +85,7 @@ it('says why the election of a server that is cut off fails', () => {
 });
 
 function claimsAfter(text: string) {
-  const trace = finish(played(text) as never, entryOf(raftEntry)) as unknown as Trace<Raft>;
+  const trace = foresee(played(text) as never, entryOf(raftEntry)) as unknown as Trace<Raft>;
   return toArray(tell(trace, raftEntry.story).scenes).map(({ claim }) => claim);
 }
 

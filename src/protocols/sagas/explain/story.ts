@@ -21,8 +21,6 @@ export const story: Story<Shop> = {
   ring: (process) => ringOf(process, 'answer', say('story.ring')),
   tallies: () => [],
   period: (world) => say(`story.period.${diskOf(world, orderService).calls.length > 0 ? 'open' : 'quiet'}`),
-  sequel: ({ head: { world } }) =>
-    world.requests.length === 0 && world.processes.every(isRunning) ? ['O order 2'] : [],
   write: () => 'O order 1',
   verb: (process, world) =>
     process.kind === 'order' ? verbOf('order 1', process, world) : verbOf('read', process, world),

@@ -8,7 +8,7 @@ import { at, last } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { runLine } from '../../../engine/runs/command-line';
-import { finish } from '../../../engine/runs/finish';
+import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { chaptersOf } from '../../../engine/story/chapters';
 import { type Scene, tell } from '../../../engine/story/telling';
@@ -134,7 +134,7 @@ function outcomeOf({ entry, step, ...state }: PlayerState, { commands }: WhatIf,
     if (result.type === 'done') trace = result.trace;
   }
   if (trace === before) return '';
-  const { scenes } = tell(finish(trace, entry), entry.story);
+  const { scenes } = tell(foresee(trace, entry), entry.story);
   const titles = chaptersOf(scenes).flatMap(({ title, scenes: [first] }) =>
     title === null || first === undefined || first.step <= step ? [] : [t(title)],
   );

@@ -44,7 +44,6 @@ export function observedStory(catalogue: string): Story<Observed> {
       if (leader && leader.from <= timeIn(world)) return say('period', { epoch: leader.epoch });
       return isOutage ? shared('period.outage') : { ...shared('period.unknown'), isUntimed: true };
     },
-    sequel: () => [],
     write: () => null,
   };
 }

@@ -1,6 +1,5 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Story } from '../../../../engine/kernel/story';
-import { nameIn } from '../../../../engine/kernel/world';
 import { type CommitProcess, participantOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { lastActClaims } from './acts';
@@ -28,7 +27,6 @@ export const story: Story<AtomicCommit> = {
   follows,
   tallies,
   period,
-  sequel,
   write,
   endings,
 };
@@ -63,9 +61,4 @@ export function claims(past: CommitPast): readonly Claim[] {
     ...blockedClaims(past),
     ...(damage === null ? newest : newest.map((each) => ({ ...each, because: damage, tone: 'broken' as const }))),
   ];
-}
-
-/** Nobody has asked for anything yet: a client transfers money. */
-function sequel(past: CommitPast): readonly string[] {
-  return courseOf(past) === null ? [`${nameIn(past, past.setup.config.coordinator)} transfer 10`] : [];
 }

@@ -370,12 +370,6 @@ describe('the story of a transaction', () => {
       expect(titles.filter((title, i) => title === titles[i - 1])).toEqual([]);
     }
   });
-
-  it('begins a transfer if a run has none', () => {
-    const [trace] = shipped;
-    expect(trace && story.sequel(rewind(trace, -1))).toEqual(['C transfer 10']);
-    expect(trace && story.sequel(trace)).toEqual([]);
-  });
 });
 
 /** The run up to each of its steps. */

@@ -31,7 +31,6 @@ const plain: Story<PaxosCommit> = {
   },
   /** Whether rows are locked. This is what a transaction costs the others. */
   period: ({ processes }) => say(processes.some(isInDoubt) ? 'period.locked' : 'period.free'),
-  sequel: (past) => (past.head.world.requests.length === 0 ? ['P1 transfer 10'] : []),
   lastRequest(world) {
     const { participants, leaders } = world.setup.config;
     const running = world.processes.filter(({ status }) => status === 'up');

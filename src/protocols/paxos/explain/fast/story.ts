@@ -18,7 +18,6 @@ const plain: Story<FastPaxos> = {
     return isOpen ? { stance: [say('stance.any')] } : {};
   }),
   tallies: (world) => tallies(world).filter(({ by }) => canSucceed(by, world)),
-  sequel: (past) => (past.head.world.requests.length === 0 ? ['P2 propose x'] : []),
 };
 
 /** Tells runs of Fast Paxos. */

@@ -85,10 +85,6 @@ const plain: Story<MultiPaxos> = {
       ? say('period.ballot', newest)
       : say('period.ballots', { name: newest.name });
   },
-  sequel({ head: { world } }) {
-    const leader = leaderOf(world);
-    return leader === null || world.requests.length > 0 ? [] : [`${nameIn(world, leader)} propose x`];
-  },
   write(world, to) {
     const target = to ?? leaderOf(world);
     return target === null ? null : `${nameIn(world, target)} propose v${world.requests.length + 1}`;

@@ -57,7 +57,6 @@ export const plainStory: Story<Paxos> = {
     const owner = ownerOf(ballot, world);
     return owner === null ? say('period.start') : say('period.ballot', { ballot, name: nameIn(world, owner) });
   },
-  sequel: (past) => (past.head.world.requests.length === 0 ? ['P1 propose x'] : []),
   write(world, to) {
     const { proposers } = world.setup.config;
     const id = to !== null && proposers.includes(to) ? to : proposers[0];

@@ -1,5 +1,5 @@
 import type { OwnVerb, Story } from '../../../../engine/kernel/story';
-import { last, toArray } from '../../../../engine/kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { writeIn } from '../../model/commands';
 import { everyone, isVoter } from '../../model/members';
@@ -9,7 +9,7 @@ import { claims } from './claims';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { logs } from './logs';
-import { canCommit, overviewOf, reachesMajority } from './overview';
+import { canCommit, overviewOf } from './overview';
 import { place } from './place';
 import { say } from './say';
 import { aboutRemoved } from './situation';
@@ -31,18 +31,6 @@ export const story: Story<Raft> = {
     return leader !== null && role?.type === 'leader' && role.heir === null && canCommit(world, leader.id)
       ? say('period.term', { term: leader.context.stable.term, name: nameIn(world, leader.id) })
       : say('period.vacant');
-  },
-  /**
-   * A new leader gets a first write, because only that shows that the cluster works again. A user who has just made a request wants
-   * to see what happens to that one.
-   */
-  sequel({ head: { world }, interventions }) {
-    const { leader } = overviewOf(world);
-    const isAsking = last(interventions)?.act.type === 'request';
-    if (isAsking || leader === null || !reachesMajority(world, leader.id)) return [];
-    const { term, log } = leader.context.stable;
-    const hasWritten = toArray(log.entries).some((entry) => entry.term === term && writeIn(entry.command) !== null);
-    return hasWritten || log.base.term === term ? [] : [`${nameIn(world, leader.id)} set x ${newValue(world)}`];
   },
   write(world, to) {
     const { leader } = overviewOf(world);

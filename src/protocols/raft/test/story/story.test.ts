@@ -8,7 +8,8 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { worldAt } from '../../../../engine/kernel/run';
 import type { Past } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
-import { finish } from '../../../../engine/runs/finish';
+import { runLine } from '../../../../engine/runs/command-line';
+import { foresee } from '../../../../engine/runs/foresee';
 import { perform } from '../../../../engine/scenario/play';
 import { tell } from '../../../../engine/story/telling';
 import { textWidth } from '../../../../ui/layout/text-width';
@@ -36,10 +37,13 @@ describe('the story of a Raft run', () => {
     expect(toldRun(trace).problems).toEqual([]);
   });
 
-  it('goes on after the death of a leader, until the next one has committed a write', () => {
+  it('goes on after the death of a leader, and the next one commits a write', () => {
     const { trace } = shipped.find(({ id }) => id === 'raft-election') ?? { trace: runOf('') };
-    const end = finish(trace as never, entryOf(raftEntry)) as unknown as Past<Raft>;
-    expect(story.sequel(end)).toEqual([]);
+    const entry = entryOf(raftEntry);
+    const elected = foresee(trace as never, entry);
+    const { world } = elected.head;
+    const asked = runLine(entry.story.write(world, null) ?? '', entry, elected, world.now);
+    const end = foresee(asked.type === 'done' ? asked.trace : elected, entry) as unknown as Past<Raft>;
     const [said] = story.claims(end);
     expect(said?.says).toMatchObject({ id: 'raft.story.claim.committed', values: { entry: 'x = 8' } });
     expect(said?.next).toMatchObject({ commands: ['crash S3'] });
@@ -52,12 +56,6 @@ describe('the story of a Raft run', () => {
     const [tally, ...others] = story.tallies(trace.head.world);
     expect([tally?.of.values, others]).toMatchObject([{ kind: 'other', term: 2 }, []]);
     expect(tally && createTranslator('zh-CN')(tally.of.id, tally.of.values)).toBe('任期 2 日志的 ACK');
-  });
-
-  it('adds no write after a request of the user, also if only an old leader got it', () => {
-    const cut = '---\nprotocol: raft\n---\nrun settled\nisolate leader\nrun until leaderElected\nrun settled';
-    expect(story.sequel(runOf(cut))).toHaveLength(1);
-    expect(story.sequel(runOf(`${cut}\nS5 set x 1\nrun 50ms`))).toEqual([]);
   });
 
   const toldIn = (id: string) => {

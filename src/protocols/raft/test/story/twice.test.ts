@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { toArray } from '../../../../engine/kernel/vector';
-import { finish } from '../../../../engine/runs/finish';
+import { foresee } from '../../../../engine/runs/foresee';
 import { perform } from '../../../../engine/scenario/play';
 import { tell } from '../../../../engine/story/telling';
 import { scriptOf } from '../../../shared/test/script';
@@ -31,10 +31,10 @@ it.each([
   expect(toArray(scenes).map(({ claim }) => claim.because?.id)).toContain(`raft.story.because.${reason}`);
 });
 
-it('lets a timeout of the user end before the page adds a write, which would make its log too old', () => {
+it('lets a timeout of the user end, although the run looks settled', () => {
   const commands = ['run 1ms', 'timer S1 electionTimeout in 0ms', 'run settled', 'timer S2 electionTimeout in 0ms'];
   const script = scriptOf(['---', 'protocol: raft', 'servers: 3', '---', ...commands].join('\n'), entries);
-  const { milestones } = finish(perform(script).trace, script.entry);
+  const { milestones } = foresee(perform(script).trace, script.entry);
   expect(toArray(milestones).findLast(({ milestone }) => milestone === 'leaderElected')).toMatchObject({
     process: 2,
     facts: { term: 2 },

@@ -29,7 +29,6 @@ export const story: Story<Service> = {
   offer,
   fields,
   tallies: () => [],
-  sequel: () => [],
   face: (process, world, milestones) =>
     (process.kind === 'client' ? clientFace : serverFace)(process, world, milestones),
   stoppedFace: (process, world, milestones) =>

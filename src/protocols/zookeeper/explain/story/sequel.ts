@@ -6,7 +6,7 @@ import { isSettled } from '../dialect/settled';
 import { placeOf } from '../ensemble';
 import { overviewOf } from './overview';
 
-/** A new leader gets a first write, because only that completes the recovery. */
+/** The write with which earlier releases tested a new leader. Their links contain it, and not all of them mark it as added. */
 export function sequel(past: Past<ZooKeeper>): readonly string[] {
   const { world } = past.head;
   const { leader, config } = overviewOf(world);

@@ -9,7 +9,6 @@ import { logs } from './logs';
 import { overviewOf } from './overview';
 import { place } from './place';
 import { say } from './say';
-import { sequel } from './sequel';
 import { tallies } from './tallies';
 import { tokens } from './tokens';
 import { write } from './write';
@@ -26,7 +25,6 @@ export const story: Story<ZooKeeper> = {
   logs,
   tokens,
   tallies,
-  sequel,
   write,
   period(world) {
     const { leader } = overviewOf(world);
