@@ -1,3 +1,4 @@
+import type { Buttons } from './buttons';
 import type { Finding, Question, Sentence, Subject } from './describe';
 import type { Instant, ProcessId, StepIndex } from './ids';
 import type { Effect, Facts, ProtocolTypes } from './protocol';
@@ -42,6 +43,8 @@ export interface Story<P extends ProtocolTypes> {
   logs?(world: World<P>): Logs;
   /** The command for "Write": a request to this process, or to one that can take it. Null if nothing can be written. */
   write(world: World<P>, to: ProcessId | null): string | null;
+  /** Without this, the page has no buttons below the cards. */
+  readonly buttons?: Buttons<P>;
   /** What a running process would naturally do next, if that is not a write. It replaces "Write" among its verbs. */
   verb?(process: Process<P>, world: World<P>): OwnVerb | null;
   /** What a client can have done to a process, also to a dead one. The menu behind "More" begins with these. */

@@ -21,10 +21,13 @@ export function nextQuestion(state: PlayerState): Claim['next'] {
   if (worldAtPlayhead(state).setup.code) return null;
   // A run of the checker has its own next act.
   if (state.scenario.id.startsWith(foundId) && state.step < state.scriptEnd) return null;
-  return (
-    scene.claim.next ??
-    (scene === last(toldRun(state).telling.scenes) ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null)
-  );
+  return scene.claim.next ?? questionAtEnd(state);
+}
+
+/** What to try next, whatever the sentence asks. Null before the last sentence. */
+export function questionAtEnd(state: PlayerState): WhatIf | null {
+  const isLast = currentScene(state) === last(toldRun(state).telling.scenes);
+  return isLast ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null;
 }
 
 /**

@@ -8,11 +8,14 @@ import { actClaims } from '../../shared/act-claims';
 import { ringOf } from '../../shared/ring';
 import { about, alarm, claim, ifDies, news } from '../../shared/story';
 import { type Milestone, orderService, type Shop } from '../model/state';
+import { buttons } from './buttons';
 import { face, place, tokens } from './cards';
 import { portrait } from './portrait';
+import { remedy } from './remedy';
 import { diskOf, say, writeRequest } from './situation';
 
 export const story: Story<Shop> = {
+  buttons,
   claims,
   place,
   face,
@@ -22,8 +25,7 @@ export const story: Story<Shop> = {
   tallies: () => [],
   period: (world) => say(`story.period.${diskOf(world, orderService).calls.length > 0 ? 'open' : 'quiet'}`),
   write: () => 'O order 1',
-  verb: (process, world) =>
-    process.kind === 'order' ? verbOf('order 1', process, world) : verbOf('read', process, world),
+  verb: (process, world) => (process.kind === 'order' ? null : verbOf('read', process, world)),
   moreVerbs: (process, world) =>
     process.kind === 'order' || !isRunning(process) ? [] : [verbOf('take 1', process, world)],
   endings: ({ type }) => (type === 'order' ? { ok: say('story.ending.ok'), error: say('story.ending.error') } : null),
@@ -76,7 +78,7 @@ export function milestoneClaim(
     about: about(process),
     because: say(`story.why.${milestone}`, values),
     chapter: isIn(chapters) ? say(`milestone.${milestone}.name`) : null,
-    next: isIn(risky) ? ifDies(past.head.world, process) : null,
+    next: remedy(past.head.world) ?? (isIn(risky) ? ifDies(past.head.world, process) : null),
     isKey: isIn(keys),
     // Retries can go on forever, and only the first is news.
     ...(milestone !== 'retried' && { step }),

@@ -12,6 +12,7 @@ import type { Measures } from '../../layout/measures';
 import { type Box, middleOf, type Row, sideAt } from '../../stage/row';
 import { sliding } from '../../stage/use-slide';
 import { barAt, barTop, useDeeds } from '../menu/use-deeds';
+import { useMouseActivity } from '../use-mouse-activity';
 import { actAt, actOfMove, type Gap, gapAlong, gapsIn } from './gaps';
 import { GesturePicture } from './gesture-picture';
 import { scissorsOf } from './offer-scissors';
@@ -35,6 +36,7 @@ export function Hands({ row, measures }: HandsProps): JSX.Element {
   // The verbs of a card need the room of the offer.
   const isChosen = usePlayer(({ selection }) => selection?.type === 'process');
   const [lastX, setLastX] = useState(0);
+  useMouseActivity();
   const nameOf = ({ id }: Box): string => nameIn({ setup }, id);
   const cards = (): readonly SVGElement[] => [
     ...(cover.current?.parentElement?.querySelectorAll<SVGElement>('.card') ?? []),
@@ -98,6 +100,8 @@ export function Hands({ row, measures }: HandsProps): JSX.Element {
             onBlur={forget}
             onClick={(event) => {
               forget(event);
+              // The next key would make the focus visible, and with it the line of a new cut.
+              if (event.detail > 0) event.currentTarget.blur();
               snip(gap);
             }}
           >

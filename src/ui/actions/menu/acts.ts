@@ -6,6 +6,7 @@ import type { VerbForm } from '../../../engine/kernel/story';
 import { type Process, positionOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { isCutOff } from '../../../state/player/targets';
+import { writeVerb } from './write-verb';
 
 /** Something that the reader can do to a process. The menu behind "More" has the rarer ones. */
 export interface Verb {
@@ -21,7 +22,7 @@ export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { sto
   const { id, status } = process;
   const isUp = status === 'up' || status === 'paused';
   const own = status === 'up' ? story.verb?.(process, world) : null;
-  const request = status === 'up' && !own ? story.write(world, id) : null;
+  const verb = status === 'up' ? (own ?? writeVerb(story, world, id)) : null;
   // A process that is cut off with others returns with them. Otherwise the split would become a tangle of cuts.
   const sides = sidesOf(world);
   const isWithOthers =
@@ -33,7 +34,8 @@ export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { sto
     isCutOff(world, id)
       ? { id: 'heal', deed: { type: 'heal', who: isWithOthers ? [] : [id] } }
       : { id: 'isolate', deed: { type: 'partition', groups: [[id]] } },
-    ...(own ? [{ id: 'own', says: own.says, did: own.did, form: own.form, deed: own.command }] : []),
-    ...(request === null ? [] : [{ id: 'write', deed: request }]),
+    ...(verb
+      ? [{ id: own ? 'own' : 'write', says: verb.says, did: verb.did, form: verb.form, deed: verb.command }]
+      : []),
   ];
 }

@@ -4,6 +4,7 @@ import { type CommitProcess, participantOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { lastActClaims } from './acts';
 import { brokenClaims, lastingDamage } from './broken';
+import { buttons } from './buttons';
 import { type CommitPast, courseOf } from './course';
 import { face, ring } from './face';
 import { fields } from './fields';
@@ -18,6 +19,7 @@ import { tokens } from './tokens';
 import { write } from './write';
 
 export const story: Story<AtomicCommit> = {
+  buttons,
   face,
   ring,
   claims,

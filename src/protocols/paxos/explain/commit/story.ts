@@ -6,6 +6,7 @@ import type { CommitMessage, PaxosCommit, Votes } from '../../model/commit/state
 import { withBallotColours } from '../story/ballot-colours';
 import { commitFields } from '../story/fields';
 import { ballotToken, say, token } from '../story/parts';
+import { buttons, hasBegun } from './buttons';
 import { claims } from './claims';
 import { face, ring } from './face';
 import { isInDoubt, stableOf } from './group';
@@ -16,6 +17,7 @@ import { tallies } from './tallies';
 const spelledOut: readonly CommitMessage['type'][] = ['BeginCommit', 'Prepare', 'Commit', 'Abort'];
 
 const plain: Story<PaxosCommit> = {
+  buttons,
   face,
   ring,
   claims,
@@ -47,11 +49,12 @@ const plain: Story<PaxosCommit> = {
   /** A run has one transaction. After that, a client can read. */
   write(world, to) {
     const { participants } = world.setup.config;
-    const hasBegun = world.processes.some(
-      (member) => stableOf(member).vote !== null || stableOf(member).outcome !== null,
-    );
-    if (!hasBegun) return 'P1 transfer 10';
+    if (!hasBegun(world)) return 'P1 transfer 10';
     return `${to !== null && participants.includes(to) ? nameIn(world, to) : 'P1'} read`;
+  },
+  verb({ id }, world) {
+    if (!hasBegun(world) || !world.setup.config.participants.includes(id)) return null;
+    return { says: say('verb.read'), did: say('verb.read'), command: `${nameIn(world, id)} read` };
   },
 };
 

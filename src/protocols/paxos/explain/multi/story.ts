@@ -44,6 +44,7 @@ import {
   wrongOrChosen,
 } from '../story/parts';
 import { proposeVerb } from '../story/propose-verb';
+import { buttons } from './buttons';
 import {
   chosenCommand,
   chosenValue,
@@ -61,6 +62,7 @@ const shownCells = 8;
 
 /** Tells runs of Multi-Paxos. */
 const plain: Story<MultiPaxos> = {
+  buttons,
   face,
   ring: (server, { setup }) => ringOf(server, 'silence', say('ring.silence'), setup.config.patience[1]),
   claims,

@@ -8,6 +8,7 @@ import type { Paxos, PaxosMessage } from '../../model/state';
 import { contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
 import { withBallotColours } from './ballot-colours';
+import { buttons, nextValue, values } from './buttons';
 import { claims, offer } from './claims';
 import { face, ring } from './face';
 import { basicFields } from './fields';
@@ -33,6 +34,7 @@ function ownerOf(ballot: number, { setup }: World<Paxos>): ProcessId | null {
 
 /** The story of Paxos, with ballots as eras. */
 export const plainStory: Story<Paxos> = {
+  buttons,
   face,
   ring,
   claims,
@@ -96,8 +98,6 @@ export const plainStory: Story<Paxos> = {
 };
 /** Tells runs of Paxos. */
 export const story = withBallotColours({ ...plainStory, offer, logs }, ({ setup }) => setup.config.proposers.length);
-const values = ['x', 'y', 'z'];
-const nextValue = ({ requests }: World<Paxos>): string => values[requests.length % values.length] ?? '';
 const proposalOf = (world: World<Paxos>, id: ProcessId): string => `${nameIn(world, id)} propose ${nextValue(world)}`;
 
 function marksOf(message: PaxosMessage): readonly Token[] {

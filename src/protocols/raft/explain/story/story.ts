@@ -1,10 +1,9 @@
 import type { OwnVerb, Story } from '../../../../engine/kernel/story';
-import { toArray } from '../../../../engine/kernel/vector';
-import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
-import { writeIn } from '../../model/commands';
+import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { stateOf } from '../cluster';
+import { buttons, newValue } from './buttons';
 import { claims } from './claims';
 import { face, ring } from './face';
 import { fields } from './fields';
@@ -18,6 +17,7 @@ import { tokens } from './tokens';
 
 /** Tells runs of Raft. */
 export const story: Story<Raft> = {
+  buttons,
   face,
   ring,
   ...{ claims, place, tokens, tallies: tallySheet, offer: aboutRemoved },
@@ -63,12 +63,3 @@ export const story: Story<Raft> = {
 const verbOf = (id: string, name: string, command: string): OwnVerb => ({
   ...{ says: say(`verb.${id}`, { name }), did: say(`did.${id}`, { name }), command },
 });
-
-/** A value that no client has written yet, so that the page never says the same of two writes. */
-function newValue({ requests }: World<Raft>): number {
-  const written = toArray(requests).map(({ request }) => {
-    const write = writeIn(request);
-    return write?.type === 'set' ? Number(write.value) || 0 : 0;
-  });
-  return 1 + Math.max(requests.length, ...written);
-}

@@ -10,6 +10,7 @@ import { isConnected } from '../../model/client/state';
 import { clientOf, clientsIn, serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { hasLost, lastKnown, serves, sessionOf, tellerIn } from '../overview';
+import { buttons, usualRequest } from './buttons';
 import { claims } from './claims';
 import { clientFace } from './client-face';
 import { fields } from './fields';
@@ -22,6 +23,7 @@ import { txnInLog } from './txn-words';
 
 /** The claims tell what clients see. The servers and their messages look as they do without clients. */
 export const story: Story<Service> = {
+  buttons,
   ring,
   claims,
   place,
@@ -61,7 +63,7 @@ export const story: Story<Service> = {
     ),
   write(world, to) {
     const target = to ?? clientsIn(world).find((each) => each.status === 'up')?.id;
-    return target === undefined ? null : `${nameIn(world, target)} create -s /note- x`;
+    return target === undefined ? null : `${nameIn(world, target)} ${usualRequest}`;
   },
   verb(process, world) {
     const name = nameIn(world, process.id);

@@ -2,10 +2,12 @@ import type { Story } from '../../../../engine/kernel/story';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';
+import { buttons } from './buttons';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { claimsWithJoins } from './join-claims';
 import { logs } from './logs';
+import { offer } from './offer';
 import { overviewOf } from './overview';
 import { place } from './place';
 import { say } from './say';
@@ -16,6 +18,8 @@ import { canCommit } from './write-claims';
 
 /** Tells runs of ZooKeeper. */
 export const story: Story<ZooKeeper> = {
+  buttons,
+  offer,
   face,
   ring,
   claims: claimsWithJoins,

@@ -1,0 +1,35 @@
+import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { last } from '../../../../engine/kernel/vector';
+import { processOf, type World } from '../../../../engine/kernel/world';
+import { buttonText, impossible, largestMinority, requestTo } from '../../../shared/buttons';
+import type { MultiPaxos } from '../../model/multi/state';
+import { say } from '../story/parts';
+import { contextOf, leaderOf, reachesQuorum, type Server } from './cluster';
+
+export const buttons: Buttons<MultiPaxos> = {
+  role: (world) => (hasLeaders(world) ? 'leader' : 'proposer'),
+  leader: (world) => (hasLeaders(world) ? leaderOf(world) : activeProposer(world)),
+  minority: ({ setup }, leader) => largestMinority(setup.config.acceptors, leader),
+  requestName: say('verb.propose'),
+  request(world) {
+    const running = world.setup.config.proposers.filter((id) => processOf(world, id)?.status === 'up');
+    const leader = leaderOf(world) ?? activeProposer(world);
+    const target = running.find((id) => id === leader) ?? running[0];
+    if (target === undefined) return impossible(say('button.noProposer'));
+    return requestTo(world, target, `propose v${world.requests.length + 1}`);
+  },
+  requestFields: [{ label: buttonText('value'), word: 2 }],
+  awaitsFirstWrite(world) {
+    const leader = leaderOf(world);
+    return reachesQuorum(world, leader) && last(world.requests)?.target !== leader;
+  },
+};
+
+/** With a ballot for each value, nobody leads. */
+const hasLeaders = ({ setup }: World<MultiPaxos>): boolean => setup.config.prepares === 'once';
+
+function activeProposer({ processes }: World<MultiPaxos>): ProcessId | null {
+  const ballotOf = (server: Server): number => contextOf(server)?.lead?.ballot ?? 0;
+  return processes.filter((each) => ballotOf(each) > 0).toSorted((a, b) => ballotOf(b) - ballotOf(a))[0]?.id ?? null;
+}

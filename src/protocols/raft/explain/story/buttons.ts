@@ -1,0 +1,40 @@
+import type { Buttons } from '../../../../engine/kernel/buttons';
+import { toArray } from '../../../../engine/kernel/vector';
+import type { World } from '../../../../engine/kernel/world';
+import { buttonText, impossible, largestMinority, requestTo } from '../../../shared/buttons';
+import { writeIn } from '../../model/commands';
+import type { Raft } from '../../model/state';
+import { leaderOf } from '../cluster';
+import { overviewOf, reachesMajority } from './overview';
+import { say } from './say';
+
+export const buttons: Buttons<Raft> = {
+  role: () => 'leader',
+  leader: leaderOf,
+  minority: (world, leader) => largestMinority(overviewOf(world).voters, leader),
+  requestName: buttonText('write'),
+  request(world) {
+    const leader = leaderOf(world);
+    return leader === null ? impossible(say('button.noLeader')) : requestTo(world, leader, `set x ${newValue(world)}`);
+  },
+  requestFields: [
+    { label: say('button.key'), word: 2 },
+    { label: buttonText('value'), word: 3 },
+  ],
+  awaitsFirstWrite(world) {
+    const { leader } = overviewOf(world);
+    if (leader === null || !reachesMajority(world, leader.id)) return false;
+    const { term, log } = leader.context.stable;
+    const hasWritten = toArray(log.entries).some((entry) => entry.term === term && writeIn(entry.command) !== null);
+    return !hasWritten && log.base.term !== term;
+  },
+};
+
+/** A value that no client has written yet, so that the page never says the same of two writes. */
+export function newValue({ requests }: World<Raft>): number {
+  const written = toArray(requests).map(({ request }) => {
+    const write = writeIn(request);
+    return write?.type === 'set' ? Number(write.value) || 0 : 0;
+  });
+  return 1 + Math.max(requests.length, ...written);
+}

@@ -1,0 +1,45 @@
+import type { UsualRequest } from '../../engine/kernel/buttons';
+import type { Sentence } from '../../engine/kernel/describe';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import { isRunning, nameIn, processOf, type World } from '../../engine/kernel/world';
+
+/** A text for the buttons that several protocols need. */
+export const buttonText = (id: string, values: Facts = {}): Sentence => ({ id: `story.button.${id}`, values });
+
+export const impossible = (reason: Sentence): UsualRequest => ({ type: 'impossible', reason });
+
+/** A request that only this process can take. */
+export function requestTo<P extends ProtocolTypes>(world: World<P>, id: ProcessId, request: string): UsualRequest {
+  const name = nameIn(world, id);
+  return processOf(world, id)?.status === 'up'
+    ? { type: 'possible', command: `${name} ${request}` }
+    : impossible(buttonText('notRunning', { name }));
+}
+
+/**
+ * The leader and its nearest voters, or without a leader the last voters: as many as leave a quorum on the other side.
+ * If no voter can be spared, it is one process.
+ */
+export function largestMinority(
+  voters: readonly ProcessId[],
+  leader: ProcessId | null,
+  isQuorum = (ids: readonly ProcessId[]): boolean => ids.length > voters.length / 2,
+): readonly ProcessId[] {
+  const distance = (id: ProcessId): number => (leader === null ? 0 : Math.abs(id - leader));
+  const minority = leader === null ? [] : [leader];
+  for (const id of voters.toReversed().toSorted((a, b) => distance(a) - distance(b))) {
+    const others = voters.filter((other) => other !== id && !minority.includes(other));
+    if (id !== leader && isQuorum(others)) minority.push(id);
+  }
+  return minority.length > 0 ? minority : voters.slice(-1);
+}
+
+/** The last participant that runs, because a cut around a dead one would change nothing. */
+export function oneParticipant<P extends ProtocolTypes>(
+  world: World<P>,
+  ids: readonly ProcessId[],
+): readonly ProcessId[] {
+  const running = ids.filter((id) => isRunning(processOf(world, id)));
+  return (running.length > 0 ? running : ids).slice(-1);
+}
