@@ -1,5 +1,6 @@
 import type { JSX, PropsWithChildren } from 'react';
 import { usePresenting } from '../state/page/talk/presenting';
+import { ActButtons } from './actions/buttons/act-buttons';
 import { HandSwitch } from './actions/by-hand/hand-switch';
 import { Speed } from './band/speed';
 import { useRunParts } from './band/use-run-parts';
@@ -44,7 +45,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
       <div className="story has-band" data-kind={kind} data-testid="story">
         <RunHeader />
         <main>
-          <RunFrame layout={layout} talk={{ answer }} band={{ buttons }}>
+          <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons }}>
             {Tools && <Tools />}
             {children}
           </RunFrame>
