@@ -23,6 +23,11 @@ export function loadedRegistry(): Registry {
   return {
     entries: registries.flatMap(({ entries }) => entries),
     scenarios: registries.flatMap(({ scenarios }) => scenarios),
+    load: async (protocol, language) => {
+      await loadPackages(language, [protocol]);
+      await loadTexts(language);
+      return loadedRegistry();
+    },
   };
 }
 
@@ -41,18 +46,20 @@ export function firstRegistry(): Registry {
 
 /** Loads these protocols, or all, with their scenarios and texts. The players can then open them. */
 export async function loadProtocols(page: PageStore, names?: readonly string[]): Promise<Registry> {
+  await loadPackages(page.getState().language, names);
+  await loadTexts(page.getState().language);
+  for (const run of runsOf(page.getState())) run.getState().know(loadedRegistry());
+  return loadedRegistry();
+}
+
+async function loadPackages(language: LanguageTag, names?: readonly string[]): Promise<void> {
   // A package that adds to the texts of another needs that one, too.
   const isWanted = ({ name, protocols }: ProtocolPackage): boolean =>
     protocols.some((protocol) => names?.includes(protocol) ?? true) ||
     packages.some((each) => each.catalogue === name && isWanted(each));
   await Promise.all(
-    packages
-      .filter((each) => isWanted(each) && !complete.has(each))
-      .map((each) => loadWhole(each, page.getState().language)),
+    packages.filter((each) => isWanted(each) && !complete.has(each)).map((each) => loadWhole(each, language)),
   );
-  await loadTexts(page.getState().language);
-  for (const run of runsOf(page.getState())) run.getState().know(loadedRegistry());
-  return loadedRegistry();
 }
 
 async function loadWhole(wanted: ProtocolPackage, language: LanguageTag): Promise<void> {

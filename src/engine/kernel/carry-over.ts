@@ -3,19 +3,25 @@ import type { InFlight } from './agenda';
 import type { Instant } from './ids';
 import { findInFlight, inFlight } from './intervene';
 import { runLimits } from './limits';
-import type { ProtocolTypes } from './protocol';
+import type { Protocol, ProtocolTypes } from './protocol';
 import { begin, extend, intervene, worldAt } from './run';
 import type { Trace } from './trace';
 import { last, slice } from './vector';
 import type { Setup, World } from './world';
 
+/** The protocol that repeats a run, and how it gets the requests of that run. */
+export interface Successor<P extends ProtocolTypes> {
+  readonly protocol: Protocol<P>;
+  request(old: P['request']): P['request'];
+}
+
 /**
  * Repeats the acts of a run at the same instants, on the engine that `setup` names. While both engines agree, the steps are the same.
  * An act that is not possible there is left out.
  */
-export function carryOver<P extends ProtocolTypes>(old: Trace<P>, setup: Setup<P>): Trace<P> {
+export function carryOver<P extends ProtocolTypes>(old: Trace<P>, setup: Setup<P>, successor?: Successor<P>): Trace<P> {
   const most = Math.max(runLimits.steps, old.steps.length);
-  let trace = begin(old.protocol, setup);
+  let trace = begin((successor ?? old).protocol, setup);
   for (const { at, act, step } of slice(old.interventions)) {
     // Events that are due at the instant of an act can come after it.
     trace = advanced(
@@ -25,7 +31,8 @@ export function carryOver<P extends ProtocolTypes>(old: Trace<P>, setup: Setup<P
     );
     if (trace.steps.length >= most) return trace;
     const same = 'message' in act ? onSameMessage(act, worldAt(old, step - 1), trace.head.world) : act;
-    const done = same && intervene(trace, same, at);
+    const own = successor && same?.type === 'request' ? { ...same, request: successor.request(same.request) } : same;
+    const done = own && intervene(trace, own, at);
     if (done?.ok) trace = done.trace;
   }
   const end = last(old.steps)?.at;

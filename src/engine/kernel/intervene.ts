@@ -178,13 +178,19 @@ function partition<P extends ProtocolTypes>(
   draft: Draft<P>,
   { groups, heals }: Extract<Act<P>, { type: 'partition' }>,
 ): void {
-  const groupOf = (process: Process<P>): number => groups.findIndex((group) => group.includes(process.id));
+  const groupOf = (process: Process<P>): number =>
+    groups.findIndex((group) => group.includes(locationOf(draft, process)));
   draft.processes.forEach((a, i) => {
     draft.processes.forEach((b, j) => {
       if (groupOf(a) !== groupOf(b)) cut(draft, i, j);
       else if (heals && draft.links[i]?.[j]?.cut === true) release(draft, i, j);
     });
   });
+}
+
+/** The acts before the start of a late process do not know it. They would cut it off from all others, and never heal that. */
+function locationOf<P extends ProtocolTypes>({ was }: Draft<P>, { id, incarnation }: Process<P>): ProcessId {
+  return incarnation > 0 ? id : (was.setup.processes[positionOf(was, id)]?.waitsBeside ?? id);
 }
 
 function cut<P extends ProtocolTypes>(draft: Draft<P>, i: number, j: number): void {
@@ -208,7 +214,8 @@ function heal<P extends ProtocolTypes>(draft: Draft<P>, who: readonly ProcessId[
     who.length < 2 ? who.length === 0 || who.includes(a) || who.includes(b) : who.includes(a) && who.includes(b);
   draft.processes.forEach((a, i) => {
     draft.processes.forEach((b, j) => {
-      if (draft.links[i]?.[j]?.cut === true && isMeant(a.id, b.id)) release(draft, i, j);
+      if (draft.links[i]?.[j]?.cut === true && isMeant(locationOf(draft, a), locationOf(draft, b)))
+        release(draft, i, j);
     });
   });
 }

@@ -36,7 +36,7 @@ export function begin<P extends ProtocolTypes>(protocol: Protocol<P>, setup: Set
 /** The world before the first step. Every process is down. If the setup says so, they all boot next. */
 function firstWorld<P extends ProtocolTypes>(setup: Setup<P>): World<P> {
   const { processes, seed, timing } = setup;
-  const boots = setup.start === 'all' ? processes : [];
+  const boots = setup.start === 'all' ? processes.filter(({ waitsBeside }) => waitsBeside === undefined) : [];
   return {
     setup,
     now: instant(0),
@@ -175,6 +175,7 @@ export const isSave = <P extends ProtocolTypes>(step: Step<P> | undefined): bool
 /** The moment after a step. Before the first step, `index` is -1. */
 export function momentAt<P extends ProtocolTypes>(trace: Trace<P>, index: number): Moment<P> {
   if (index >= trace.steps.length - 1) return trace.head;
+  if (trace.derivedWorld !== undefined) return { world: trace.derivedWorld(index), ghost: null };
   const wanted = index + 1;
   const frame = Math.floor(wanted / frameInterval);
   let moment = at(trace.frames, frame) as Moment<P>;
@@ -185,6 +186,7 @@ export function momentAt<P extends ProtocolTypes>(trace: Trace<P>, index: number
 /** The same without the auditor, which only a run that goes on needs. */
 export function worldAt<P extends ProtocolTypes>(trace: Trace<P>, index: number): World<P> {
   if (index >= trace.steps.length - 1) return trace.head.world;
+  if (trace.derivedWorld !== undefined) return trace.derivedWorld(index);
   const first = index + 1 - ((index + 1) % frameInterval);
   let { world } = momentAt(trace, first - 1);
   for (const step of slice(trace.steps, first, index + 1)) world = worldAfter(trace, world, step);

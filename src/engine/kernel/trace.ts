@@ -67,4 +67,6 @@ export interface Trace<P extends ProtocolTypes> {
   readonly interventions: Vector<Intervention<P> & { readonly step: StepIndex }>;
   readonly milestones: Vector<Reached & { readonly step: StepIndex; readonly at: Instant }>;
   readonly violations: Vector<Violation & { readonly step: StepIndex; readonly at: Instant }>;
+  /** A trace that only shows a part of another one cannot replay its steps. This gives the world after a step instead. */
+  derivedWorld?(index: number): World<P>;
 }

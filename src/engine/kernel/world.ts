@@ -27,6 +27,8 @@ export interface ProcessSetup<P extends ProtocolTypes> {
   readonly name: string;
   readonly kind: P['kind'];
   readonly stable: P['stable'];
+  /** It boots only when an act starts it. Until then, it stays on the side of this process when the network splits or heals. */
+  readonly waitsBeside?: ProcessId;
 }
 /** The ranges from which the world draws latencies and the duration of disk writes. */
 export interface Timing {

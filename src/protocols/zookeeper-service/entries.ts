@@ -8,6 +8,8 @@ import type { Service } from './model/state';
 export const serviceEntry: ProtocolEntry<Service> = {
   ...{ protocol: service, portrait, story, dialect },
   replaces: { protocol: 'zookeeper', ifKey: 'clients' },
+  clients: service.id,
+  joining: async () => (await import('./explain/joining/joining')).joining,
   answers: async () => (await import('./explain/answers')).answers,
   znodes: async () => (await import('./explain/znodes')).znodes,
   mainView: 'znodes',

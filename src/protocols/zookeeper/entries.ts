@@ -12,6 +12,7 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   protocol: zookeeper,
   ...withOwnRules({ story, portrait }, ownRules),
   dialect: withCode(dialect, zookeeper),
+  clients: 'zookeeper-service',
   znodes: async () => (await import('./explain/znodes')).znodes,
   answers: async () => (await import('./explain/answers')).answers,
 };

@@ -68,7 +68,7 @@ interface Deed {
   readonly changes: Partial<PlayerState>;
 }
 
-function acted(state: PlayerState, acts: readonly Act<ProtocolTypes>[]): Deed {
+export function acted(state: PlayerState, acts: readonly Act<ProtocolTypes>[]): Deed {
   let trace = upToPlayhead(state);
   const commands: string[] = [];
   for (const act of acts) {

@@ -1,7 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Act } from '../../engine/kernel/act';
 import type { Sentence } from '../../engine/kernel/describe';
-import type { Instant, StepIndex } from '../../engine/kernel/ids';
+import type { Instant, ProcessId, StepIndex } from '../../engine/kernel/ids';
+import type { JoinRefusal } from '../../engine/kernel/joining';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { MadeRun } from '../../engine/runs/made-run';
@@ -52,6 +53,8 @@ export interface PlayerState extends MadeRun, View, Manner {
   readonly redoable: readonly Done[];
 }
 
+export type AddedClient = { readonly ok: true; readonly client: ProcessId } | JoinRefusal;
+
 export type KeyAct = 'crash' | 'cutOff' | 'restart' | 'write' | 'byHand';
 
 export interface PlayerActions {
@@ -62,6 +65,11 @@ export interface PlayerActions {
   show(run: MadeRun, view: Partial<View>): void;
   /** Carries out an act, or several as one change, at the playhead. In the past it starts a branch. Returns whether the act was possible. */
   act(act: Act<ProtocolTypes> | readonly Act<ProtocolTypes>[]): boolean;
+  /**
+   * Starts one more client at the moment shown, as one step for Undo. It connects to `server`, or else to one that serves.
+   * The caller shows the reason of a refusal.
+   */
+  addClient(server?: ProcessId): Promise<AddedClient>;
   /** Does what a key means for the selected process, or else for the leader. */
   actByKey(key: KeyAct): void;
   /** Runs one command at the playhead. Returns whether it was possible. After an act the story plays on, unless it `waits`. */

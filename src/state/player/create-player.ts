@@ -13,6 +13,7 @@ import type { Manner, Player, PlayerStore } from './contract';
 import { headingIn } from './heading';
 import { createHistory, remembering } from './history';
 import { createLooking } from './looking';
+import { notLoaded } from './not-loaded';
 import type { Clock } from './playback';
 import { fresh, newRun, resting, storeOver } from './player-state';
 import { createScenes } from './scenes';
@@ -77,6 +78,10 @@ function createActingAndOpening(store: Store, first: Registry) {
       if (!get().isWorkbench) get().seek(startOfStory(get()));
       get().play();
       return true;
+    },
+    addClient: async (server) => {
+      const code = await import('./add-client').catch(() => null);
+      return code === null ? notLoaded : code.addClient(store, registry, server ?? null);
     },
     know: (whole) => {
       registry = whole;

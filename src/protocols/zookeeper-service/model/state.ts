@@ -44,6 +44,8 @@ export interface ClientOptions {
   readonly name: string;
   readonly servers: readonly ProcessId[];
   readonly shuffle: boolean;
+  /** Only a client that waits for an act to start it has this. */
+  readonly start?: 'later';
   /** The session timeout that it asks for. */
   readonly timeout: number;
   /** Empty without a chroot. */

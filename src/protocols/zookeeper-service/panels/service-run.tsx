@@ -1,7 +1,9 @@
-import type { ComponentType, JSX } from 'react';
+import { type ComponentType, type JSX, useState } from 'react';
 import { useSpokenLanguages } from '../../../engine/i18n/use-spoken-languages';
 import { useWords } from '../../../engine/i18n/use-words';
 import { assert } from '../../../engine/kernel/assert';
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { JoinRefusal } from '../../../engine/kernel/joining';
 import type { Trace } from '../../../engine/kernel/trace';
 import type { Setup } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
@@ -46,30 +48,68 @@ export function useStart(): (setup: Setup<Service>, lines?: readonly string[]) =
   };
 }
 
+interface OfferProps {
+  readonly reason: Sentence;
+  /** What the new cluster does first. */
+  readonly lines?: readonly string[];
+  readonly onStarted?: () => void;
+}
+
+/** Says why no client can join the current run, and offers a new cluster that has clients. */
+export function NewClusterOffer({ reason, lines = [], onStarted }: OfferProps): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const start = useStart();
+  const begin = (): void => {
+    start(usualSetup(), ['run settled', ...lines]);
+    currentState(page).seekStep(currentState(page).scriptEnd);
+    onStarted?.();
+  };
+  return (
+    <>
+      <p role="alert">{t(reason)}</p>
+      <Button kind="primary" onClick={begin}>
+        {t('zookeeper.service.panel.startCluster')}
+      </Button>
+    </>
+  );
+}
+
 /**
- * The search finds a dialog during any run. If that run has no clients, the dialog offers one that has. Without `lines`,
- * there is nothing to see yet, so the console opens.
+ * The search finds a dialog during any run. If that run has no clients, the dialog offers to add one. Without `lines`, there is
+ * nothing to see yet, so the console opens.
  */
 export const needingClients = (name: string, Tool: ComponentType, lines: readonly string[] = []) =>
   function WithClients(): JSX.Element {
     const t = useWords();
     const page = usePageStore();
-    const start = useStart();
+    const [refusal, setRefusal] = useState<JoinRefusal | null>(null);
+    const [isAdding, setAdding] = useState(false);
+    const canJoin = usePlayer(({ entry }) => entry.clients !== undefined);
     const hasClients = usePlayer((state) => Boolean(serviceTrace(currentTrace(state))?.setup.config.clients.length));
-    if (hasClients) return <Tool />;
-    const begin = (): void => {
-      start(usualSetup(), ['run settled', ...lines]);
-      currentState(page).seekStep(currentState(page).scriptEnd);
-      page.getState().openDialog(lines.length > 0 ? `overview-${name}` : 'overview-console');
+    if (hasClients && !isAdding) return <Tool />;
+    const goOn = (): void => page.getState().openDialog(lines.length > 0 ? `overview-${name}` : 'overview-console');
+    const add = async (): Promise<void> => {
+      setAdding(true);
+      const added = await currentState(page).addClient();
+      setAdding(false);
+      if (!added.ok) return setRefusal(added);
+      if (lines.length > 0) for (const line of ['run settled', ...lines]) currentState(page).command(line);
+      goOn();
     };
-    const footer = (
-      <Button type="submit" kind="primary" onClick={begin}>
-        {t('zookeeper.service.panel.startCluster')}
-      </Button>
-    );
+    const reason = refusal?.reason ?? { id: 'refused.noClients', values: {} };
     return (
-      <Dialog id="no-clients" title={t(`zookeeper.service.panel.${name}`)} footer={footer}>
-        <p>{t('zookeeper.service.panel.noClients')}</p>
+      <Dialog id="no-clients" title={t(`zookeeper.service.panel.${name}`)}>
+        {!canJoin || refusal?.offersCluster ? (
+          <NewClusterOffer reason={reason} lines={lines} onStarted={goOn} />
+        ) : (
+          <>
+            <p role="status">{t(reason)}</p>
+            <Button kind="primary" disabled={isAdding} onClick={add}>
+              {t('zookeeper.service.join.add')}
+            </Button>
+          </>
+        )}
       </Dialog>
     );
   };

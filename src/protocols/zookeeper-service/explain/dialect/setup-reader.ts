@@ -77,7 +77,16 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   const processes = [
     ...servers.map((server) => ({ ...server, stable: withZnodes(server.stable, config) })),
     ...config.spares.map((id) => ({ id, name: serverName(id), kind: 'participant', stable: empty }) as const),
-    ...config.clients.map(({ id, name }) => ({ id, name, kind: 'client', stable: empty }) as const),
+    ...config.clients.map(
+      ({ id, name, start, servers: [first] }) =>
+        ({
+          id,
+          name,
+          kind: 'client',
+          stable: empty,
+          ...(start && first !== undefined && { waitsBeside: first }),
+        }) as const,
+    ),
   ];
   const value = { protocol: service.id, ...readCommon(root, defaults, service.rules), processes, config };
   return root.problems.length === 0 ? { ok: true, value } : { ok: false, problems: root.problems };
@@ -157,7 +166,7 @@ function readClients(field: Field, members: readonly ProcessId[], all: readonly 
   if (named.length > mostClients) refuse(field, `scenario.numberIn 0..${mostClients}`);
   return named.map(([name, given], i) => {
     const own = given.value === '' ? { ...given, value: undefined } : given;
-    checkKeys(own, ['servers', ...Object.keys(clientDefaults)]);
+    checkKeys(own, ['servers', ...Object.keys(clientDefaults), 'start']);
     const list = fieldOf(own, 'servers');
     const servers = list.value === undefined ? members : readServers({ ...list, value: [list.value].flat() });
     if (servers.length === 0 || servers.some((id) => !all.includes(id)))
@@ -178,6 +187,7 @@ function readClients(field: Field, members: readonly ProcessId[], all: readonly 
         clientDefaults.ip,
       certificate: textIn(fieldOf(own, 'certificate'), (text) => /^\w+=./.test(text), 'zookeeper.scenario.subject'),
       listeners: oneOf(fieldOf(own, 'listeners'), ['none', 'zkclient', 'curator'], 'none'),
+      ...(oneOf(fieldOf(own, 'start'), ['first', 'later'], 'first') === 'later' && { start: 'later' as const }),
     };
   });
 }

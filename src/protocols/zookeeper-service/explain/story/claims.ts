@@ -21,6 +21,14 @@ import { failureClaim, mayShowFailure, withWhyOutside } from './agreement-claims
 import { answerClaim, requestClaim } from './call-claims';
 import { type Event, told } from './event';
 import type { Claim, ClaimKind } from './kinds';
+import {
+  borrowedSituation,
+  ensembleClaims,
+  isBeforeClients,
+  joinClaim,
+  mayBorrow,
+  withBorrowedNews,
+} from './late-clients';
 import { unawareHolder } from './lock-claims';
 import { milestoneClaim } from './milestone-claims';
 import { say } from './say';
@@ -30,6 +38,7 @@ import { waitingEventClaim } from './watch-claims';
 
 /** What is broken, and the latest event. */
 export function claims(past: Past<Service>): readonly Claim[] {
+  if (isBeforeClients(past)) return ensembleClaims(past);
   const values = { count: serverCount(past), clients: past.setup.config.clients.length };
   const opening = claim('opening', say('claim.opening', values), news, {
     because: say('because.opening', values),
@@ -40,7 +49,7 @@ export function claims(past: Past<Service>): readonly Claim[] {
   const isConsequence =
     consequences.includes(told.kind) &&
     newlyBroken(past).some(({ invariant, step }) => !promises.includes(invariant) && step < (told.step ?? -1));
-  return [...alarms, isConsequence ? { ...told, weight: alarm, tone: 'broken' } : told];
+  return [...alarms, isConsequence ? { ...told, weight: alarm, tone: 'broken' } : told, ...borrowedSituation(past)];
 }
 
 /** An alarm hides all later news. But after the servers have lost data, these tell what an operator then sees. */
@@ -114,7 +123,7 @@ function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
   const isEvent = arrivalIn(step)?.message.type === 'EVENT';
   const leaves = step.effects.some((effect) => effect.type === 'because' && effect.rule === 'disk-before-vote');
   const mayFail = mayShowFailure(step);
-  const isNotable = reached.length > 0 || decided || leaves || answered || isEvent || mayFail;
+  const isNotable = reached.length > 0 || decided || leaves || answered || isEvent || mayFail || mayBorrow(whole, step);
   if (!isNotable && occurrence.type !== 'act') return null;
   const past = rewind(
     whole,
@@ -132,6 +141,7 @@ function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
   if (event !== null && isEvent) found ??= waitingEventClaim(event);
   if (event !== null && mayFail) found ??= failureClaim(event);
   found ??= occurrence.type === 'act' ? actClaim(past, occurrence.act, event) : null;
+  found = withBorrowedNews(past, step, found);
   return found && { ...found, step: index };
 }
 
@@ -153,7 +163,7 @@ function actClaim(past: Past<Service>, act: Act<Service>, event: Event | null): 
   if (act.type === 'request' && process?.kind === 'client')
     return told(event, 'cannotCall', { kind: process.status === 'paused' ? 'paused' : 'down' });
   if (act.type === 'crash' && process?.kind !== 'client') return serverDeath(event) ?? plain;
-  if (act.type === 'start' && process?.kind === 'client') return told(event, 'clientStarts', {});
+  if (act.type === 'start' && process?.kind === 'client') return joinClaim(event) ?? told(event, 'clientStarts', {});
   if (act.type === 'start') return plain && withWhyOutside(plain, past, act);
   // A client has no disk.
   if (process?.kind === 'client' && act.type === 'slowDisk') return null;

@@ -1,5 +1,6 @@
 import type { Claim as AnyClaim } from '../../../../engine/kernel/story';
 import type { ActKind } from '../../../shared/act-claims';
+import type { ClaimKind as EnsembleKind } from '../../../zookeeper/explain/story/kinds';
 
 /** What the story can tell besides plain acts. The tests demand a check against the world for each. */
 export const claimKinds = [
@@ -86,6 +87,7 @@ export const claimKinds = [
   'eventWaits',
 ] as const;
 
-export type ClaimKind = (typeof claimKinds)[number] | ActKind | 'broken';
+/** A cluster that clients have joined later also has the claims of ZooKeeper without clients. */
+export type ClaimKind = (typeof claimKinds)[number] | ActKind | 'broken' | EnsembleKind;
 
 export type Claim = AnyClaim<ClaimKind>;

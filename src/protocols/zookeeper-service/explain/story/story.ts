@@ -13,7 +13,9 @@ import { hasLost, lastKnown, serves, sessionOf, tellerIn } from '../overview';
 import { buttons, usualRequest } from './buttons';
 import { claims } from './claims';
 import { clientFace } from './client-face';
+import { ensembleWorld } from './ensemble-past';
 import { fields } from './fields';
+import { hasOnlyLateClients } from './late-clients';
 import { offer } from './offer';
 import { place } from './place';
 import { say } from './say';
@@ -30,7 +32,7 @@ export const story: Story<Service> = {
   tokens,
   offer,
   fields,
-  tallies: () => [],
+  tallies: (world) => (hasOnlyLateClients(world) ? ensemble.tallies(ensembleWorld(world)) : []),
   face: (process, world, milestones) =>
     (process.kind === 'client' ? clientFace : serverFace)(process, world, milestones),
   stoppedFace: (process, world, milestones) =>
@@ -51,6 +53,7 @@ export const story: Story<Service> = {
     if (holder !== undefined) return say('period.several', { count: holders.length });
     const waits = (each: Process<Service>): boolean => waiting.includes(clientOf(each)?.program?.shows?.key ?? '');
     if (clientsIn(world).some(waits)) return say('period.free');
+    if (hasOnlyLateClients(world)) return ensemble.period(ensembleWorld(world));
     const teller = tellerIn(world);
     if (teller?.role?.type === 'leader' && teller.role.serves)
       return { ...say('period.serving', { name: nameIn(world, teller.self) }), isUntimed: true };
@@ -64,6 +67,9 @@ export const story: Story<Service> = {
   write(world, to) {
     const target = to ?? clientsIn(world).find((each) => each.status === 'up')?.id;
     return target === undefined ? null : `${nameIn(world, target)} ${usualRequest}`;
+    if (hasOnlyLateClients(world) && (target === undefined || processOf(world, target)?.kind !== 'client'))
+      return ensemble.write(ensembleWorld(world), to);
+    return target === undefined ? null : `${nameIn(world, target)} create -s /note- x`;
   },
   verb(process, world) {
     const name = nameIn(world, process.id);

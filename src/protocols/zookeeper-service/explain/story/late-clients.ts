@@ -1,0 +1,97 @@
+import { oncePer } from '../../../../engine/kernel/once-per';
+import { actorOf } from '../../../../engine/kernel/run';
+import type { Past } from '../../../../engine/kernel/story';
+import type { Step } from '../../../../engine/kernel/trace';
+import { last } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { about } from '../../../shared/story';
+import type { ClaimKind as EnsembleKind } from '../../../zookeeper/explain/story/kinds';
+import { story as ensemble } from '../../../zookeeper/explain/story/story';
+import { clientsIn } from '../../model/servers-only';
+import type { Service } from '../../model/state';
+import { isStandalone } from '../../model/tree/members';
+import { plainRequest } from '../joining/plain-requests';
+import { ensemblePast } from './ensemble-past';
+import { clientIn, type Event, told } from './event';
+import type { Claim, ClaimKind } from './kinds';
+import { say } from './say';
+
+// A cluster that began without clients keeps the story that it had. Once a client has joined, that story still tells how the
+// servers elect and follow a leader.
+
+/** Whether the run began as ZooKeeper without clients, which has fixed members and always elects. */
+export const hasOnlyLateClients = ({ setup: { config } }: Pick<World<Service>, 'setup'>): boolean =>
+  config.clients.length > 0 &&
+  config.clients.every(({ start }) => start === 'later') &&
+  !config.features.reconfigEnabled &&
+  !isStandalone(config);
+
+/** Whether the story without clients can tell everything at this moment. */
+export function isBeforeClients({ head: { world }, interventions }: Past<Service>): boolean {
+  if (!hasOnlyLateClients(world) || clientsIn(world).some(({ incarnation }) => incarnation > 0)) return false;
+  const act = last(interventions)?.act;
+  return (
+    act?.type !== 'request' || (processOf(world, act.process)?.kind !== 'client' && plainRequest(act.request) !== null)
+  );
+}
+
+export const ensembleClaims = oncePer(
+  (past: Past<Service>): readonly Claim[] => ensemble.claims(ensemblePast(past)) as readonly Claim[],
+);
+
+/** The story with clients tells writes and answers itself, as a client sees them. */
+const aboutRequests: readonly ClaimKind[] = [
+  'proposed',
+  'pending',
+  'unheard',
+  'several',
+  'committed',
+  'onlyCommitted',
+  'unsafe',
+  'refused',
+  'reads',
+  'answeredEarly',
+  'oldData',
+  'notServing',
+  'notReady',
+  'unknown',
+  'lastAcks',
+  'trial',
+  'broken',
+] satisfies readonly EnsembleKind[];
+
+const borrowed = (past: Past<Service>): readonly Claim[] =>
+  hasOnlyLateClients(past) ? ensembleClaims(past).filter(({ kind }) => !aboutRequests.includes(kind)) : [];
+
+/** What the servers are doing now, such as voting. */
+export const borrowedSituation = (past: Past<Service>): readonly Claim[] =>
+  borrowed(past).filter(({ step }) => step === undefined);
+
+/** Whether a step without a milestone can still be news of the election. */
+export const mayBorrow = (past: Past<Service>, { effects }: Step<Service>): boolean =>
+  hasOnlyLateClients(past) && effects.some(({ type }) => type === 'because');
+
+/** These say in short what the borrowed claims tell step by step. */
+const summaries: readonly ClaimKind[] = ['leaderLost', 'quorumLost', 'agreement', 'rejoins'];
+
+/** The news of the last step of `past`: that of the servers, unless `own` tells what the step means for clients. */
+export function withBorrowedNews(past: Past<Service>, step: Step<Service>, own: Claim | null): Claim | null {
+  if (!hasOnlyLateClients(past)) return own;
+  const news = borrowed(past).find((each) => each.step === step.index) ?? null;
+  // An act on the network can concern clients, which the other story does not see.
+  if (actorOf(step) === null) return own;
+  if (own === null || summaries.includes(own.kind)) return news;
+  const saysLess = own.kind === 'serving' || own.kind === 'act.start' || own.kind === 'act.crash';
+  return saysLess ? (news ?? own) : own;
+}
+
+/** The first start of a client whose server is known in advance. Null for any other start. */
+export function joinClaim(event: Event): Claim | null {
+  const { world, actor } = event;
+  const options = clientIn(event)?.options;
+  const server = options?.start === 'later' && !options.shuffle ? options.servers[0] : undefined;
+  if (server === undefined || processOf(world, actor)?.incarnation !== 1) return null;
+  const values = { name: nameIn(world, actor), server: nameIn(world, server) };
+  const sentences = { says: say('claim.clientJoins', values), because: say('because.clientJoins') };
+  return { ...told(event, 'clientStarts', {}, { chapter: 'opening', about: about(actor, server) }), ...sentences };
+}
