@@ -13,7 +13,7 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
   page,
 }) => {
   await openPage(page);
-  await expect(page.getByTestId('open-protocols')).toHaveText(/ZooKeeper, Raft, Paxos, 2PC, 3PC/);
+  await expect(page.locator('.protocol-tabs button')).toHaveText(['ZooKeeper', 'Raft', 'Paxos', '2PC', '3PC', 'Saga']);
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [part, title] of [
     ['Two-phase', 'All or nothing'],

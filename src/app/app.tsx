@@ -3,6 +3,7 @@ import type { PageStore } from '../state/page/contract';
 import { hasRun } from '../state/page/routes';
 import { usePresenting } from '../state/page/talk/presenting';
 import { useDialogId, usePage } from '../state/page/use-page';
+import { RunLibraryContext } from '../ui/controls/header/run-library';
 import {
   AddToLecture,
   Answer,
@@ -22,11 +23,14 @@ import {
   Workbench,
 } from './late-parts';
 import { PageFrame } from './page-frame';
+import { runLibrary } from './run-library';
 import { Screen } from './screens';
 
 export const App = ({ page }: { readonly page: PageStore }): JSX.Element => (
   <PageFrame page={page}>
-    <Shown />
+    <RunLibraryContext value={runLibrary}>
+      <Shown />
+    </RunLibraryContext>
   </PageFrame>
 );
 

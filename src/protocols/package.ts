@@ -11,6 +11,7 @@ import type { SetupForm } from '../engine/kernel/setup-form';
 import type { Shell } from '../engine/kernel/shell';
 import type { Trace } from '../engine/kernel/trace';
 import type { WriteMeasure } from '../engine/kernel/write-measure';
+import type { ProtocolTab } from '../engine/runs/protocol-tab';
 import type { Parts } from '../engine/scenario/parts';
 import type { AddOns } from '../ui/panels/add-ons';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
@@ -59,6 +60,8 @@ export interface ProtocolPackage {
     readonly fits: (name: string, text: string) => boolean;
     readonly load: () => Promise<{ readonly takeFile: (text: string) => Overview['id'] }>;
   };
+  /** Its tabs in Play. A package that `replaces` a protocol shares the tab of that one. */
+  readonly tabs?: readonly ProtocolTab[];
   /** The scenario to show to a newcomer. */
   readonly firstScenario: string;
   /** What only Vite can load. */

@@ -90,7 +90,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
 
   // The list of protocols.
   protocols: ['protocols/package'],
-  'protocols/package': [...engine('kernel i18n scenario'), 'ui'],
+  'protocols/package': [...engine('kernel i18n scenario runs/protocol-tab'), 'ui'],
   'protocols/shared': ['engine/kernel'],
   'protocols/shared/machine': ['engine/kernel', 'xstate'],
   'protocols/<p>': [...engine('kernel scenario'), 'protocols/package', 'protocols/shared', 'protocols/<p>'],

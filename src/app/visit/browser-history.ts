@@ -1,8 +1,7 @@
-import { joinRuns } from '../../state/page/compare/lock-step';
 import type { PageStore, Whereabouts } from '../../state/page/contract';
+import { returnToRun } from '../../state/page/return-to-run';
 import { playRoute, type Route } from '../../state/page/route';
 import { addressOf, factsOf, placeOf, routeAt } from '../../state/page/routes';
-import { turnTo } from '../../state/page/way-back';
 import type { Clock } from '../../state/player/playback';
 import { browserClock } from '../../ui/browser-clock';
 
@@ -85,14 +84,10 @@ function isNewEntry(now: Whereabouts, before: Whereabouts): boolean {
 const isSame = (a: Whereabouts, b: Whereabouts): boolean =>
   a.scenario === b.scenario && placeOf(a.route) === placeOf(b.route) && a.dialog?.id === b.dialog?.id;
 
-function restore(page: PageStore, { route, back, dialog, scenario, pair, origin }: Whereabouts, clock: Clock): void {
-  const { where, navigate, moveOn } = page.getState();
-  if (scenario === where.scenario) return navigate(route, { back, dialog });
-  moveOn((first) => {
-    turnTo(first, scenario);
-    const isBack = pair !== null && first.getState().scenario === scenario;
-    return { back, dialog, origin, pair: isBack ? joinRuns(page, pair.runs[1], clock, pair.crux) : null };
-  }, route);
+function restore(page: PageStore, wanted: Whereabouts, clock: Clock): void {
+  const { where, navigate } = page.getState();
+  if (wanted.scenario === where.scenario) navigate(wanted.route, { back: wanted.back, dialog: wanted.dialog });
+  else returnToRun(page, wanted, clock);
 }
 
 /** After a reload, the entry has more than the address, such as the bounds of the checker. */

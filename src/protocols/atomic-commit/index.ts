@@ -12,6 +12,22 @@ export const atomicCommit: ProtocolPackage = {
   algorithms: () => import('./algorithm'),
   panels: () => import('./panels'),
   exams: () => import('./exam'),
+  tabs: [
+    {
+      name: '2PC',
+      place: 4,
+      protocols: ['two-phase-commit'],
+      healthyRun: 's-2pc-1',
+      variants: ['presumed-abort', 'presumed-commit'],
+    },
+    {
+      name: '3PC',
+      place: 5,
+      protocols: ['three-phase-commit'],
+      healthyRun: 's-3pc-2-phases',
+      variants: ['skeen-healthy'],
+    },
+  ],
   firstScenario: 'main-two-phase',
   files: () => import('./files'),
 };

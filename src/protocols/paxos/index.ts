@@ -11,6 +11,15 @@ export const paxos: ProtocolPackage = {
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
   exams: () => import('./exam'),
+  tabs: [
+    {
+      name: 'Paxos',
+      place: 3,
+      protocols: ['paxos', 'multi-paxos', 'fast-paxos', 'paxos-commit'],
+      healthyRun: 'paxos-one-value',
+      variants: ['multi-paxos-log', 'fast-paxos-any-value', 'paxos-commit-all-prepared'],
+    },
+  ],
   firstScenario: 'paxos-one-value',
   files: () => import('./files'),
 };

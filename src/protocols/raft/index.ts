@@ -15,6 +15,7 @@ export const raft: ProtocolPackage = {
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
   exams: () => import('./exam'),
+  tabs: [{ name: 'Raft', place: 2, protocols: ['raft'], healthyRun: 'raft-healthy', variants: [] }],
   firstScenario: 'raft-election',
   files: () => import('./files'),
 };

@@ -9,6 +9,15 @@ export const sagas: ProtocolPackage = {
   load: () => import('./entries'),
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
+  tabs: [
+    {
+      name: 'Saga',
+      place: 6,
+      protocols: ['saga', 'tcc', 'outbox'],
+      healthyRun: 'saga-completes',
+      variants: ['tcc-confirms', 'outbox-healthy'],
+    },
+  ],
   firstScenario: 'saga-compensates',
   files: () => import('./files'),
 };

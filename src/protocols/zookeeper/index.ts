@@ -13,6 +13,7 @@ export const zookeeper: ProtocolPackage = {
   algorithms: () => import('./algorithm'),
   panels: () => import('./panels'),
   exams: () => import('./exam'),
+  tabs: [{ name: 'ZooKeeper', place: 1, protocols: ['zookeeper'], healthyRun: 'main-job', variants: [] }],
   firstScenario: 'main-job',
   files: async () => ({ files }),
 };

@@ -4,6 +4,7 @@ import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import type { Language, Manner, PlayerState, PlayerStore } from '../player/contract';
 import type { Pair } from './compare/pair';
+import type { LeftRuns } from './left-runs';
 import type { Route } from './route';
 import type { Answered, Noted } from './talk/speaker-notes';
 
@@ -47,6 +48,8 @@ export interface Origin {
   readonly back?: Route | null;
   /** The run that the screen was about, if it needs that run again. */
   readonly about?: ScenarioSource;
+  /** The last step that the screen has made, if the run has no script. Later acts are the user's. */
+  readonly end?: number;
   /** The step at which the run has made its point, although it goes on. */
   readonly point?: number;
   /** Whether the screen has led to the deciding step. */
@@ -82,6 +85,7 @@ export interface PageState extends Manner {
   /** The run of the page, or the first of a pair. It is the same store for the whole visit. */
   readonly first: PlayerStore;
   readonly where: Whereabouts;
+  readonly leftRuns: LeftRuns;
   /** The title of the window, if it is not that of the route or the run. */
   readonly heading: string | null;
   /** The lecture that the editor has shown last in this visit. A run is added after that stop. */

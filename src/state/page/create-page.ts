@@ -2,6 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Manner, PlayerStore } from '../player/contract';
 import type { Page, PageStore, Whereabouts } from './contract';
 import { currentRun, runsOf } from './current-run';
+import { createLeftRuns } from './left-runs';
 import { type Memory, noMemory, rememberedLanguage, rememberedTheme } from './memory';
 import { playRoute, type Route } from './route';
 import { factsOf, hasRun, placeOf } from './routes';
@@ -29,6 +30,7 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
       theme: rememberedTheme(memory),
       first,
       where: { route: playRoute, back: null, isRedirect: false, scenario, pair: null, dialog: null, origin: null },
+      leftRuns: createLeftRuns(),
       heading: null,
       editing: null,
       decision: null,
@@ -66,7 +68,11 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
   });
   // A command or Redo can open another run, too.
   first.subscribe((state, before) => {
-    if (state.scenario !== before.scenario && !isMoving) page.getState().go({});
+    if (state.scenario === before.scenario) return;
+    const { where, leftRuns, go } = page.getState();
+    // One move can pass through runs that it never shows.
+    if (before.scenario === where.scenario) leftRuns.add(before, where);
+    if (!isMoving) go({});
   });
   // React uses this when it renders the page to text, and must get the current state.
   return { ...page, getInitialState: page.getState };

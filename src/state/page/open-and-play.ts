@@ -30,8 +30,13 @@ export function replaceRun(page: PageStore, open: (player: PlayerStore) => void)
 }
 
 export function playFromStart(player: PlayerStore, scenario: ScenarioSource): void {
-  const { open, play, pause, isWorkbench } = player.getState();
-  open(scenario);
+  player.getState().open(scenario);
+  playOpened(player);
+}
+
+/** Plays a run that has just been opened, from where its story begins. */
+export function playOpened(player: PlayerStore): void {
+  const { scenario, play, pause, isWorkbench } = player.getState();
   if (!isWorkbench) beginStory(player);
   // A new cluster has no commands. Only playing computes its story, so it must begin to play even if it then waits.
   const isNew = scenario.parts.lines.length === 0;

@@ -31,7 +31,7 @@ export function showAlone<P extends ProtocolTypes>(
   const { where, moveOn } = page.getState();
   moveOn((first) => {
     first.getState().show(shown, {});
-    return { origin: { scenario: first.getState().scenario, route: where.route } };
+    return { origin: { scenario: first.getState().scenario, route: where.route, end: lastStep(run) } };
   });
 }
 

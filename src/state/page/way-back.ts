@@ -58,7 +58,7 @@ function originInRule(state: Player): Origin {
 }
 
 /** Undoes or redoes until the player shows this run. If its history no longer has the run, nothing changes. */
-export function turnTo(player: PlayerStore, scenario: ScenarioSource): void {
+function turnTo(player: PlayerStore, scenario: ScenarioSource): void {
   const { undoable, redoable } = player.getState();
   const isWanted = ({ run }: Done): boolean => run.scenario === scenario;
   const turn = undoable.some(isWanted) ? 'undo' : redoable.some(isWanted) ? 'redo' : null;

@@ -28,6 +28,8 @@ export interface PlayerState extends MadeRun, View, Manner {
   readonly title: string;
   /** The last step of this branch that the user has seen. An act there replaces the future, which was only computed. */
   readonly seen: StepIndex;
+  /** For each branch, the last step that the playhead has reached. Unlike `seen`, it leaves out the rest of a script. */
+  readonly furthest: Readonly<Record<number, StepIndex>>;
   /** The selection whose verbs have made room for an offer to undo. Another click brings them back. */
   readonly actedOn: Selection | null;
   readonly isPlaying: boolean;

@@ -69,8 +69,8 @@ function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
   return isSameStory && isLonger ? { ...branch, trace: grown.trace } : branch;
 }
 
-function runOf(state: PlayerState) {
+export function runOf(state: PlayerState) {
   const { entry, scenario, title, summary, notes, scriptEnd } = state;
-  const { branches, branch, playhead, step } = state;
-  return { entry, scenario, title, summary, notes, scriptEnd, branches, branch, playhead, step };
+  const { branches, branch, playhead, step, furthest } = state;
+  return { entry, scenario, title, summary, notes, scriptEnd, branches, branch, playhead, step, furthest };
 }

@@ -3,6 +3,7 @@ import type { OpenRun } from '../../engine/runs/opening';
 import { currentTrace } from '../../engine/runs/selectors';
 import { beforeFirst, instantOf, lastStep } from '../../engine/runs/timeline';
 import type { Language, Player, PlayerState } from './contract';
+import { furthestAfter } from './furthest';
 import { headingIn } from './heading';
 import type { Remembered } from './history';
 import type { Store } from './transport';
@@ -16,6 +17,7 @@ export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => 
       ...(endsLife(changes) && { life: null }),
       ...dated(changes, get().step),
       seen: seenAfter(changes, get()),
+      furthest: furthestAfter(changes, get()),
     }),
 });
 
@@ -67,6 +69,7 @@ export const newRun = (
   playhead: instantOf(trace, beforeFirst),
   step: beforeFirst,
   seen: lastStep(trace),
+  furthest: {},
   ...fresh,
   problem,
 });

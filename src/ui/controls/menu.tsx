@@ -12,12 +12,14 @@ interface MenuProps {
   readonly anchor: Element;
   /** It opens above the element instead, if it has room there. */
   readonly isAbove?: boolean;
+  /** It leads away from the run, so it need not keep that in sight. */
+  readonly coversRun?: boolean;
   readonly children: ReactNode;
   close(): void;
 }
 
 /** Escape or a click elsewhere closes it. */
-export function Menu({ name, anchor, isAbove = false, children, close }: MenuProps): JSX.Element {
+export function Menu({ name, anchor, isAbove = false, coversRun = false, children, close }: MenuProps): JSX.Element {
   const box = useRef<HTMLDivElement>(null);
   const onClose = useEffectEvent(close);
   useLayoutEffect(() => {
@@ -32,7 +34,7 @@ export function Menu({ name, anchor, isAbove = false, children, close }: MenuPro
     const menu = box.current;
     if (menu === null) return;
     if (document.activeElement === document.body) menu.focus();
-    const clear = [...(anchor.closest('.story') ?? document).querySelectorAll(keptClear)];
+    const clear = coversRun ? [] : [...(anchor.closest('.story') ?? document).querySelectorAll(keptClear)];
     const { left, top } = placeMenu(menu.getBoundingClientRect(), {
       window: { width: window.innerWidth, height: window.innerHeight },
       anchor: anchor.getBoundingClientRect(),

@@ -13,6 +13,7 @@ export const actionNames = Object.keys(english.actions) as readonly ActionName[]
 /** What the page calls these. The search would skip the main word, or take it for a subject. */
 const captions: Readonly<Record<string, readonly string[]>> = {
   build: ['Edit the start', '编辑初始状态'],
+  startOver: ['Start over', 'Reset', '重来', '重置', '重新开始', '从头开始'],
   algorithm: ['Algorithm', 'Algorithm view', '算法', '算法视图'],
 };
 

@@ -3,6 +3,7 @@ import { chooseView } from '../../../state/page/chosen-view';
 import type { PageStore } from '../../../state/page/contract';
 import { currentState } from '../../../state/page/current-run';
 import { playRoute } from '../../../state/page/route';
+import { startOver } from '../../../state/page/start-over';
 import { presenting } from '../../../state/page/talk/presenting';
 import { offeredViews } from '../../../ui/band/views';
 import { capsOf } from '../../../ui/keys-sheet/caps-of';
@@ -41,6 +42,7 @@ const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageS
   beside: (page) => page.getState().openDialog('beside'),
   workbench: (page) => page.getState().setWorkbench(!page.getState().isWorkbench),
   keys: (page) => page.getState().openDialog('keys'),
+  startOver,
   undo: (page) => currentState(page).undo(),
   redo: (page) => currentState(page).redo(),
   language: turnLanguage,

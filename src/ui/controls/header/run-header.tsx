@@ -1,18 +1,19 @@
 import type { JSX } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { useWords } from '../../../engine/i18n/use-words';
-import { sections } from '../../../state/page/routes';
+import { startOver } from '../../../state/page/start-over';
 import { presenting } from '../../../state/page/talk/presenting';
-import { useNavigate, useOpenDialog, usePage, usePair } from '../../../state/page/use-page';
+import { useOpenDialog, usePage, usePageStore, usePair } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';
 import { useAsked } from '../../caption/asking';
 import { usePresentChapter } from '../../caption/chapters';
-import { ProtocolName, useRunHeading } from '../../caption/protocol-name';
-import type { RunHeading } from '../../caption/run-heading';
+import { ProtocolName, useProtocolName, useRunHeading } from '../../caption/protocol-name';
 import { useStoryMeasures, useToldRun } from '../../use-story';
 import { useWayBack } from '../../use-way-back';
-import { Button } from '../button';
 import { Header } from './header';
+import { ProtocolTabs } from './protocol-tabs';
+import { useOpenTab } from './run-library';
+import { RunMenu } from './run-menu';
 import { type HeaderTool, ToolButtons } from './tools';
 
 /** The element in which a feature can offer something about the run. Null on a phone. */
@@ -28,47 +29,67 @@ export function RunHeader(): JSX.Element | null {
 }
 
 function WideHeader(): JSX.Element {
-  const [edit, ...tools] = useRunTools();
+  const t = useWords();
+  const [restart, edit, ...tools] = useRunTools();
   const back = useBackButton();
-  const heading = useRunHeading();
   const isWorkbench = usePage((state) => state.isWorkbench);
   // Each of two runs has its own title.
   const isPair = usePair((pair) => pair !== null) && !isWorkbench;
   // The user's question stands in this row.
   const isAsking = useAsked() !== null && !isPair && !isWorkbench;
+  const links = (
+    <>
+      {back}
+      <div className="header-links" ref={setSlot} />
+    </>
+  );
   return (
-    <Header tools={tools} link={back ?? <OtherProtocols />} hidesNotices={isWorkbench} isAboveRun>
+    <Header tools={tools} link={links} hidesNotices={isWorkbench} isAboveRun>
       <div className="header-run" hidden={isAsking}>
-        {!isPair && (
-          <span className="header-title" title={heading.title || heading.name}>
-            <Name heading={heading} /> <span>{heading.title}</span>
-          </span>
-        )}
-        <ToolButtons tools={[edit]} />
-        <div ref={setSlot} />
+        <ProtocolTabs className="tabs protocol-tabs" />
+        {isPair ? <RunMenu title={t('story.runs.choose')}>{t('story.runs.choose')}</RunMenu> : <Title />}
+        <ToolButtons tools={[restart, edit]} />
       </div>
     </Header>
+  );
+}
+
+function Title(): JSX.Element {
+  const { name, variant, title } = useRunHeading();
+  const tab = useOpenTab();
+  const isOnTab = usePlayer(({ entry }) => entry.protocol.id === tab?.protocols[0]);
+  // The end can be cut, so the variant comes before the title.
+  return (
+    <RunMenu title={title || name}>
+      <span className="header-title">
+        {title && <strong className={isOnTab ? 'is-on-tab' : undefined}>{name} </strong>}
+        {variant && <small>{variant} </small>}
+        <span>{title || name}</span>
+      </span>
+    </RunMenu>
   );
 }
 
 function PhoneHeader(): JSX.Element {
   const t = useWords();
   const back = useBackButton();
-  const heading = useRunHeading();
+  const title = usePlayer((state) => state.title);
+  const { name } = useProtocolName();
+  const menu = (
+    <RunMenu title={t('story.runs.choose')}>
+      <strong className="header-name">
+        <ProtocolName />
+      </strong>
+    </RunMenu>
+  );
   const chapter = useToldRun().chapters[usePresentChapter()]?.title;
   return (
-    <Header tools={useRunTools()} phoneTitle={heading.title && <Name heading={heading} />} isAboveRun>
-      {back ?? <span className="header-title">{heading.title || <ProtocolName heading={heading} />}</span>}
+    <Header tools={useRunTools()} phoneTitle={menu} isAboveRun>
+      {back ?? <span className="header-title">{title === name ? '' : title}</span>}
       {chapter && <span className="header-chapter">{t(chapter)}</span>}
     </Header>
   );
 }
-
-const Name = ({ heading }: { readonly heading: RunHeading }): JSX.Element => (
-  <strong className="header-name">
-    <ProtocolName heading={heading} />
-  </strong>
-);
 
 function useBackButton(): JSX.Element | null {
   const t = useWords();
@@ -82,27 +103,9 @@ function useBackButton(): JSX.Element | null {
   ) : null;
 }
 
-/** Until the user has chosen or changed a run, this says what else there is. */
-function OtherProtocols(): JSX.Element | null {
+function useRunTools(): readonly [restart: HeaderTool, edit: HeaderTool, ...others: HeaderTool[]] {
   const t = useWords();
-  const navigate = useNavigate();
-  const isFirst = usePlayer(
-    ({ scenario, undoable }) => scenario.parts.fields.entrance === '1' && undoable.length === 0,
-  );
-  return isFirst ? (
-    <Button
-      kind="quiet"
-      className="header-protocols"
-      data-testid="open-protocols"
-      onClick={() => navigate(sections.course)}
-    >
-      {t('story.protocols')} ›
-    </Button>
-  ) : null;
-}
-
-function useRunTools(): readonly [edit: HeaderTool, ...others: HeaderTool[]] {
-  const t = useWords();
+  const page = usePageStore();
   const open = useOpenDialog();
   const isEditing = usePage(({ editing }) => editing !== null);
   const isWorkbench = usePage((state) => state.isWorkbench);
@@ -114,6 +117,7 @@ function useRunTools(): readonly [edit: HeaderTool, ...others: HeaderTool[]] {
     act: () => open('lecture'),
   };
   return [
+    { id: 'start-over', label: t('story.startOver'), act: () => startOver(page) },
     { id: 'edit-start', label: t('story.editStart'), act: () => open('builder') },
     ...(isEditing ? [add] : []),
     {

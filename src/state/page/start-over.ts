@@ -1,0 +1,27 @@
+import { rewind } from '../../engine/kernel/run';
+import { currentTrace } from '../../engine/runs/selectors';
+import { beforeFirst, instantOf } from '../../engine/runs/timeline';
+import type { PlayerStore } from '../player/contract';
+import type { PageStore } from './contract';
+import { playOpened } from './open-and-play';
+import { originOf } from './way-back';
+
+/** Opens the run, or both runs of a pair, without the acts of the user. It is a new run, so Back returns to the old one. */
+export function startOver(page: PageStore): void {
+  const { first, where, go } = page.getState();
+  const { pair } = where;
+  const origin = originOf(where);
+  restart(first, origin?.end);
+  if (pair !== null) restart(pair.runs[1]);
+  go({ origin: origin && { ...origin, scenario: first.getState().scenario }, pair: pair && { ...pair, offer: null } });
+  playOpened(first);
+}
+
+/** The first branch always begins with the script. Performing the text again could give another run, if that is from an old link. */
+function restart(player: PlayerStore, end: number = player.getState().scriptEnd): void {
+  const { entry, scenario, notes, scriptEnd, branches, show } = player.getState();
+  const trace = rewind(currentTrace({ branches, branch: 0 }), end);
+  const main = { id: 0, name: '', trace, parent: null };
+  const playhead = instantOf(trace, beforeFirst);
+  show({ entry, scenario, notes, scriptEnd, branches: [main], branch: 0, playhead, step: beforeFirst }, {});
+}
