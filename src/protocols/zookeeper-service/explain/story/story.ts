@@ -66,10 +66,8 @@ export const story: Story<Service> = {
     ),
   write(world, to) {
     const target = to ?? clientsIn(world).find((each) => each.status === 'up')?.id;
-    return target === undefined ? null : `${nameIn(world, target)} ${usualRequest}`;
-    if (hasOnlyLateClients(world) && (target === undefined || processOf(world, target)?.kind !== 'client'))
-      return ensemble.write(ensembleWorld(world), to);
-    return target === undefined ? null : `${nameIn(world, target)} create -s /note- x`;
+    if (target !== undefined) return `${nameIn(world, target)} ${usualRequest}`;
+    return hasOnlyLateClients(world) ? ensemble.write(ensembleWorld(world), null) : null;
   },
   verb(process, world) {
     const name = nameIn(world, process.id);
