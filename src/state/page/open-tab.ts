@@ -24,8 +24,8 @@ export function openTab(page: PageStore, { protocols, healthyRun }: ProtocolTab,
 }
 
 /** Plays a shipped run without a second one, even if its question compares two. */
-export function playAlone(page: PageStore, id: string, { registry }: Workshop): void {
-  const source = registry.scenarios.find((each) => each.id === id);
+export function playAlone(page: PageStore, id: string, { registry: { scenarios } }: Workshop): void {
+  const source = scenarios.find((each) => each.id === id);
   assert(source !== undefined, 'a tab names only runs of its own package');
   page.getState().moveOn((first) => {
     playFromStart(first, source);
