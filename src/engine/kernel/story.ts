@@ -205,6 +205,8 @@ export interface Face {
   readonly lines?: readonly Place['stance'][];
   /** Its term or epoch, for a card that does not show its disk. */
   readonly era?: Sentence;
+  /** Its role holds only for that term, so the two stand together where they have room. */
+  readonly hasEraInTitle?: true;
   /** Replaces the colours of its role. */
   readonly look?: 'elected' | 'blocked' | 'committed' | 'aborted';
   /** What the newest entry on its disk does: "A sets /x". Where it has room, it replaces the words of the disk. */
@@ -276,7 +278,7 @@ export interface Token {
   readonly form: 'ballot' | 'entry' | 'yes' | 'no' | 'question' | 'notice' | 'request' | 'truncate' | 'snapshot';
   readonly label: string;
   readonly era: Era;
-  /** Solid: the best vote, or a committed entry. */
+  /** Solid: the best vote once another server has adopted it, or a committed entry. */
   readonly final: boolean;
   /** What the block of this entry will show in place of the label, where it has room: `x = 7`. */
   readonly called?: string;
@@ -286,6 +288,8 @@ export interface Token {
   readonly name?: string;
   /** What its message asks for, in people's words: "drop 1.3". */
   readonly caption?: Sentence;
+  /** What the receiver of a ballot compares: "zxid 1.2", or "1.2" where there is little room. */
+  readonly detail?: { readonly full: Sentence; readonly short: string };
 }
 
 /** What somebody counts, or nobody yet. */
@@ -303,6 +307,8 @@ export interface Tally {
     readonly need: number;
     /** Some servers have no vote in it, such as observers. */
     readonly hasNonVoters?: true;
+    /** A card counts the answers on their way, so the tally also draws those that it does not need. */
+    readonly showsAllComing?: true;
     readonly have: readonly { readonly id: ProcessId; readonly coming: boolean }[];
     /** A process that `refuses` has said no, so it cannot fill a place. */
     readonly missing: readonly { readonly id: ProcessId; readonly why: Finding; readonly refuses?: boolean }[];

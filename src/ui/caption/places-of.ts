@@ -16,15 +16,16 @@ export interface Places {
 }
 
 /** `canCome` says whether a missing process could still answer. */
-export function placesOf({ need, have, missing }: Quorum, canCome: (id: ProcessId) => boolean): Places {
+export function placesOf({ need, have, missing, showsAllComing }: Quorum, canCome: (id: ProcessId) => boolean): Places {
   const counted = have.filter(({ coming }) => !coming);
   const inOrder = [...counted, ...have.filter(({ coming }) => coming)];
-  const taken = inOrder.slice(0, need).map(({ id, coming }) => ({ type: coming ? 'coming' : 'counted', id }) as const);
+  const places = inOrder.map(({ id, coming }) => ({ type: coming ? 'coming' : 'counted', id }) as const);
+  const taken = places.slice(0, need);
   const possible = missing.filter(({ id, refuses }) => !refuses && canCome(id)).length;
   const empty = Array.from({ length: need - taken.length }, (_, i) =>
     i < possible ? ({ type: 'empty' } as const) : ({ type: 'impossible' } as const),
   );
-  const later = counted.slice(need).map(({ id }) => ({ type: 'counted', id }) as const);
+  const later = places.slice(need, showsAllComing ? undefined : counted.length);
   return { needed: [...taken, ...empty], later };
 }
 

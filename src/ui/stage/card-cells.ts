@@ -16,6 +16,13 @@ export interface CellRow {
   readonly height: number;
 }
 
+export interface AlignedLog {
+  /** Null if the shared columns would hide what matters in this log. Then its card shows its newest entries. */
+  readonly cells: CellRow | null;
+  /** Whether the columns begin after the first index, so that only numbers can tell where they are. */
+  readonly needsIndexes: boolean;
+}
+
 /** An entry with a ring around it needs more room on both sides. */
 export type RowCell = Cell & { readonly isRinged?: boolean };
 
@@ -57,6 +64,52 @@ function rowOf(cells: readonly RowCell[], earlier: number, height: number): Cell
   return { places, earlier, width: Math.max(0, end - gap), height };
 }
 
+/** Whether the blocks show only their terms, as in Raft. Then only its place tells which entry a block is. */
+export const hasTermLabels = (places: readonly Place[]): boolean =>
+  places.some(({ cells }) => cells.length > 0) &&
+  places.every(({ cells }) => cells.every(({ label, era }) => label === String(era)));
+
+interface Log {
+  readonly cells: readonly RowCell[];
+  readonly earlier: number;
+}
+
+/** Gives all logs the same columns: the newest indexes that fit. The blocks shrink a little if that shows them all. */
+export function linedUp(logs: readonly Log[], room: number, height: number): readonly CellRow[] {
+  const slots = logs.flatMap(({ cells }) => cells.map(({ slot }) => slot));
+  const last = Math.max(...slots);
+  const first = Math.max(Math.min(...slots), last + 1 - Math.max(...logs.map(({ cells }) => cells.length)));
+  const fits = (rows: readonly CellRow[]): boolean => rows.every(({ width }) => width <= room);
+  for (let from = first; from < last; from++)
+    for (const scale of from === 0 ? [1, 0.85] : [1]) {
+      const rows = rowsFrom(from, last, logs, height * scale);
+      if (fits(rows)) return rows;
+    }
+  return rowsFrom(last, last, logs, height);
+}
+
+function rowsFrom(from: number, last: number, logs: readonly Log[], height: number): readonly CellRow[] {
+  const widthOf = ({ label }: Cell): number => markWidth({ form: 'entry', label }, height);
+  const all = logs.flatMap(({ cells }) => cells);
+  let end = from === 0 ? 0 : height * 0.6 + gap;
+  const lefts = Array.from({ length: last + 1 - from }, (_, i) => {
+    const column = all.filter(({ slot }) => slot === from + i);
+    const margin = column.some(({ isRinged }) => isRinged) ? ring : 0;
+    const left = end + margin;
+    end = left + Math.max(height, ...column.map(widthOf)) + margin + gap;
+    return left;
+  });
+  return logs.map(({ cells, earlier }) => ({
+    places: cells.flatMap((cell) => {
+      const [left, width] = [lefts[cell.slot - from], widthOf(cell)];
+      return left === undefined ? [] : { cell, x: left + width / 2, width };
+    }),
+    earlier: Math.max(earlier, Math.min(from, 1 + (cells.at(-1)?.slot ?? -1))),
+    width: end - gap,
+    height,
+  }));
+}
+
 /** On a phone: the indexes that every card shows, so that a column is one index in all logs. */
 export interface Columns {
   readonly from: number;
@@ -67,7 +120,7 @@ export interface Columns {
 /** Null if the label of an entry already says which one it is. In Raft, it is only the term. */
 export function columnsOf(places: readonly Place[], room: number, height: number): Columns | null {
   const cells = places.flatMap((place) => place.cells);
-  if (cells.length === 0 || cells.some(({ label, era }) => label !== String(era))) return null;
+  if (!hasTermLabels(places)) return null;
   const to = 1 + Math.max(...cells.map(({ slot }) => slot));
   // A whole log in small blocks shows where two logs part.
   const whole = Math.min(height, Math.floor((room + near) / to) - near);

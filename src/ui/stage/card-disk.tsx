@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { type Cell, isToken, type Token } from '../../engine/kernel/story';
 import { textWidth } from '../layout/text-width';
-import { type CellRow, cellsIn, cellsWithin, earlierMark, type RowCell } from './card-cells';
+import { type CellRow, cellsWithin, earlierMark, hasTermLabels, type RowCell } from './card-cells';
 import type { CardProps } from './card-props';
 import { emptyLine, firstFitting, type Line } from './line-of-parts';
 import { columnMark, eraClass, fitsColumn, Mark } from './mark';
@@ -15,7 +15,7 @@ const widths = { margin: 56, epoch: 150, name: 180, full: 221 };
 
 /** The lower half of a card: the log, and what else is on disk. */
 export function Disk(props: CardProps): JSX.Element {
-  const { box, row, sizes, place, words, columns = null, pointed = null } = props;
+  const { box, row, sizes, place, words, log = null, pointed = null } = props;
   if (row.form === 'column')
     return (
       <>
@@ -23,15 +23,12 @@ export function Disk(props: CardProps): JSX.Element {
         <ColumnCells {...props} />
       </>
     );
-  const isNumbered = pointed?.isNumbered ?? false;
+  const isNumbered = Boolean(pointed?.isNumbered || log?.needsIndexes);
   const isPointed = pointedBy(props);
   const named = namedCells(props);
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';
-  const hasTwoLines = bottom - line > 70;
-  const scale = hasTwoLines ? 1 : Math.min(1, Math.max(0.85, box.width / widths.full));
-  const height = Math.round(sizes.cell * (hasTwoLines && !isStacked ? 0.88 : scale));
-  const room = box.width - (isStacked ? 4 : 2 * sizes.pad);
+  const { hasTwoLines, scale, height, room } = diskRoom(props);
   const kept = place.kept ?? [];
   const sentences =
     (hasTwoLines && !isStacked ? newestEntryIn(room, props) : null) ??
@@ -61,7 +58,7 @@ export function Disk(props: CardProps): JSX.Element {
     const fits = texts !== undefined || count === 0;
     const rowOf = (cells: readonly Cell[]) =>
       cellsWithin(cells, place.earlier, room - taken, height, isStacked || isSplit ? 2 : 1);
-    const [plain, long] = columns === null ? [rowOf(place.cells), rowOf(named)] : [cellsIn(columns, place)];
+    const [plain, long] = log?.cells ? [log.cells] : [rowOf(place.cells), rowOf(named)];
     // The name of an entry must not push the entry itself out, or the one before it.
     const least = Math.min(plain.places.length, 1 + place.cells.length - place.cells.findIndex(isPointed));
     const cells = long !== undefined && long.places.length >= least && long.width <= room - taken ? long : plain;
@@ -78,7 +75,7 @@ export function Disk(props: CardProps): JSX.Element {
         : fits && taken + cells.width <= room + (cells.width === 0 ? apart : 3) && cells.places.length >= newest,
     );
   // If a label says which entry it is, the newest one tells how long the log is. Then a wide card keeps its epoch.
-  const least = box.width < widths.epoch || place.cells.every(({ label, era }) => label === String(era)) ? 2 : 1;
+  const least = box.width < widths.epoch || hasTermLabels([place]) ? 2 : 1;
   const { texts, cells, taken } = showing(Math.min(least, place.cells.length)) ?? showing(0) ?? lineWith(0);
   const numbered =
     isNumbered && (isStacked || hasTwoLines) ? cells.places.filter(({ cell }) => cell.where !== 'missing') : [];
@@ -128,6 +125,26 @@ export function Disk(props: CardProps): JSX.Element {
   );
 }
 
+interface DiskRoom {
+  readonly hasTwoLines: boolean;
+  readonly scale: number;
+  /** Of a block. */
+  readonly height: number;
+  readonly room: number;
+}
+
+/** Seven cards in half a window need the room for text. */
+export const diskPad = ({ box, sizes }: Pick<CardProps, 'box' | 'sizes'>): number =>
+  Math.min(sizes.pad, box.width * 0.06);
+
+export function diskRoom({ box, row, sizes }: Pick<CardProps, 'box' | 'row' | 'sizes'>): DiskRoom {
+  const isStacked = row.form === 'stacked';
+  const hasTwoLines = row.bottom - row.line > 70;
+  const scale = hasTwoLines ? 1 : Math.min(1, Math.max(0.85, box.width / widths.full));
+  const height = Math.round(sizes.cell * (hasTwoLines && !isStacked ? 0.88 : scale));
+  return { hasTwoLines, scale, height, room: box.width - (isStacked ? 4 : 2 * diskPad({ box, sizes })) };
+}
+
 /** What the newest entry does, with its label if that fits too. Null if the card has no room for it. */
 function newestEntryIn(room: number, { face, place, sizes, words }: CardProps): readonly string[] | null {
   if (face.newestEntry === undefined) return null;
@@ -139,12 +156,12 @@ function newestEntryIn(room: number, { face, place, sizes, words }: CardProps): 
 }
 
 const pointedBy =
-  ({ pointed }: CardProps) =>
+  ({ pointed }: Pick<CardProps, 'pointed'>) =>
   ({ slot, era }: Cell): boolean =>
     slot === pointed?.slot && era === (pointed.era ?? era);
 
 /** The log, with the full names of the entries that the sentence is about. */
-export function namedCells(props: CardProps): readonly RowCell[] {
+export function namedCells(props: Pick<CardProps, 'place' | 'words' | 'pointed'>): readonly RowCell[] {
   const { place, words, pointed } = props;
   const isPointed = pointedBy(props);
   // The leader spells out what a bare label means. On the other cards, it looks like the message that has brought it.

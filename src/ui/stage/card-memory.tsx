@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { isDown, isToken, type Place, type Token } from '../../engine/kernel/story';
+import { asShortMark, shortLabel } from '../../engine/story/ballot-text';
 import { textWidth } from '../layout/text-width';
 import { entryOf, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
@@ -20,25 +21,39 @@ function BesideName(props: CardProps): JSX.Element {
   const gap = dial.x - dial.radius - box.x;
   const left = dial.x + dial.radius + gap;
   const room = box.x + box.width - left - Math.max(5, gap * 0.7);
-  const era = place.kept === null && face.era ? [face.era] : [];
+  const font = Math.min(sizes.words, room / 4.3);
+  const sign = signOf(props);
+  const withEra = titleWithEra(props, room - (sign === null ? 0 : font * 1.2), font);
+  const era = place.kept === null && face.era && withEra === null ? [face.era] : [];
   const pitch = Math.min(
     sizes.words * 1.38,
     (memoryOf(props).bottom - row.top - 6 * (1 + era.length)) / (2 + era.length),
   );
-  const font = Math.min(sizes.words, room / 4.3);
   const size = { font: Math.min(font * 0.93, pitch * 0.85), mark: Math.min(sizes.ballot, pitch) };
   const bold = { ...size, font: Math.min(font, pitch * 0.85), isBold: true };
   const role = face.title === null ? [] : [face.title];
   // A line of words leaves the marks to the title. If that has no room for them, they matter more than those words.
   const marks = marksOf(props);
-  const marked = firstFitting([[...role, ...marks]], null, room, bold, words);
+  const marked = firstFitting(
+    [[...role, ...marks.map(asShortMark)]],
+    null,
+    room,
+    marks[0]?.detail ? { ...bold, mark: size.mark * 0.85, smallestFont: bold.font * 0.8 } : bold,
+    words,
+  );
   const lines = linesOf(props).filter((parts) => marks.length === 0 || marked !== null || parts.some(isToken));
-  const line = firstFitting(lines, before, room, size, words);
+  const line =
+    firstFitting(
+      lines.flatMap(withDetail),
+      before,
+      room,
+      marks[0]?.detail ? { ...size, smallestFont: Math.min(13, size.font) } : size,
+      words,
+    ) ?? firstFitting(lines, before, room, size, words);
   const hasMarks = line?.pieces.some(({ type }) => type === 'mark');
-  const title = (hasMarks ? null : marked) ?? firstFitting([role], null, room, bold, words);
+  const title = withEra ?? (hasMarks ? null : marked) ?? firstFitting([role], null, room, bold, words);
   const rows = [title, line, firstFitting([era], null, room, size, words)].filter((each) => each !== null);
   const first = dial.y - (pitch * (rows.length - 1)) / 2;
-  const sign = signOf(props);
   const signSize = Math.min(bold.font * 1.1, room - (rows[0]?.width ?? 0) - 4);
   return (
     <>
@@ -51,6 +66,39 @@ function BesideName(props: CardProps): JSX.Element {
   );
 }
 
+/** The role, and its term in lighter letters. Null if the two have no room. */
+function titleWithEra(
+  { face: { title, era, hasEraInTitle }, words }: CardProps,
+  room: number,
+  font: number,
+): Line | null {
+  if (!hasEraInTitle || title === null || era === undefined) return null;
+  const line = firstFitting([[title, era]], null, room, { font, mark: 0, isBold: true, smallestFont: 13 }, words);
+  return line && { ...line, pieces: line.pieces.map((piece, i) => ({ ...piece, isLight: i > 0 })) };
+}
+
+/** The forms of a line that show the detail of its vote, the longest first. */
+function withDetail(parts: Parts): readonly Parts[] {
+  const vote = parts.find(isToken);
+  if (vote?.detail === undefined) return [parts];
+  const { full, short } = vote.detail;
+  return [
+    [...parts, full],
+    [vote, full],
+    [vote, { id: 'story.plain', values: { text: short } }],
+  ];
+}
+
+/** The same as one mark, for an upright card. */
+const shortMarks = (tokens: readonly Token[]): readonly Parts[] =>
+  tokens[0]?.detail === undefined
+    ? [tokens]
+    : [
+        tokens.map(asShortMark),
+        tokens.map((token) => ({ ...token, label: shortLabel(token).replaceAll(' ', '') })),
+        tokens,
+      ];
+
 /** On a phone and in a large group: the role and a second row, or the one that matters more. */
 function BelowName(props: CardProps): JSX.Element {
   const { box, place, face, words } = props;
@@ -61,7 +109,8 @@ function BelowName(props: CardProps): JSX.Element {
   const lines = linesOf(props);
   const tokens = lines.map((parts) => parts.filter(isToken));
   // The narrowest cards have only the colour of a mark.
-  const marks = box.width < 24 ? tokens.map((all) => all.map((token) => ({ ...token, label: '' }))) : tokens;
+  const marks =
+    box.width < 24 ? tokens.map((all) => all.map((token) => ({ ...token, label: '' }))) : tokens.flatMap(shortMarks);
   const { smallestFont } = props.row;
   // A mark in half the height would have smaller letters than that.
   const hasTwoRows = height >= 28 && smallestFont === undefined;
@@ -74,7 +123,7 @@ function BelowName(props: CardProps): JSX.Element {
     title === null ? [] : [title],
   );
   const role = firstFitting(titles, null, room, { ...size, isBold: true }, words);
-  const mark = firstFitting(marks, null, room, role && hasTwoRows ? { ...size, mark: height * 0.62 } : size, words);
+  const mark = firstFitting(marks, null, room, role && hasTwoRows ? { ...size, mark: height * 0.585 } : size, words);
   const said = firstFitting(place.kept === null && face.era ? [[face.era]] : lines, null, room, size, words);
   // The padlock already tells the role. So a mark that is too wide stays, without its plate.
   const labels = marksOf(props).map(({ label }) => [{ id: 'story.plain', values: { text: label } }]);
@@ -82,12 +131,14 @@ function BelowName(props: CardProps): JSX.Element {
   const rows = (hasTwoRows ? [role, mark ?? said ?? bare] : [mark ?? bare ?? role ?? said]).filter(
     (each) => each !== null,
   );
+  // A mark is higher than a word, so the role makes room for it.
+  const lift = rows.length > 1 && mark !== null ? 2.5 : 0;
   const pitch = height / Math.max(1, rows.length);
   const sign = signOf(props);
   const corner = Math.min(20, Math.max(10, box.width / 2 - radius));
   return (
     <>
-      <Rows rows={rows} xOf={({ width }) => x - width / 2} y={y + radius + pitch / 2 - 1} pitch={pitch} />
+      <Rows rows={rows} xOf={({ width }) => x - width / 2} y={y + radius + pitch / 2 - 1 - lift} pitch={pitch + lift} />
       {sign !== null &&
         (rows.length === 0 ? (
           <Sign d={sign} x={x} y={y + radius + height / 2} size={Math.min(24, room, height)} />

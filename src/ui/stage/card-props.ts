@@ -1,6 +1,6 @@
 import type { Translate } from '../../engine/i18n/translator';
 import type { Face, Place } from '../../engine/kernel/story';
-import type { Columns } from './card-cells';
+import type { AlignedLog } from './card-cells';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
 import type { Pointed } from './use-pointed';
@@ -14,7 +14,7 @@ export interface CardProps {
   /** For whom it voted before its present vote. */
   readonly before: string | null;
   readonly words: Translate;
-  readonly columns?: Columns | null;
+  readonly log?: AlignedLog | null;
   readonly pointed?: Pointed | null;
   readonly markedDisk?: number | undefined;
 }

@@ -3,7 +3,7 @@ import { shallow } from 'zustand/shallow';
 import { isDown, isInferred, type Place } from '../../engine/kernel/story';
 import type { ScaledRing } from '../../engine/story/rings';
 import { textWidth } from '../layout/text-width';
-import { Disk } from './card-disk';
+import { Disk, diskPad } from './card-disk';
 import { CardFooter } from './card-footer';
 import { Memory } from './card-memory';
 import type { CardProps } from './card-props';
@@ -47,8 +47,7 @@ const Contents = memo(
   function Contents(props: CardProps & { readonly longName: string }): JSX.Element {
     const { box, row, place, face } = props;
     if (face.footer) return <WrappedWords {...props} />;
-    // Seven cards in half a window need the room for text.
-    const sizes = { ...props.sizes, pad: Math.min(props.sizes.pad, box.width * 0.06) };
+    const sizes = { ...props.sizes, pad: diskPad(props) };
     return (
       <>
         <Memory {...props} />
@@ -57,7 +56,11 @@ const Contents = memo(
       </>
     );
   },
-  (a, b) => shallow({ ...a, face: JSON.stringify(a.face) }, { ...b, face: JSON.stringify(b.face) }),
+  (a, b) =>
+    shallow(
+      { ...a, face: JSON.stringify(a.face), log: JSON.stringify(a.log) },
+      { ...b, face: JSON.stringify(b.face), log: JSON.stringify(b.log) },
+    ),
 );
 
 export function cardClass(place: Place): string {

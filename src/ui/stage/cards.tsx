@@ -11,9 +11,9 @@ import type { ToldRun } from '../../state/player/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import type { Measures } from '../layout/measures';
 import { useReducedMotion } from '../reduced-motion';
+import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
-import { columnsOf } from './card-cells';
 import { useRunningFooters } from './card-footer';
 import { describeCard, withRing } from './describe-card';
 import { facesIn } from './faces-in';
@@ -69,14 +69,9 @@ export function Cards({
     usePlayer((present) => (isMoving(present) ? null : shown(present).playhead)) ??
     shownInstant(player.getState(), isCalm);
   const pointed = usePointed(world, places, isNumbered);
-  const room = (row.boxes[0]?.width ?? 0) - 4;
-  const shared = row.form === 'stacked' ? columnsOf(places, room, sizes.cell) : null;
-  // Shared columns show only the end of the longest log. The sentence can be about the end of a shorter one.
-  const hidesEnd = places.some(({ cells }, i) => {
-    const end = cells.at(-1)?.slot;
-    return end !== undefined && end < (shared?.from ?? 0) && pointed?.[i]?.isOwn && pointed[i].slot === end;
-  });
-  const columns = hidesEnd ? null : shared;
+  const logs = alignedLogs(
+    row.boxes.map((box, i) => ({ box, row, sizes, words, place: places[i] as Place, pointed: pointed?.[i] ?? null })),
+  );
   const choose = (id: ProcessId): void =>
     player.getState().select(chosen?.id === id && !hasActed ? null : { type: 'process', id });
   const chooseByKey = (event: KeyboardEvent, id: ProcessId): void => {
@@ -120,7 +115,8 @@ export function Cards({
         return (
           <g key={box.id} {...card(i)}>
             <Card
-              {...{ box, row, sizes, place, before, words, columns, now }}
+              {...{ box, row, sizes, place, before, words, now }}
+              log={logs?.[i] ?? null}
               face={faces[i] as Face}
               ring={rings[i] ?? null}
               pointed={pointed?.[i] ?? null}

@@ -1,7 +1,9 @@
 import type { Token } from '../../engine/kernel/story';
+import { shortLabel } from '../../engine/story/ballot-text';
 import type { Measures } from '../layout/measures';
-import { type Flight, placeOf } from './flights';
+import { type Flight, hasName, placeOf } from './flights';
 import { cross, eraClass, fontOf, isRound, markWidth, tick } from './mark';
+import { labelHeight } from './sizes';
 
 /** How the small messages look: with a label, or only as a shape. */
 export interface CrowdLook {
@@ -20,9 +22,11 @@ interface CrowdMark extends Pick<Token, 'form' | 'label' | 'era' | 'final'> {
 }
 
 /** How a message looks in the crowd. Votes that win nothing must not hide the others. */
-export function crowdMark({ size }: Flight, token: Token, look: CrowdLook): CrowdMark {
+export function crowdMark({ size, named }: Flight, token: Token, look: CrowdLook, isLabelled = false): CrowdMark {
   const { form, era, final } = token;
-  if (size === 'dot') return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };
+  if (isLabelled) return { form, label: shortLabel(token), era, final, height: labelHeight, opacity: 0.85 };
+  if (size === 'dot' || named !== null)
+    return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };
   const opacity = form === 'ballot' && !final ? 0.42 : 0.8;
   return { form, label: crowdLabel(token, look), era, final, height: look.height, opacity };
 }
@@ -57,7 +61,7 @@ export function attachCrowd(
   const pixelsPerInstant = Math.max(...flights.map(({ way, at, sentAt }) => (way.length * scale) / (at - sentAt)));
   let painted = Number.NaN;
   let theme: string | undefined;
-  let signs: readonly (Sprite & { readonly flight: Flight })[] = [];
+  let signs: readonly (Sprite & { readonly flight: Flight; readonly isLabel: boolean })[] = [];
   return (now) => {
     const context = flights.length === 0 ? null : canvas.getContext('2d');
     const { theme: present = '' } = document.documentElement.dataset;
@@ -65,16 +69,21 @@ export function attachCrowd(
     if (context === null || (present === theme && Math.abs(now - painted) * pixelsPerInstant < 1)) return;
     painted = now;
     context.clearRect(0, 0, canvas.width, canvas.height);
+    // The labels come last, so that no dot lies on them.
     if (present !== theme)
-      signs = flights.flatMap((flight) =>
-        flight.tokens
-          .slice(0, 1)
-          .map((token) => ({ flight, ...spriteOf(crowdMark(flight, token, look), canvas, scale, present) })),
+      signs = [false, true].flatMap((isLabel) =>
+        flights.flatMap((flight) => {
+          const [token] = flight.tokens;
+          if (token === undefined || (isLabel && flight.named === null)) return [];
+          return { flight, isLabel, ...spriteOf(crowdMark(flight, token, look, isLabel), canvas, scale, present) };
+        }),
       );
     theme = present;
-    for (const { flight, image, ...half } of signs) {
+    for (const sign of signs) {
+      const { flight, image, isLabel } = sign;
+      if (isLabel !== hasName(flight, now)) continue;
       const { x, y } = placeOf(flight, now);
-      context.drawImage(image, Math.round((x - half.width / 2) * scale), Math.round((y - half.height / 2) * scale));
+      context.drawImage(image, Math.round((x - sign.width / 2) * scale), Math.round((y - sign.height / 2) * scale));
     }
   };
 }
@@ -114,7 +123,7 @@ function draw(
   const width = markWidth(token, height);
   context.beginPath();
   if (isRound(token)) context.arc(0, 0, height / 2, 0, 2 * Math.PI);
-  else context.roundRect(-width / 2, -height / 2, width, height, 3);
+  else context.roundRect(-width / 2, -height / 2, width, height, token.form === 'ballot' ? height / 2 : 3);
   context.fillStyle = paper;
   context.fill();
   context.globalAlpha = opacity;

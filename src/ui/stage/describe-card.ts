@@ -19,6 +19,7 @@ export function describeStatus(place: Place, words: Translate, face: Face = plai
   // The text of its ring has the time that a footer counts down.
   const footer = face.footer?.until === undefined ? (face.footer?.texts.slice(0, 1) ?? []) : [];
   return [...(title === null ? [] : [title]), ...marks, ...line, ...footer]
+    .flatMap((part) => (isToken(part) && part.detail ? [part, part.detail.full] : [part]))
     .map((part) => describePart(part, words))
     .join(' ');
 }

@@ -1,3 +1,4 @@
+import type { Translate } from '../../engine/i18n/translator';
 import { type InFlight, unordered } from '../../engine/kernel/agenda';
 import { isByHand } from '../../engine/kernel/by-hand';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
@@ -8,13 +9,15 @@ import type { Token } from '../../engine/kernel/story';
 import { at, lowerBound, slice } from '../../engine/kernel/vector';
 import { positionOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
+import { ballotTitle, isVote } from '../../engine/story/ballot-text';
 import { isHeartbeat } from '../../engine/story/heartbeat';
 import { instantAt, secondAt } from '../../engine/story/reading';
 import type { Telling, Flight as ToldFlight } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/told-run';
 import type { Measures } from '../layout/measures';
-import { pillWidth, widthOf } from './pill';
+import { pillWidth, type ShownToken, widthOf } from './pill';
 import { type Row, rowOf, type Seat } from './row';
+import { labelHeight, sizes } from './sizes';
 import {
   type Area,
   areTouching,
@@ -38,7 +41,7 @@ export interface Flight extends Text {
   readonly at: number;
   /** After its arrival, it sinks behind its card until this instant. */
   readonly sunkAt: number;
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly ShownToken[];
   readonly way: Way;
   /** The shares of its way at which it appears and arrives. */
   readonly course: Edges;
@@ -88,6 +91,7 @@ export interface Sky {
   readonly wayOf: (from: number, to: number) => Way;
   readonly textOf: TextOf;
   readonly measures: Measures;
+  readonly words: Translate;
   /** The height of a message with text. */
   readonly size: number;
 }
@@ -128,12 +132,14 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
   const wire = wires.find(
     ({ follower, leader }) => (follower === from && leader === to) || (follower === to && leader === from),
   );
-  const carried = shownOn(measures, entry.story.tokens(parcel.message, world));
+  const carried = entry.story.tokens(parcel.message, world);
   const isBeat = carried.length === 0;
   if (isBeat && !((wire !== undefined || isDrawn(sky, from, to)) && isHeartbeat(entry, parcel.message, world)))
     return null;
-  const tokens = isBeat ? [beatOn(wire ?? wires.find(({ leader }) => leader === from))] : carried;
   const text = isBeat ? dot : sky.textOf(id);
+  // A large election has a thousand small votes, and none of them needs words.
+  const shown = text.size !== 'full' && carried[0]?.detail ? carried : shownOn(measures, carried, sky.words);
+  const tokens = isBeat ? [beatOn(wire ?? wires.find(({ leader }) => leader === from))] : shown;
   const way = sky.wayOf(from, to);
   // Streams wait at a cut, so this is a datagram. If it still arrives, because the cut heals in time, it can have text.
   const isStopped = text.size !== 'full' && world.links[from]?.[to]?.cut;
@@ -149,7 +155,11 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
     course: isBeat ? [beatRadius(size) / way.length, 1] : courseOn(way, measures),
     stopsAt: isStopped ? stopOn(way, row, widthOf(tokens, size)).stopsAt : 1,
     between:
-      text.size === 'full' ? edgesFor(shownWidth(tokens, size, text.named !== null), measures) : [0, measures.width],
+      text.size === 'full'
+        ? edgesFor(shownWidth(tokens, size, text.named !== null), measures)
+        : text.named === null
+          ? [0, measures.width]
+          : edgesFor(widthOf(tokens, labelHeight), measures),
     isOnWire: wire !== undefined,
   };
 }
@@ -176,20 +186,35 @@ export function withTails({ large, crowd, heartbeats }: Omit<Flights, 'losses'>)
   return [...(oldest.size > mostTails || isSwarm(crowd) ? [] : oldest.values()), ...large];
 }
 
-/** A message looks like the block that it will leave behind. On a phone, a block has room only for its label. */
-const shownOn = ({ kind }: Measures, tokens: readonly Token[]): readonly Token[] =>
-  kind === 'phone' || tokens.every(({ called }) => called === undefined)
-    ? tokens
-    : tokens.map((token) => ({ ...token, label: token.called ?? token.label }));
+/**
+ * A message looks like the block that it will leave behind. On a phone, a block has room only for its label, and a ballot for its
+ * short form.
+ */
+function shownOn({ kind }: Measures, tokens: readonly Token[], words: Translate): readonly ShownToken[] {
+  const isPhone = kind === 'phone';
+  return tokens.map((token): ShownToken => {
+    const { called, detail } = token;
+    if (detail === undefined) return isPhone || called === undefined ? token : { ...token, label: called };
+    if (isPhone && isVote(token)) return token;
+    return { ...token, halves: [ballotTitle(token), isPhone ? detail.short : words(detail.full)] };
+  });
+}
 
 const isCovered = (one: Flight, next: Flight, height: number): boolean =>
   next.sentAt >= one.at && areTouching(areaOf(one, one.at, height), areaOf(next, next.sentAt, height));
 
 export const areaOf = (flight: Flight, now: number, height: number): Area => ({
   ...placeOf(flight, now),
-  width: flight.size === 'dot' ? height : shownWidth(flight.tokens, height, hasName(flight, now)),
+  width: widthAt(flight, now, height),
   height,
 });
+
+function widthAt(flight: Flight, now: number, height: number): number {
+  const { size, tokens } = flight;
+  if (size === 'full') return shownWidth(tokens, height, hasName(flight, now));
+  if (hasName(flight, now)) return widthOf(tokens, labelHeight);
+  return size === 'dot' || tokens[0]?.detail ? height : widthOf(tokens, height);
+}
 
 /** A message sinks as it has arrived. */
 export const hasName = ({ named, at: end }: Flight, now: number): boolean => isDuring(named, Math.min(now, end));
@@ -208,7 +233,7 @@ function sinkingIn(sky: Sky, now: number): readonly Flight[] {
   return [...slice(telling.flights, from, to)]
     .filter(({ id }) => textOf(id).size === 'full')
     .map(({ id, from: sender, to: receiver, sentAt, at: end, tokens: carried }) => {
-      const tokens = shownOn(measures, carried);
+      const tokens = shownOn(measures, carried, sky.words);
       const text = textOf(id);
       const sunkAt = instantAt(reading, secondAt(reading, end) + sinkingSeconds);
       const way = wayOf(positionOf(world, sender), positionOf(world, receiver));
@@ -236,7 +261,7 @@ export function textsOf(
   { telling }: ToldRun,
   seats: readonly Seat[],
   measures: Measures,
-  height: number,
+  words: Translate,
   inFlight: readonly ToldFlight[] = [],
 ): TextOf {
   const row: Row = rowOf(
@@ -245,6 +270,7 @@ export function textsOf(
     false,
   );
   if (row.form === 'column') return () => small;
+  const { message: height } = sizes[measures.kind];
   const wayOf = waysOver(row, measures);
   const subjects = [...slice(telling.scenes)].map(({ claim }) =>
     claim.about.flatMap((subject) => (subject.type === 'message' ? subject.id : [])),
@@ -256,23 +282,23 @@ export function textsOf(
     // A cut stops a message halfway, but one to a dead process flies all the way.
     .filter(({ tokens, lost }) => tokens.length > 0 && !(lost && telling.cuts.length > 0))
     .map(({ id, from, to, sentAt, at: end, tokens, changed }): Candidate => {
-      // Any message gets text if there is room, but an election has too many votes for that. A ballot that asks for something is no vote.
-      const isIdle = tokens[0]?.form === 'ballot' && tokens[0].caption === undefined && !changed;
+      // Any message gets text if there is room, but an election has too many votes for that.
+      const isIdle = isVote(tokens[0]) && !changed;
       const isMeant = mentioned.has(id) || (!isIdle && isBetween(telling, from, to, sentAt));
       const weight = (isMeant ? meant : 0) + (isIdle ? 0 : 1 + Number(changed) + Number(tokens[0]?.final));
       const ends = { from: positions.get(from) ?? 0, to: positions.get(to) ?? 0 };
-      return { id, ...ends, sentAt, at: end, tokens: shownOn(measures, tokens), weight, isSingledOut: singled.has(id) };
+      return { id, ...ends, sentAt, at: end, tokens, weight, isSingledOut: singled.has(id) };
     });
-  const [bare, named] = [
-    oncePer((tokens: Candidate['tokens']) => widthOf(tokens, height)),
-    oncePer((tokens: Candidate['tokens']) => pillWidth(tokens, height)),
-  ];
-  return textsFor(candidates, ({ from, to, sentAt, at: end, tokens }, instant, isNamed) => {
+  const widthsOf = oncePer((carried: Candidate['tokens']) => {
+    const tokens = shownOn(measures, carried, words);
+    return { bare: widthOf(tokens, height), named: pillWidth(tokens, height), label: widthOf(tokens, labelHeight) };
+  });
+  return textsFor(candidates, ({ from, to, sentAt, at: end, tokens }, instant, isNamed, isSmall) => {
     const way = wayOf(from, to);
-    const width = isNamed ? named(tokens) : bare(tokens);
+    const width = widthsOf(tokens)[isSmall ? 'label' : isNamed ? 'named' : 'bare'];
     const [course, between] = [courseOn(way, measures), edgesFor(width, measures)];
     const { x, y } = placeOf({ sentAt, at: end, sunkAt: end, tokens, way, course, stopsAt: 1, between }, instant);
-    return { x, y, width, height };
+    return { x, y, width, height: isSmall ? labelHeight : height };
   });
 }
 

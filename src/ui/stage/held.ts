@@ -2,6 +2,7 @@ import type { ConnectionId, MessageId } from '../../engine/kernel/ids';
 import type { Token } from '../../engine/kernel/story';
 import { isRunning } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
+import { asShortMark } from '../../engine/story/ballot-text';
 import { type Sky, stopOn } from './flights';
 import { markWidth } from './mark';
 import { type Area, areTouching } from './texts';
@@ -30,7 +31,9 @@ export function heldIn({ world, row, entry: { story }, wayOf, size }: Sky): read
       const shown = held
         .flatMap(({ id, parcel }) =>
           parcel.type === 'message' && isExpected(world, to, parcel.connection)
-            ? story.tokens(parcel.message, world).map((token) => ({ id, type: parcel.message.type, token }))
+            ? story
+                .tokens(parcel.message, world)
+                .map((token) => ({ id, type: parcel.message.type, token: asShortMark(token) }))
             : [],
         )
         .at(-1);

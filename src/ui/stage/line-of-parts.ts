@@ -6,7 +6,13 @@ import { markWidth } from './mark';
 
 /** A word or a mark in a line on a card. `x` is the left end of a word and the centre of a mark. */
 export type Piece =
-  | { readonly type: 'words'; readonly x: number; readonly text: string; readonly isOver: boolean }
+  | {
+      readonly type: 'words';
+      readonly x: number;
+      readonly text: string;
+      readonly isOver: boolean;
+      readonly isLight?: boolean;
+    }
   | { readonly type: 'mark'; readonly x: number; readonly token: Token; readonly isNew: boolean };
 
 export interface Line extends LineSizes {

@@ -20,14 +20,14 @@ export const isRound = ({ form, label }: Pick<Token, 'form' | 'label'>): boolean
 export const fontOf = (token: Pick<Token, 'form' | 'label'>, height: number): number =>
   round(height * (isRound(token) ? (token.label.length > 2 ? 0.42 : 0.53) : 0.64));
 
+/** Round ends need more room around a label, as a share of the height. */
+const paddings: Partial<Record<Token['form'], number>> = { request: 0.8, ballot: 0.55 };
+
 export const markWidth = (token: Pick<Token, 'form' | 'label'>, height: number): number =>
   isRound(token)
     ? height
     : round(
-        Math.max(
-          textWidth(token.label, fontOf(token, height)) * 1.04 + height * (token.form === 'request' ? 0.8 : 0.4),
-          height,
-        ),
+        Math.max(textWidth(token.label, fontOf(token, height)) * 1.04 + height * (paddings[token.form] ?? 0.4), height),
       );
 
 /** What a message carries and what it leaves on a card look the same. The centre is at 0, 0. */

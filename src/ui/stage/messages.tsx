@@ -56,6 +56,16 @@ export const Messages = ({ large, crowd, heartbeats, size, now, isStill = false 
   </>
 );
 
+/** The ways of the votes that have a label but no tail. They never move, and lie below the labels. */
+export const IdleWays = ({ crowd }: Pick<Flights, 'crowd'>): JSX.Element[] =>
+  crowd
+    .filter(({ size, named, isOnWire }) => size === 'dot' && named !== null && !isOnWire)
+    .map((flight) => (
+      <g key={flight.id} className={`sky-arc ${colourOf(flight)}`}>
+        <Ahead way={flight.way} />
+      </g>
+    ));
+
 /** Without a wire, only this line shows where a message goes. */
 const Ahead = memo(({ way }: { readonly way: Way }): JSX.Element => <path className="sky-ahead" d={way.path(0, 1)} />);
 

@@ -34,7 +34,9 @@ export const Pieces = ({ line: { pieces, font, mark, isBold }, x, y }: PiecesPro
       piece.type === 'words' ? (
         <text
           key={piece.text}
-          className={piece.isOver ? 'card-words card-quiet' : isBold ? 'card-words card-title' : 'card-words'}
+          className={
+            piece.isOver ? 'card-words card-quiet' : isBold && !piece.isLight ? 'card-words card-title' : 'card-words'
+          }
           textDecoration={piece.isOver ? 'line-through' : undefined}
           {...{ x: (x + piece.x).toFixed(1), y: (y + font * 0.34).toFixed(1), fontSize: Number(font.toFixed(1)) }}
         >

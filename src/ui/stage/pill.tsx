@@ -1,10 +1,17 @@
 import type { JSX } from 'react';
 import type { Token } from '../../engine/kernel/story';
+import { asShortMark } from '../../engine/story/ballot-text';
 import { textWidth } from '../layout/text-width';
+import { BallotPill, ballotWidths, type Halves } from './ballot-pill';
 import { eraClass, Mark, markWidth } from './mark';
 
+/** A token in the sky. A ballot has its title and its detail in the reader's language, unless only its short form is shown. */
+export interface ShownToken extends Token {
+  readonly halves?: Halves;
+}
+
 interface TokensProps {
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly ShownToken[];
   readonly height: number;
 }
 
@@ -16,7 +23,7 @@ export const markOf = ({ form, label, era, final }: Token): Pick<Token, 'form' |
 });
 
 export const widthOf = (tokens: readonly Token[], height: number): number =>
-  tokens.reduce((sum, token) => sum + markWidth(token, height) + 3, 0);
+  tokens.reduce((sum, token) => sum + markWidth(asShortMark(token), height) + 3, 0);
 
 /** A message can carry more than one mark: a promise also reports what its sender accepted. The centre is at 0, 0. */
 export function Marks({ tokens, height }: TokensProps): JSX.Element[] {
@@ -26,7 +33,7 @@ export function Marks({ tokens, height }: TokensProps): JSX.Element[] {
     x += width;
     return (
       <g key={x} transform={`translate(${(x - width / 2).toFixed(1)} 0)`}>
-        <Mark {...markOf(token)} height={height} />
+        <Mark {...markOf(asShortMark(token))} height={height} />
       </g>
     );
   });
@@ -40,6 +47,8 @@ export const cargoOf = (tokens: readonly Token[]): readonly Token[] =>
 
 /** The name of a message, and behind it the marks that it brings to its receiver. */
 export function Pill({ tokens, height }: TokensProps): JSX.Element {
+  if (tokens[0]?.halves) return <BallotPill token={tokens[0]} halves={tokens[0].halves} height={height} />;
+  if (tokens[0]?.detail) return <Marks tokens={tokens} height={height} />;
   const { name, font, plate, cargo, width } = layOut({ tokens, height });
   const left = -width / 2;
   const look = tokens[0]?.form === 'no' ? 'token-open' : 'token-filled';
@@ -70,7 +79,11 @@ export function Pill({ tokens, height }: TokensProps): JSX.Element {
   );
 }
 
-export const pillWidth = (tokens: readonly Token[], height: number): number => layOut({ tokens, height }).width;
+export function pillWidth(tokens: readonly ShownToken[], height: number): number {
+  const [first] = tokens;
+  if (first?.halves) return ballotWidths(first.halves, height).whole;
+  return first?.detail ? widthOf(tokens, height) : layOut({ tokens, height }).width;
+}
 
 interface Layout {
   readonly name: string;

@@ -21,10 +21,10 @@ import { stageParts } from '../layout/parts';
 import { textWidth } from '../layout/text-width';
 import { type CrowdLook, crowdMark } from './crowd';
 import { Cuts } from './cuts';
-import { type Flight, flightsIn, isSwarm, placeOf, textsOf } from './flights';
+import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from './flights';
 import { heldIn } from './held';
 import { Mark } from './mark';
-import { Messages } from './messages';
+import { IdleWays, Messages } from './messages';
 import { placesIn } from './places-in';
 import { RulesOffBanner, useBannerInSky } from './rules-off';
 import { sizes as allSizes } from './sizes';
@@ -70,12 +70,13 @@ export function PrintedStage({
   measures = projector,
   markedDisk,
 }: PrintedStageProps): JSX.Element {
+  const words = useWords();
   const sizes = allSizes[measures.kind];
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = placesIn(world, story, measures);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
-  const textOf = useMemo(() => textsOf(run, seats, measures, sizes.message), [run, seats, measures, sizes]);
+  const textOf = useMemo(() => textsOf(run, seats, measures, words), [run, seats, measures, words]);
   const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
   const wayOf = waysOver(row, below);
   const cluster = { world, chosen: -1 };
@@ -88,6 +89,7 @@ export function PrintedStage({
     wires,
     wayOf,
     textOf,
+    words,
     measures: below,
     size: sizes.message,
   };
@@ -115,6 +117,7 @@ export function PrintedStage({
       {hasClaim && <Counted tally={shownTally(story.tallies(world)).tally} world={world} top={row.bottom + 10} />}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
+      <IdleWays crowd={crowd} />
       <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />
       <Messages {...{ large, crowd, heartbeats, now }} isStill size={sizes.message} />
       <Queues slots={slots} />
@@ -205,15 +208,17 @@ interface CrowdProps extends CrowdLook {
 /** The messages that the page paints on a canvas. */
 const Crowd = ({ flights, now, ...look }: CrowdProps): JSX.Element => (
   <g className="sky-crowd">
-    {flights.map((flight) =>
-      flight.tokens.slice(0, 1).map((token) => {
-        const { opacity, ...mark } = crowdMark(flight, token, look);
-        return (
-          <g key={flight.id} transform={translateTo(placeOf(flight, now))} opacity={opacity}>
-            <Mark {...mark} />
-          </g>
-        );
-      }),
-    )}
+    {flights
+      .toSorted((a, b) => Number(hasName(a, now)) - Number(hasName(b, now)))
+      .map((flight) =>
+        flight.tokens.slice(0, 1).map((token) => {
+          const { opacity, ...mark } = crowdMark(flight, token, look, hasName(flight, now));
+          return (
+            <g key={flight.id} transform={translateTo(placeOf(flight, now))} opacity={opacity}>
+              <Mark {...mark} />
+            </g>
+          );
+        }),
+      )}
   </g>
 );

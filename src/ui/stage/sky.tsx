@@ -1,4 +1,5 @@
 import { type JSX, useMemo, useRef } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
 import type { Place } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
@@ -10,7 +11,7 @@ import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
 import { useReducedMotion } from '../reduced-motion';
 import { flightsIn, isSwarm, textsOf } from './flights';
-import { Messages } from './messages';
+import { IdleWays, Messages } from './messages';
 import type { Row, Seat } from './row';
 import type { Sizes } from './sizes';
 import { shownInstant, useFlight } from './use-flight';
@@ -35,16 +36,14 @@ interface SkyProps {
 
 /** The wires, the messages in flight, and those that wait at a cut. */
 export function Sky({ world, run, row, seats, places, chosen, sizes, measures, inFlight }: SkyProps): JSX.Element {
+  const words = useWords();
   const entry = usePlayer((state) => state.entry);
   const state = usePlayerStore().getState();
   const now = shownInstant(state, useReducedMotion() && state.isPlaying);
   const wayOf = useMemo(() => waysOver(row, measures), [row, measures]);
-  const textOf = useMemo(
-    () => textsOf(run, seats, measures, sizes.message, inFlight),
-    [run, seats, measures, sizes, inFlight],
-  );
+  const textOf = useMemo(() => textsOf(run, seats, measures, words, inFlight), [run, seats, measures, words, inFlight]);
   const wires = wiresIn({ world, chosen }, entry.story, places);
-  const sky = { world, run, row, entry, wires, chosen, wayOf, textOf, measures, size: sizes.message };
+  const sky = { world, run, row, entry, wires, chosen, wayOf, textOf, measures, words, size: sizes.message };
   const { large, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
   // While a speaker explains a sentence, a swarm of other messages would hide its own. Nobody can read them from afar.
   const isExplained = usePlayer(({ isPlaying }) => !isPlaying && measures.kind === 'projector');
@@ -57,6 +56,7 @@ export function Sky({ world, run, row, seats, places, chosen, sizes, measures, i
     <>
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <Wires {...sky} />
+        <IdleWays crowd={crowd} />
       </svg>
       <canvas ref={canvas} className="story-stage" />
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">

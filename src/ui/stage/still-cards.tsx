@@ -6,9 +6,9 @@ import type { Face, Place, Story } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { Lane } from '../../engine/story/telling';
+import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
-import { columnsOf } from './card-cells';
 import type { CardsProps } from './cards';
 import { facesIn } from './faces-in';
 import { useRings } from './ring';
@@ -28,7 +28,7 @@ export function StillCards({ story, lanes, ...props }: StillProps): JSX.Element 
   const { world, row, places, sizes, now } = props;
   const faces = facesIn(world, story, props.trace);
   const rings = useRings(world, story);
-  const columns = row.form === 'stacked' ? columnsOf(places, (row.boxes[0]?.width ?? 0) - 4, sizes.cell) : null;
+  const logs = alignedLogs(row.boxes.map((box, i) => ({ box, row, sizes, words, place: places[i] as Place })));
   return (
     <>
       {row.boxes.map((box, i) => {
@@ -37,7 +37,8 @@ export function StillCards({ story, lanes, ...props }: StillProps): JSX.Element 
         return (
           <Card
             key={box.id}
-            {...{ box, row, sizes, place, before, words, columns, now }}
+            {...{ box, row, sizes, place, before, words, now }}
+            log={logs?.[i] ?? null}
             face={faces[i] as Face}
             ring={rings[i] ?? null}
             markedDisk={props.markedDisk}

@@ -22,7 +22,7 @@ export interface Area {
   readonly width: number;
   readonly height: number;
 }
-type AreaAt = (candidate: Candidate, instant: number, hasName: boolean) => Area;
+type AreaAt = (candidate: Candidate, instant: number, hasName: boolean, isSmall?: boolean) => Area;
 
 /** From one instant to another. */
 export type Interval = readonly [from: number, until: number];
@@ -32,7 +32,7 @@ export const isDuring = (interval: Interval | null, now: number): boolean =>
 /** How much of a message the sky shows. */
 export interface Text {
   readonly size: 'dot' | 'small' | 'full';
-  /** When it has room for its name. */
+  /** When it has room for its name. A small ballot has its label then, and is a dot otherwise. */
   readonly named: Interval | null;
 }
 export const dot: Text = { size: 'dot', named: null };
@@ -44,6 +44,7 @@ export const meant = 4;
 
 /** Readers can follow only a few texts that move. */
 const mostTexts = 5;
+const mostLabels = 8;
 const samples = 24;
 
 /**
@@ -95,7 +96,46 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
       );
     texts.set(one.id, { size: 'full', named: one.tokens[0]?.name === undefined ? null : longestPart(one, isFree) });
   }
+  labelBallots(burst, chosen, texts, areaAt);
   return texts;
+}
+
+/** Gives each other ballot a small label for the part of its way on which that covers no text. */
+function labelBallots(
+  burst: readonly Candidate[],
+  chosen: readonly Candidate[],
+  texts: Map<MessageId, Text>,
+  areaAt: AreaAt,
+): void {
+  const labelled: Candidate[] = [];
+  const ballots = burst.filter(({ id, tokens }) => tokens[0]?.detail && texts.get(id)?.size !== 'full');
+  for (const one of ballots.sort((a, b) => b.weight - a.weight)) {
+    const others = rivalsOf(one, labelled);
+    const named =
+      others.length >= mostLabels ? null : freePart(one, [...rivalsOf(one, chosen), ...others], texts, areaAt);
+    texts.set(one.id, { size: named === null || one.weight === 0 ? 'dot' : 'small', named });
+    if (named !== null) labelled.push(one);
+  }
+}
+
+function freePart(
+  one: Candidate,
+  rivals: readonly Candidate[],
+  texts: ReadonlyMap<MessageId, Text>,
+  areaAt: AreaAt,
+): Interval | null {
+  // A text can also come or go between two samples.
+  const step = (one.at - one.sentAt) / samples;
+  return longestPart(one, (instant) => {
+    const isNear = (part: Interval | null): boolean =>
+      part !== null && part[0] - step < instant && instant < part[1] + step;
+    const area = areaAt(one, instant, false, true);
+    return !rivals.some((rival) => {
+      const { size, named } = texts.get(rival.id) ?? dot;
+      const isShown = isNear(size === 'full' ? [rival.sentAt, rival.at] : named);
+      return isShown && areTouching(area, areaAt(rival, instant, isNear(named), size !== 'full'));
+    });
+  });
 }
 
 /** The longest part of a flight during which a condition holds. Null if it is too short to read a name. */
@@ -133,7 +173,9 @@ function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {
   return false;
 }
 
-const areAlike = (a: Candidate, b: Candidate): boolean => a.from === b.from && a.tokens[0]?.wave === b.tokens[0]?.wave;
+/** A ballot has its detail at its very end, where even a small overlap would hide it. */
+const areAlike = (a: Candidate, b: Candidate): boolean =>
+  a.tokens[0]?.detail === undefined && a.from === b.from && a.tokens[0]?.wave === b.tokens[0]?.wave;
 
 /** The messages of a broadcast say the same, so they may overlap a little where they start. */
 export function areTouching(a: Area, b: Area, isLenient = false): boolean {

@@ -5,6 +5,7 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { at } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { asShortMark } from '../../../engine/story/ballot-text';
 import { sealedPlayer } from '../../../state/page/study-player';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
@@ -168,7 +169,7 @@ function Signs({ prompt: { input, by, arrives, options }, flight }: SignsProps):
 /** The message to decide about, right above its receiver. */
 function Arrival({ from, tokens, height }: NonNullable<Prompt['arrives']> & { readonly height: number }): JSX.Element {
   const t = useWords();
-  const widths = tokens.map((token) => markWidth(token, height) + 4);
+  const widths = tokens.map((token) => markWidth(asShortMark(token), height) + 4);
   const sum = (list: readonly number[]): number => list.reduce((all, width) => all + width, 0);
   const marks = tokens.map((token, i) => ({
     token,
@@ -182,7 +183,7 @@ function Arrival({ from, tokens, height }: NonNullable<Prompt['arrives']> & { re
       </text>
       {marks.map(({ token, x }) => (
         <g key={x} transform={`translate(${x} ${-13 - height / 2})`}>
-          <Mark {...token} height={height} />
+          <Mark {...asShortMark(token)} height={height} />
         </g>
       ))}
     </>

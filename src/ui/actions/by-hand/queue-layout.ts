@@ -1,14 +1,15 @@
 import { type WaitingMessage, waitingMessages } from '../../../engine/kernel/by-hand';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Era } from '../../../engine/kernel/story';
+import type { Era, Token } from '../../../engine/kernel/story';
 import { nameIn, positionOf } from '../../../engine/kernel/world';
+import { ballotTitle, isVote, shortLabel } from '../../../engine/story/ballot-text';
 import { textWidth } from '../../layout/text-width';
 import type { Sky } from '../../stage/flights';
 import { cargoOf } from '../../stage/pill';
 import { middleOf } from '../../stage/row';
 
 export type Waiting = WaitingMessage<ProtocolTypes>;
-export type QueueScene = Pick<Sky, 'world' | 'row' | 'entry' | 'measures' | 'size'>;
+export type QueueScene = Pick<Sky, 'world' | 'row' | 'entry' | 'measures' | 'size' | 'words'>;
 
 /** A place in a queue. It has one message, or all for which the sky has no room. `x` and `y` are its centre. */
 export interface Slot extends Look {
@@ -30,6 +31,7 @@ interface Look {
 }
 
 const gap = 5;
+const mostSlots = 12;
 const smallestFont = 9;
 /** Above a narrower card, the sender gets a line of its own. */
 const oneLineWidth = 110;
@@ -41,9 +43,10 @@ export function slotsIn(scene: QueueScene): readonly Slot[] {
   return row.boxes.flatMap((box) => {
     const queue = waiting.filter(({ to }) => to === box.id);
     const isNarrow = box.width < oneLineWidth;
-    const [height, largest] = isNarrow ? [32, 14] : [size + 2, size * 0.7];
-    const padding = isNarrow ? 4 : height / 2;
-    const room = Math.max(1, Math.floor((row.top - gap - measures.sky.top) / (height + gap)));
+    const hasTwoLines = queue.slice(0, mostSlots).some((each) => lookOf(each, scene, isNarrow).lines.length > 1);
+    const [height, largest] = isNarrow ? [32, 14] : hasTwoLines ? [size * 1.35, size * 0.56] : [size + 2, size * 0.7];
+    const padding = isNarrow ? 4 : size / 2 + 1;
+    const room = Math.min(mostSlots, Math.max(1, Math.floor((row.top - gap - measures.sky.top) / (height + gap))));
     return queue.slice(0, room).map((first, i): Slot => {
       const messages = i === room - 1 ? queue.slice(i) : [first];
       const look = messages.length > 1 ? pileOf(messages) : lookOf(first, scene, isNarrow);
@@ -72,11 +75,18 @@ const shortened = (line: string, room: number): string =>
 
 const pileOf = ({ length }: readonly Waiting[]): Look => ({ lines: [`+${length}`], era: 'none', isFilled: false });
 
-/** Refusals and heartbeats are hollow. */
-function lookOf({ from, parcel: { message } }: Waiting, { world, entry }: QueueScene, isNarrow: boolean): Look {
+/** Refusals, heartbeats and votes other than the best are hollow. */
+function lookOf({ from, parcel: { message } }: Waiting, scene: QueueScene, isNarrow: boolean): Look {
+  const { world, entry } = scene;
   const tokens = entry.story.tokens(message, world);
   const [first] = tokens;
   const [sender, name] = [nameIn(world, from), first?.name ?? message.type];
+  if (first?.detail)
+    return {
+      lines: ballotLines(sender, first, first.detail, scene),
+      era: first.era,
+      isFilled: first.final || !isVote(first),
+    };
   const cargo = cargoOf(tokens)
     .map(({ label }) => label)
     .filter((label) => label !== name && (label !== sender || name !== message.type))
@@ -87,4 +97,20 @@ function lookOf({ from, parcel: { message } }: Waiting, { world, entry }: QueueS
     era: first?.era ?? 'none',
     isFilled: first !== undefined && first.form !== 'no',
   };
+}
+
+/** A ballot takes a second line before it shortens its detail. */
+function ballotLines(
+  sender: string,
+  token: Token,
+  { full, short }: NonNullable<Token['detail']>,
+  { row, size, words }: QueueScene,
+): readonly string[] {
+  const width = row.boxes[0]?.width ?? 0;
+  const [title, detail] = [`${sender}: ${ballotTitle(token)}`, words(full)];
+  const fits = (line: string): boolean => textWidth(line, Math.max(13, size / 2), true) <= width - size / 2;
+  const shortest = isVote(token)
+    ? [`${sender}: ${token.name}`, shortLabel(token)]
+    : [`${sender}: ${short}`, ballotTitle(token)];
+  return [[`${title} · ${detail}`], [title, detail]].find((lines) => lines.every(fits)) ?? shortest;
 }

@@ -19,7 +19,7 @@ import { areEnough, areLinked, isDeaf, overviewOf, reachesMajority } from './ove
 import { claimOf, say } from './say';
 import { aboutRemoved, afterSuccess, remedy, whyVain } from './situation';
 import { whileCampaigns, whileIn, whileLeads } from './stays-true';
-import { rivalsIn } from './tallies';
+import { rivalsIn, votersFor } from './tallies';
 
 /** The page does not say that a timer has a shorter time left. The next claim says what the server does then. */
 const shortestTimer = 1000;
@@ -258,7 +258,10 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
   const id = isEnough ? 'enoughVotes' : 'votes';
   const voters = isEnough ? {} : { others: names.slice(0, -1), last: names.at(-1) ?? '', count: names.length };
   // A server whose removal is not committed yet can be a candidate, but its own vote does not count.
-  const count = isEnough ? { need } : { missing: need - given.length - Number(isVoter(members, candidate)) };
+  const have = given.length + Number(isVoter(members, candidate));
+  const count = isEnough ? { need } : { have, need, missing: need - have };
+  const { arrived = [], coming = [] } = votersFor(world, candidate) ?? {};
+  const missed = given.filter((voter) => !arrived.includes(voter) && !coming.includes(voter)).length;
   return claimOf(
     id,
     isEnough ? null : actor,
@@ -267,6 +270,7 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
       staysTrue: whileCampaigns(candidate, term),
       because:
         whyUnheard(world, candidate, given) ??
+        (missed > 0 ? say('because.votesMissed', { missed }) : null) ??
         (members.outgoing.length > 0 ? say('because.joint') : unlessOff(world, id, count)),
       about: about(candidate, ...given),
     },

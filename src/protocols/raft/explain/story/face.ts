@@ -7,6 +7,7 @@ import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { counterOn, place, showsVote } from './place';
 import { say } from './say';
+import { votersFor } from './tallies';
 
 /** A server without a vote starts no election when its timer fires. */
 export function ring(server: Server, world: World<Raft>): Ring | null {
@@ -22,6 +23,7 @@ export function face(server: Server, world: World<Raft>): Face {
     title: own.called ?? say(`face.title.${contextOf(server)?.role.type}`),
     lines: linesOf(server, own, world),
     era: say('kept.term', { term: stableOf(server).term }),
+    hasEraInTitle: true,
   };
 }
 
@@ -32,13 +34,26 @@ function linesOf(server: Server, { role, stance }: Place, world: World<Raft>): r
     const [, ...counter] = stance;
     return counter.length > 0 ? [counter] : [[say('face.beats')], [say('face.beats.short')]];
   }
-  if (context.role.type === 'candidate')
-    return [[say('face.votes', { votes: Object.values(context.role.votes).filter(Boolean).length })]];
+  if (context.role.type === 'candidate') {
+    const voters = votersFor(world, server.id);
+    const votes = voters?.arrived.length ?? Object.values(context.role.votes).filter(Boolean).length;
+    const coming = voters?.coming.length ?? 0;
+    if (coming === 0) return [[say('face.votes', { votes })]];
+    return [[say('face.coming', { votes, coming })], [say('face.coming.short', { votes, coming })]];
+  }
   const { leader } = context;
+  if (leader === null && isSavingVote(server, world)) return [[say('face.savesVote')], [say('face.savesVote.short')]];
   if (leader === null) return showsVote(server, world) ? [stance] : [[say('face.waits')], [say('face.waits.short')]];
   const link = world.links[positionOf(world, leader)]?.[positionOf(world, server.id)];
   const isSilent = link?.cut || processOf(world, leader)?.status !== 'up';
   const named = { leader: nameIn(world, leader) };
   if (counterOn(server, world) !== 'none') return [stance];
-  return [[say(isSilent ? 'face.silent' : 'face.of', named)], [say('face.of', named)]];
+  return [[say(isSilent ? 'face.silent' : 'stance.follows', named)], [say('face.of', named)]];
+}
+
+/** A vote leaves only when the disk has it, so no tally has it yet. */
+function isSavingVote(server: Server, { setup }: World<Raft>): boolean {
+  const [saved, { term, votedFor }] = [server.disk.stable, stableOf(server)];
+  const isUnsaved = term > saved.term || votedFor !== saved.votedFor;
+  return votedFor !== null && isUnsaved && !setup.rulesOff.includes('vote-on-disk');
 }

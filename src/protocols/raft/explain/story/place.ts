@@ -123,7 +123,7 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
     const stance = stateOf(server) === 'preCandidate' ? 'asksFirst' : 'asks';
     return { role: 'looking', era: 'vacant', stance: [say(`stance.${stance}`, { votes })] };
   }
-  if (term === 0) return { role: 'looking', era: 'vacant', stance: [say('stance.waits')] };
+  if (term === 0) return { role: 'follows', era: 'none', stance: [say('stance.waits')] };
   // A follower has the colour of its term, even before it hears who leads it.
   const stance =
     leader === null

@@ -121,22 +121,44 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
       {
         ...{ of, by: server.id, slot: null, value: null },
         ...{ era: 'vacant', note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null) },
-        ...counted(world, context.stable.log.memberships.at(-1)?.members, { have, coming, against }, (id) => {
-          const voter = processOf(world, id);
-          if (against.includes(id)) return finding('why.refused', { name: nameIn(world, id) });
-          if (!isRunning(voter)) return finding('why.down', { name: nameIn(world, id) });
-          if (!areLinked(world, id, server.id)) return finding('why.cut', { name: nameIn(world, id) });
-          const { hearsLeader, leader } = voter.state.context;
-          if (hearsLeader && leader === null) return finding('why.lease', { name: nameIn(world, id) });
-          const { votedFor, term } = stableOf(voter);
-          return !isFirst && votedFor !== null && votedFor !== server.id && term === stable.term
-            ? finding('why.votedOther', { name: nameIn(world, id), other: nameIn(world, votedFor) })
-            : finding('why.silent', { name: nameIn(world, id) });
-        }),
+        ...counted(
+          world,
+          context.stable.log.memberships.at(-1)?.members,
+          { have, coming, against, showsAllComing: true },
+          (id) => {
+            const voter = processOf(world, id);
+            if (against.includes(id)) return finding('why.refused', { name: nameIn(world, id) });
+            if (!isRunning(voter)) return finding('why.down', { name: nameIn(world, id) });
+            if (!areLinked(world, id, server.id)) return finding('why.cut', { name: nameIn(world, id) });
+            const { hearsLeader, leader } = voter.state.context;
+            if (hearsLeader && leader === null) return finding('why.lease', { name: nameIn(world, id) });
+            const { votedFor, term } = stableOf(voter);
+            return !isFirst && votedFor !== null && votedFor !== server.id && term === stable.term
+              ? finding('why.votedOther', { name: nameIn(world, id), other: nameIn(world, votedFor) })
+              : finding('why.silent', { name: nameIn(world, id) });
+          },
+        ),
       } satisfies Tally,
     ];
   });
 });
+
+interface Voters {
+  readonly arrived: readonly ProcessId[];
+  readonly coming: readonly ProcessId[];
+}
+
+/** The votes in the tally of a candidate, which its card and the sentences count too. Null if it has no tally. */
+export function votersFor(world: World<Raft>, candidate: ProcessId): Voters | null {
+  const given = votes(world)
+    .find(({ by }) => by === candidate)
+    ?.quorums.flatMap(({ have }) => have);
+  if (given === undefined) return null;
+  const idsOf = (isComing: boolean): readonly ProcessId[] => [
+    ...new Set(given.filter(({ coming }) => coming === isComing).map(({ id }) => id)),
+  ];
+  return { arrived: idsOf(false), coming: idsOf(true) };
+}
 
 /** Names a voter whose vote from an older term is on its way, and will count. */
 function oldVoteFor(world: World<Raft>, candidate: Server | undefined): Sentence | null {
@@ -218,13 +240,14 @@ interface Count {
   readonly coming: readonly ProcessId[];
   /** Who has said no. */
   readonly against?: readonly ProcessId[];
+  readonly showsAllComing?: true;
 }
 
 /** One quorum, or two while the members change. */
 function counted(
   { processes }: World<Raft>,
   members: Members | undefined,
-  { have, coming, against = [] }: Count,
+  { have, coming, against = [], showsAllComing }: Count,
   why: (id: ProcessId) => Tally['quorums'][number]['missing'][number]['why'],
 ): Pick<Tally, 'enough' | 'quorums'> {
   if (members === undefined) return { enough: false, quorums: [] };
@@ -238,6 +261,7 @@ function counted(
     quorums: lists.map((ids, i) => ({
       ...{ name: names[i] ?? null, need: majority(ids.length) },
       ...amongVoters(processes, ids),
+      ...(showsAllComing && { showsAllComing }),
       have: all.filter((id) => ids.includes(id)).map((id) => ({ id, coming: !have.includes(id) })),
       missing: ids.filter((id) => !all.includes(id)).map((id) => ({ id, why: why(id), refuses: against.includes(id) })),
     })),

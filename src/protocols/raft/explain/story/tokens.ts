@@ -26,8 +26,11 @@ function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
   const saying = (id: string): Partial<Token> => ({ caption: say(`token.${id}`) });
   switch (message.type) {
     case 'RequestVote':
-    case 'PreVote':
-      return [token('ballot', nameIn(world, message.candidate), { era: 'vacant', ...saying('vote') })];
+    case 'PreVote': {
+      const { term: lastTerm, index } = message.last;
+      const detail = { full: say('token.lastEntry', { term: lastTerm, index }), short: `t${lastTerm} #${index}` };
+      return [token('ballot', nameIn(world, message.candidate), { era: 'vacant', detail, ...saying('vote') })];
+    }
     case 'Vote':
     case 'PreVoteReply':
       return [
@@ -71,7 +74,7 @@ function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
 
 function called({ command, term }: Entry): Partial<Token> {
   const { kind, entry } = entryName(command, term);
-  return kind === 'set' ? { called: String(entry) } : {};
+  return kind === 'set' ? { called: `${term} · ${entry}` } : {};
 }
 
 /** The entry of this term that a heartbeat on its way tells its receiver to commit. */

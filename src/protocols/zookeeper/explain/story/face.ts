@@ -1,6 +1,6 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Ring } from '../../../../engine/kernel/ring';
-import type { Face, Past } from '../../../../engine/kernel/story';
+import { type Face, isToken, type Past } from '../../../../engine/kernel/story';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
@@ -51,7 +51,8 @@ function usualFace(server: Running<ZooKeeper>, world: World<ZooKeeper>, mileston
   if (role === 'stale') return { ...common, lines: [stance, [say('called.stale')]] };
   if (state === 'LEADING') return { ...common, look: 'elected', lines: [[say('face.needsQuorum')], stance] };
   const news = state === 'LOOKING' ? ofElection(server, milestones) : ofLeader(server, world);
-  return { ...common, lines: [...news.map((sentence) => [sentence]), stance] };
+  const vote = stance.find(isToken);
+  return { ...common, lines: [...news.map((sentence) => [sentence]), vote ? [say('face.votes'), vote] : stance] };
 }
 
 function ofLeader(server: Running<ZooKeeper>, world: World<ZooKeeper>): readonly Sentence[] {

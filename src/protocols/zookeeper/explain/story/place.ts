@@ -1,4 +1,4 @@
-import { type Cell, lifeOf, type Place, type Token } from '../../../../engine/kernel/story';
+import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
 import { at, last, type Vector } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
@@ -7,6 +7,7 @@ import type { Transaction } from '../../model/messages';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { epochOf, noZxid, shortZxid } from '../../model/zxid';
 import { contextOf, isLeaving, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
+import { adoptedCandidate, ballotOf, sharedEpoch } from './ballot';
 import { sharedLength } from './committed';
 import { hasWrite, isCut, isKnownTo, type Overview, overviewOf } from './overview';
 import { say } from './say';
@@ -20,14 +21,19 @@ export function place(server: Server, world: World<ZooKeeper>): Place {
   const overview = overviewOf(world);
   const { log, length } = overview.committed;
   const shared = sharedLength(log, logOf(server), length);
-  const outside = `${shared} ${shared === logOf(server).length ? length : ''} ${isStale(overview, server)} ${hasBestVote(overview, server)} ${isLost(world, server)}`;
+  const outside = `${shared} ${shared === logOf(server).length ? length : ''} ${isStale(overview, server)} ${ballotLook(server, world)} ${isLost(world, server)}`;
   return cached(server, outside, () => placeNow(server, world));
 }
 
 const isStale = ({ leads }: Overview, { id }: Server): boolean => leads.some((lead) => lead.id === id && lead.isStale);
 
-const hasBestVote = ({ candidate }: Overview, server: Server): boolean =>
-  contextOf(server)?.election.proposal.leader === candidate;
+/** How the other servers change the look of this one's vote. */
+function ballotLook(server: Server, world: World<ZooKeeper>): string {
+  const context = contextOf(server);
+  if (context?.role !== null) return '';
+  const { leader, peerEpoch } = context.election.proposal;
+  return `${leader === adoptedCandidate(world)} ${peerEpoch === sharedEpoch(world)}`;
+}
 
 function placeNow(server: Server, world: World<ZooKeeper>): Place {
   const { kind, disk } = server;
@@ -65,8 +71,11 @@ function standing(
   const { role, election } = context;
   const overview = overviewOf(world);
   if (isLeaving(server)) {
-    const called = say(`called.${formerRoles[placeOf(server)?.state ?? 'LOOKING']}`);
-    return { role: 'looking', era: 'vacant', called, stance: [say('stance.awaitsDisk')] };
+    const state = placeOf(server)?.state ?? 'LOOKING';
+    const waiting = { called: say(`called.${formerRoles[state]}`), stance: [say('stance.awaitsDisk')] };
+    return state === 'FOLLOWING' || state === 'OBSERVING'
+      ? { ...waiting, role: 'plain', era: 'none' }
+      : { ...waiting, role: 'looking', era: 'vacant' };
   }
   if (role === null) {
     const { leader } = election.proposal;
@@ -74,11 +83,7 @@ function standing(
     const looking = { role: 'looking', era: 'vacant', called } as const;
     // An observer also has a candidate, but no vote.
     if (leader < 0 || context.isObserver) return { ...looking, stance: [say('stance.looks')] };
-    const ballot: Token = {
-      ...{ form: 'ballot', label: nameIn(world, leader), era: 'vacant' },
-      ...{ final: hasBestVote(overview, server), wave: '' },
-    };
-    return { ...looking, stance: [say('stance.votes'), ballot] };
+    return { ...looking, stance: [say('stance.votes'), ballotOf(election.proposal, world)] };
   }
   if (role.type === 'leader') {
     if (!role.serves) return { role: 'looking', era: 'vacant', stance: [say('stance.elected')] };
@@ -91,7 +96,7 @@ function standing(
   const leader = nameIn(world, role.leader);
   if (placeOf(server)?.phase !== 'broadcast') {
     const stance = isLost(world, server) ? say('stance.cannotReach', { leader }) : say('stance.catchesUp');
-    return { role: 'joining', era: 'vacant', called, stance: [stance] };
+    return { role: 'joining', era: 'none', called, stance: [stance] };
   }
   const kind = context.isObserver ? 'observes' : 'follows';
   return {

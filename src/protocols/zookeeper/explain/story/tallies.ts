@@ -11,6 +11,7 @@ import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
 import { epochOf, shortZxid, type Zxid, zxidOf } from '../../model/zxid';
 import { contextOf, isLeaving, placeOf, voteOf } from '../ensemble';
 import { hasOwnLists, listText } from '../voter-lists';
+import { adoptedCandidate } from './ballot';
 import { hasCounted, isChosenBy } from './election-claims';
 import { isCut, type Lead, type Overview, overviewOf } from './overview';
 import { say } from './say';
@@ -26,8 +27,9 @@ export function tallies(world: World<ZooKeeper>): readonly Tally[] {
   return [...votes(world, overview), ...counting.flatMap((lead) => countsOf(world, lead))];
 }
 
-/** The votes for the best candidate, until the elected server announces an epoch. */
-function votes(world: World<ZooKeeper>, { candidate, config, leads, electors }: Overview): readonly Tally[] {
+/** The votes for the best candidate, from its first supporter until the elected server announces an epoch. */
+function votes(world: World<ZooKeeper>, { config, leads, electors }: Overview): readonly Tally[] {
+  const candidate = adoptedCandidate(world);
   if (candidate === null || leads.some(({ id, role }) => id === candidate && role.epochIsFixed)) return [];
   // Some servers already follow the winner while others still vote.
   const have = config.voters.filter(

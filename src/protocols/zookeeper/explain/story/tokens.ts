@@ -2,13 +2,14 @@ import { unordered } from '../../../../engine/kernel/agenda';
 import { unreachable } from '../../../../engine/kernel/assert';
 import type { Token } from '../../../../engine/kernel/story';
 import { at, emptyVector, last, lowerBound } from '../../../../engine/kernel/vector';
-import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { processOf, type World } from '../../../../engine/kernel/world';
 import { named } from '../../../shared/story';
 import type { Transaction, ZooKeeperMessage } from '../../model/messages';
 import type { ZooKeeper, ZooKeeperRequest } from '../../model/state';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
 import { logOf, type Server } from '../ensemble';
 import { writeRequest } from '../request-text';
+import { ballotOf } from './ballot';
 import { overviewOf } from './overview';
 import { say } from './say';
 
@@ -22,9 +23,7 @@ function marksOf(message: ZooKeeperMessage, world: World<ZooKeeper>): readonly T
       return [];
     case 'NOTIFICATION': {
       const { leader, zxid, electionEpoch } = message;
-      if (leader < 0) return [];
-      const final = overviewOf(world).candidate === leader;
-      return [token('ballot', nameIn(world, leader), { era: 'vacant', final, wave: `${zxid} ${electionEpoch}` })];
+      return leader < 0 ? [] : [ballotOf(message, world, `ballot ${leader} ${zxid} ${electionEpoch}`)];
     }
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
