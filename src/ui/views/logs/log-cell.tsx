@@ -31,7 +31,7 @@ export function EntryCell({ sheet, entry, size, detail, isStacked, isRinged }: E
   const { label, command, commandSize } = cellText(entry, detail, sheet.labelId, t);
   const isInLine = command !== '' && !isStacked;
   const room = size.width - 2 * inset - (isInLine ? textWidth(label, sizes.label, true) : 0);
-  const name = `${commandOf(entry, t)} ${t(sheet.labelId, { label: entry.label })}`;
+  const name = `${commandOf(entry, t)} ${t(sheet.labelId, { label: entry.label })}`.trim();
   const isMissing = entry.where === 'missing';
   return (
     <>

@@ -3,6 +3,7 @@ import type { Face, Past, Place } from '../../../../engine/kernel/story';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { Running, World } from '../../../../engine/kernel/world';
 import { face as ensembleFace } from '../../../zookeeper/explain/story/face';
+import { isTyped } from '../../../zookeeper/explain/typed-entry';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { serversIn } from '../../model/servers-only';
 import type { Service, ServiceResult } from '../../model/state';
@@ -35,7 +36,7 @@ export function serverFace(
   const newest = cells.at(-1);
   // These words replace the epoch, so the zxid of the entry must tell it.
   const txn = newest?.where === 'disk' && newest.era === era ? at(server.disk.stable.history, newest.slot) : undefined;
-  return { ...usual, lines, ...(txn && { newestEntry: txnInShort(world, txn) }) };
+  return { ...usual, lines, ...(txn && !isTyped(txn) && { newestEntry: txnInShort(world, txn) }) };
 }
 
 /** After this time, the card goes back to what the server waits for. */

@@ -17,6 +17,7 @@ import {
   type Zxid,
   zxidOf,
 } from '../../model/zxid';
+import { typedPath } from '../typed-entry';
 import { checkKeyedByServer, keysOf } from './server-names';
 
 /** The longest initial log of a server. */
@@ -64,7 +65,7 @@ function readDisk(field: Field): Stable {
 
 /** The transaction for a zxid of an initial log. It creates a znode named after the zxid. */
 function creation(zxid: Zxid, position: number): Transaction {
-  const body = { type: 'create', path: `/t${zxid.toString(16)}`, data: '', parentCversion: position + 1 } as const;
+  const body = { type: 'create', path: typedPath(zxid), data: '', parentCversion: position + 1 } as const;
   return { zxid, time: 0, body, origin: null };
 }
 

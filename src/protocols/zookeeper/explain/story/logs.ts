@@ -9,12 +9,15 @@ import type { Transaction } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
 import { epochOf, shortZxid } from '../../model/zxid';
 import { contextOf, type Server } from '../ensemble';
+import { isTyped } from '../typed-entry';
 import { hasWrite, isKnownTo } from './overview';
 import { receivedAfter } from './place';
 import { say } from './say';
 
 /** Words that replace the command of a transaction. */
 type Naming = (txn: Transaction) => Sentence;
+
+const noWords: Sentence = { id: 'story.plain', values: { text: '' } };
 
 /** A slot is a position in the history, so that two zxids that compete for it stand one above the other. */
 export const logs = (world: World<ZooKeeper>, nameOf?: Naming): Logs => ({
@@ -46,6 +49,7 @@ function rowOf(server: Server, world: World<ZooKeeper>, nameOf?: Naming): LogRow
         committed: slot < known,
         ...('path' in body && { writes: body.path }),
         ...(nameOf && { called: nameOf(txns[slot] as Transaction) }),
+        ...(isTyped(txns[slot] as Transaction) && { called: noWords }),
       }),
     );
     // A snapshot hides only the transactions that no log file has.

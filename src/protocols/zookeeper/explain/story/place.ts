@@ -7,6 +7,7 @@ import type { Transaction } from '../../model/messages';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { epochOf, noZxid, shortZxid } from '../../model/zxid';
 import { contextOf, isLeaving, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
+import { isTyped } from '../typed-entry';
 import { adoptedCandidate, ballotOf, sharedEpoch } from './ballot';
 import { sharedLength } from './committed';
 import { hasWrite, isCut, isKnownTo, type Overview, overviewOf } from './overview';
@@ -127,14 +128,15 @@ function cellsOf(
   const earlier = Math.max(0, length - shownCells);
   const cells = Array.from({ length: length - earlier }, (_, i): Cell => {
     const slot = earlier + i;
-    const { zxid, body } = at(history, slot) ?? (received[slot - history.length] as Transaction);
+    const txn = at(history, slot) ?? (received[slot - history.length] as Transaction);
+    const { zxid, body } = txn;
     const isOnDisk = slot < history.length && hasWrite(onDisk, zxid);
     return {
       ...{ slot, label: shortZxid(zxid), era: epochOf(zxid) },
       ...{
         where: isOnDisk ? 'disk' : 'memory',
         committed: isKnownTo(server, slot, zxid, world),
-        writes: 'path' in body ? body.path : body.type,
+        ...(!isTyped(txn) && { writes: 'path' in body ? body.path : body.type }),
       },
     };
   });
