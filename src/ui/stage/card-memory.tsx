@@ -25,34 +25,37 @@ function BesideName(props: CardProps): JSX.Element {
   const sign = signOf(props);
   const withEra = titleWithEra(props, room - (sign === null ? 0 : font * 1.2), font);
   const era = place.kept === null && face.era && withEra === null ? [face.era] : [];
-  const pitch = Math.min(
-    sizes.words * 1.38,
-    (memoryOf(props).bottom - row.top - 6 * (1 + era.length)) / (2 + era.length),
-  );
+  const height = memoryOf(props).bottom - row.top;
+  const [marks, all] = [marksOf(props), linesOf(props)];
+  const hasDetail = marks[0]?.detail !== undefined;
+  // Above other news, a vote keeps its own row if the card is high enough.
+  const hasNews = hasDetail && !all.find(({ length }) => length > 0)?.some(isToken);
+  const hasVoteRow = hasNews && era.length === 0 && height >= sizes.words * 3.5;
+  const count = 2 + era.length + Number(hasVoteRow);
+  const pitch = Math.min(sizes.words * 1.38, (height - 6 * (count - 1)) / count);
   const size = { font: Math.min(font * 0.93, pitch * 0.85), mark: Math.min(sizes.ballot, pitch) };
   const bold = { ...size, font: Math.min(font, pitch * 0.85), isBold: true };
   const role = face.title === null ? [] : [face.title];
+  const readable = { ...size, smallestFont: Math.min(13, size.font) };
+  const fitting = (lines: readonly Parts[]): Line | null =>
+    firstFitting(lines.flatMap(withDetail), before, room, hasDetail ? readable : size, words);
+  const vote = hasVoteRow ? fitting(all.filter((parts) => parts.some(isToken))) : null;
   // A line of words leaves the marks to the title. If that has no room for them, they matter more than those words.
-  const marks = marksOf(props);
-  const marked = firstFitting(
-    [[...role, ...marks.map(asShortMark)]],
-    null,
-    room,
-    marks[0]?.detail ? { ...bold, mark: size.mark * 0.85, smallestFont: bold.font * 0.8 } : bold,
-    words,
+  const short = { ...bold, mark: size.mark * 0.85, smallestFont: bold.font * 0.75 };
+  const marked =
+    (hasNews ? firstFitting([[...role, ...marks.map(asShortMark)]], null, room, short, words) : null) ??
+    firstFitting([[...role, ...marks]], null, room, bold, words);
+  const line = fitting(
+    vote
+      ? all.slice(
+          0,
+          all.findIndex((parts) => parts.some(isToken)),
+        )
+      : all.filter((parts) => marks.length === 0 || marked !== null || parts.some(isToken)),
   );
-  const lines = linesOf(props).filter((parts) => marks.length === 0 || marked !== null || parts.some(isToken));
-  const line =
-    firstFitting(
-      lines.flatMap(withDetail),
-      before,
-      room,
-      marks[0]?.detail ? { ...size, smallestFont: Math.min(13, size.font) } : size,
-      words,
-    ) ?? firstFitting(lines, before, room, size, words);
-  const hasMarks = line?.pieces.some(({ type }) => type === 'mark');
+  const hasMarks = (vote ?? line)?.pieces.some(({ type }) => type === 'mark');
   const title = withEra ?? (hasMarks ? null : marked) ?? firstFitting([role], null, room, bold, words);
-  const rows = [title, line, firstFitting([era], null, room, size, words)].filter((each) => each !== null);
+  const rows = [title, vote, line, firstFitting([era], null, room, size, words)].filter((each) => each !== null);
   const first = dial.y - (pitch * (rows.length - 1)) / 2;
   const signSize = Math.min(bold.font * 1.1, room - (rows[0]?.width ?? 0) - 4);
   return (
@@ -77,16 +80,12 @@ function titleWithEra(
   return line && { ...line, pieces: line.pieces.map((piece, i) => ({ ...piece, isLight: i > 0 })) };
 }
 
-/** The forms of a line that show the detail of its vote, the longest first. */
+/** The forms of a line with the detail of its vote, the longest first. */
 function withDetail(parts: Parts): readonly Parts[] {
   const vote = parts.find(isToken);
   if (vote?.detail === undefined) return [parts];
   const { full, short } = vote.detail;
-  return [
-    [...parts, full],
-    [vote, full],
-    [vote, { id: 'story.plain', values: { text: short } }],
-  ];
+  return [[...parts, full], [vote, full], [vote, { id: 'story.plain', values: { text: short } }], [vote]];
 }
 
 /** The same as one mark, for an upright card. */

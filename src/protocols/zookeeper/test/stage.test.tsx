@@ -28,7 +28,7 @@ it('the stage shows a held message for each server behind the cut', () => {
 it('the stage strikes out the former vote of a server, before the present one', () => {
   const markup = stageOf('---\nservers: 4\n---\nrun 1us\ncrash S3 S4\nrun 100ms\n');
   const words = markup.replace(/<text[^>]*line-through[^>]*>/g, 'not ').replace(/<[^>]*>/g, ' ');
-  expect(words.replace(/\s+/g, ' ')).toContain('S1 LOOKING votes for not S1 S2');
+  expect(words.replace(/\s+/g, ' ')).toContain('S1 LOOKING votes not S1 S2 zxid 0.0');
 });
 
 it.each([

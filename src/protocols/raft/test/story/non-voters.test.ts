@@ -79,6 +79,6 @@ describe('while the members change, the story', () => {
       'servers: 4',
       'isolate S1\nS1 remove S1\nrun 20ms\nrestart S1\nheal\ntimer S1 electionTimeout in 0ms\nrun 30ms',
     );
-    expect(said).toMatch(/term 2[\s\S]*S\d votes for S1\.\nOne more vote makes a majority\./);
+    expect(said).toMatch(/term 2[\s\S]*S\d votes for S1\.\n.*it has 1 of the 2 that it needs\./);
   });
 });
