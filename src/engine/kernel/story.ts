@@ -153,7 +153,7 @@ export interface Contest {
   }[];
 }
 
-/** An epoch, a term or a ballot. `vacant` means that nobody leads yet, `none` that the process has no epoch. The outcomes of a transaction have colours too. */
+/** An epoch, a term or a ballot. `vacant` means that nobody leads yet, `none` that the process has no epoch. The outcomes of a transaction have colours too. Compare it with a term through `plainEra`. */
 export type Era = number | 'vacant' | 'none' | 'commit' | 'abort';
 /** How many colours the page has for them. */
 export const eraColours = 5;

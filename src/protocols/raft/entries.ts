@@ -7,12 +7,13 @@ import { drawElection } from './explain/puzzles/draw-election';
 import { drawLogs } from './explain/puzzles/draw-logs';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
+import { withTermColours } from './explain/story/term-colours';
 import { raft } from './model/protocol';
 import type { Raft } from './model/state';
 
 export const raftEntry: ProtocolEntry<Raft> = {
   protocol: raft,
-  ...withOwnRules({ story, portrait }, ownRules),
+  ...withOwnRules({ story: withTermColours(story), portrait }, ownRules),
   dialect: withCode(dialect, raft),
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
   answers: async () => (await import('./explain/answers')).answers,

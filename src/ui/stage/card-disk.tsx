@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import { plainEra } from '../../engine/kernel/era';
 import { type Cell, isToken, type Token } from '../../engine/kernel/story';
 import { textWidth } from '../layout/text-width';
 import { type CellRow, cellsWithin, earlierMark, hasTermLabels, type RowCell } from './card-cells';
@@ -158,7 +159,7 @@ function newestEntryIn(room: number, { face, place, sizes, words }: CardProps): 
 const pointedBy =
   ({ pointed }: Pick<CardProps, 'pointed'>) =>
   ({ slot, era }: Cell): boolean =>
-    slot === pointed?.slot && era === (pointed.era ?? era);
+    slot === pointed?.slot && plainEra(era) === plainEra(pointed.era ?? era);
 
 /** The log, with the full names of the entries that the sentence is about. */
 export function namedCells(props: Pick<CardProps, 'place' | 'words' | 'pointed'>): readonly RowCell[] {

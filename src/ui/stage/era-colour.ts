@@ -1,8 +1,9 @@
-import { type Era, eraColours } from '../../engine/kernel/story';
+import { colourOfEra } from '../../engine/kernel/era';
+import type { Era } from '../../engine/kernel/story';
 
-/** Each epoch has the next colour, and after the last one the first. Epoch 0 has none, because nobody leads it. */
+/** Epoch 0 has no colour, because nobody leads it. */
 export const eraName = (era: Era): string =>
-  typeof era === 'number' ? (era < 1 ? 'none' : String(((era - 1) % eraColours) + 1)) : (outcomeColours[era] ?? era);
+  typeof era === 'number' ? (era < 1 ? 'none' : String(colourOfEra(era))) : (outcomeColours[era] ?? era);
 
 const outcomeColours: Partial<Record<Era, string>> = { commit: '2', abort: '3' };
 
