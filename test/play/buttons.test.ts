@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { last, toArray } from '../../src/engine/kernel/vector';
+import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
+import { mainButton, suggestion } from '../../src/state/page/suggestion';
+import { nextQuestion } from '../../src/state/page/what-next';
+import { pressButton } from '../../src/state/player/buttons';
+import { toldRun } from '../../src/state/player/told-run';
+import { tryOut } from '../../src/state/player/try-out';
+import { writeVerb } from '../../src/ui/actions/menu/write-verb';
+import { clusterOf, effectOf } from './cluster';
+
+const paxos = 'protocol: paxos; proposers: 2; acceptors: 3';
+const twoPhase = 'protocol: two-phase-commit; participants: 3';
+const withClients = 'servers: 3; clients: {A: {servers: S1}, B: {servers: S3}}';
+
+it.each([
+  ['servers: 5', '', 'kill', 'crash S5'],
+  ['servers: 5', '', 'split', 'partition S4 S5 / S1 S2 S3'],
+  ['servers: 4', '', 'split', 'partition S4 / S1 S2 S3'],
+  ['servers: 3; observers: 2', '', 'split', 'partition S3 / S1 S2 S4 S5'],
+  ['servers: 1', '', 'split', 'alone'],
+  ['servers: 3', 'isolate S1', 'split', 'isSplit'],
+  ['servers: 3', 'crash S3', 'kill', 'noLeader'],
+  ['servers: 3', 'crash S3', 'write', 'S1 create /a "1"'],
+  ['servers: 3', 'crash S1; crash S2; pause S3', 'write', 'noServer'],
+  ['servers: 3', '', 'restore', 'nothingBroken'],
+  ['servers: 3; start: none', 'start S1', 'restore', 'start S2; start S3'],
+  [withClients, '', 'split', 'partition S3 B / S1 S2 A'],
+  [withClients, 'crash A', 'write', 'B create -s /note- x'],
+  ['protocol: raft', 'crash leader', 'write', 'noLeader'],
+  [paxos, '', 'kill', 'noLeader'],
+  [paxos, 'P2 propose x; run 0.1ms', 'kill', 'crash P2'],
+  [paxos, 'crash P1', 'write', 'P2 propose x'],
+  [paxos, 'P1 propose x; run settled', 'write', 'P2 propose y'],
+  [paxos, 'P1 propose x; run settled; P2 propose y; run settled', 'write', 'startOver'],
+  [twoPhase, '', 'split', 'partition P3 / C P1 P2'],
+  [twoPhase, 'crash C', 'kill', 'noLeader'],
+  [twoPhase, 'crash C', 'write', 'notRunning'],
+] as const)('with %s, after "%s", %s means %s', (setup, commands, id, effect) => {
+  expect(effectOf(clusterOf(setup, commands).getState(), id)).toBe(effect);
+});
+
+it('restores all as one step for Undo', () => {
+  const { getState } = clusterOf('servers: 3', 'die S1; pause S2; cut S2 S3');
+  pressButton(getState(), 'restore');
+  expect(effectOf(getState(), 'restore')).toBe('nothingBroken');
+  getState().undo();
+  expect(effectOf(getState(), 'restore')).toBe('heal; start S1; resume S2');
+});
+
+it.each(['servers: 3', 'protocol: raft'])('with %s, a new leader makes Write the main button', (setup) => {
+  const { getState } = clusterOf(setup, 'crash leader; run leaderElected; run settled');
+  expect(mainButton(getState())).toBe('write');
+});
+
+it('the keys mean the same processes as the buttons', () => {
+  const { getState } = clusterOf(paxos, 'crash P1');
+  getState().actByKey('write');
+  expect(getState().commandLog.at(-1)?.text).toBe('P2 propose x');
+});
+
+it.each(['two words', '# "a" \\', '“你好”'])('a card writes the value %s as it is typed', (data) => {
+  const { getState } = clusterOf('servers: 3');
+  const world = worldAtPlayhead(getState());
+  const { form } = writeVerb(getState().entry.story, world, world.processes[0].id);
+  expect(form.fields).toMatchObject([{ initial: '/a' }, { initial: '1' }]);
+  getState().command(form.commands(['/app', data])[0]);
+  expect(last(currentTrace(getState()).head.world.requests)?.request).toEqual({ type: 'create', path: '/app', data });
+});
+
+describe('the suggestion', () => {
+  it.each(['servers: 3', 'protocol: raft', paxos, twoPhase])('with %s, repeats no button', (setup) => {
+    const state = clusterOf(setup).getState();
+    expect(nextQuestion(state)).not.toBeNull();
+    expect(suggestion(state)).toBeNull();
+  });
+
+  it('is the return of the service for which a saga waits, or else that button is the main one', () => {
+    const stuck = 'crash A; O order 1; run settled';
+    const state = clusterOf('protocol: saga', stuck).getState();
+    expect([nextQuestion(state), suggestion(state), mainButton(state)]).toMatchObject([{ commands: ['start A'] }, null, 'restore']);
+  });
+
+  it.each([
+    [3, 'S1'],
+    [4, 'S2'],
+    [5, 'S2'],
+  ])('after a re-election among %i servers, lets %s win by its zxid', (servers, winner) => {
+    const player = clusterOf(`servers: ${servers}`);
+    const { getState } = player;
+    pressButton(getState(), 'kill');
+    getState().toEnd();
+    const { step, undoable } = getState();
+    tryOut(player, suggestion(getState()));
+    expect([getState().step, getState().undoable.length]).toEqual([step, undoable.length + 1]);
+    getState().toEnd();
+    expect(effectOf(getState(), 'kill')).toBe(`crash ${winner}`);
+    const contest = toArray(toldRun(getState()).telling.scenes).findLast(({ claim }) => claim.contest)?.claim.contest;
+    expect(contest?.rows.find(({ decides }) => decides)?.name.id).toMatch(/zxid/);
+  });
+});

@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { entries } from '../../src/cli/entries';
+import { advance, between, seeded } from '../../src/engine/kernel/random';
+import { last, toArray } from '../../src/engine/kernel/vector';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import { buttonsOf, pressButton } from '../../src/state/player/buttons';
+import type { PlayerStore } from '../../src/state/player/contract';
+import { keepAlive } from '../../src/state/player/keep-alive';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { currentScene } from '../../src/state/player/told-run';
+import { seedsOf } from '../share';
+import { clusterOf, effectOf } from './cluster';
+
+const setups: readonly string[] = [
+  'servers: 5',
+  'servers: 3; observers: 1',
+  'servers: 3; variant: paper',
+  'servers: 3; clients: {A: {}, B: {}}',
+  'protocol: raft',
+  'protocol: raft; servers: 3; preVote: on; checkQuorum: on',
+  'protocol: paxos',
+  'protocol: paxos; servers: 3',
+  'protocol: multi-paxos',
+  'protocol: multi-paxos; prepares: always',
+  'protocol: fast-paxos',
+  'protocol: paxos-commit',
+  'protocol: two-phase-commit',
+  'protocol: two-phase-commit; cooperation: on',
+  'protocol: three-phase-commit; variant: book',
+  'protocol: three-phase-commit; variant: skeen',
+  'protocol: saga',
+  'protocol: tcc',
+  'protocol: outbox',
+];
+
+it('tries every protocol', () => {
+  const tried = setups.map((setup) => clusterOf(setup).getState().entry.protocol.id);
+  expect(new Set(tried)).toEqual(new Set(entries.map(({ protocol }) => protocol.id)));
+});
+
+it.each(setups)('with %s, a request is served after random presses and Restore all', (setup) => {
+  for (const seed of seedsOf(12)) {
+    const { getState } = afterRandomPresses(setup, seed);
+    const where = (): string => `seed ${seed}: ${getState().commandLog.map(({ text }) => text).join('; ')} => ${JSON.stringify(currentScene(getState())?.claim.says)}`;
+    pressButton(getState(), 'restore');
+    getState().toEnd();
+    expect.soft(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
+    if (effectOf(getState(), 'write') === 'startOver') continue;
+    expect.soft(pressButton(getState(), 'write'), where()).toBe(true);
+    getState().toEnd();
+    const outcome = last(currentTrace(getState()).head.world.requests)?.outcome;
+    expect.soft(outcome?.type === 'answered' ? outcome.result.error : String(outcome?.type), where()).toBeNull();
+  }
+});
+
+/** Between two presses, the user watches for a while, or steps into the middle of what happens. */
+function afterRandomPresses(setup: string, seed: number): PlayerStore {
+  const clock = stillClock();
+  const player = clusterOf(`${setup}; seed: ${seed}`, '', clock);
+  const { getState } = player;
+  const stopLife = keepAlive(player);
+  let random = seeded(seed, setup);
+  const upTo = (most: number): number => {
+    random = advance(random);
+    return between(random, 0, most);
+  };
+  let wallMs = 0;
+  let writes = 0;
+  for (let presses = 2 + upTo(8); presses > 0; presses--) {
+    const { id, effect } = buttonsOf(getState())[upTo(3)];
+    expect(pressButton(getState(), id), `seed ${seed}: ${id}`).toBe(['acts', 'command'].includes(effect.type));
+    if (effect.type === 'command') writes++;
+    if (upTo(2) === 0) for (let steps = upTo(20); steps > 0; steps--) getState().stepForward();
+    else
+      for (let frames = upTo(25) ** 2; frames > 0; frames--) {
+        wallMs += 100;
+        clock.frame(wallMs);
+      }
+  }
+  stopLife();
+  const requests = toArray(currentTrace(getState()).interventions).filter(({ act }) => act.type === 'request');
+  expect(requests, `seed ${seed}: only the user makes requests`).toHaveLength(writes);
+  return player;
+}
