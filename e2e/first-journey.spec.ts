@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { epoch, leaderName, leaders, openFile, openPage, server, toEnd } from './ensemble-page';
+import { epoch, leaderName, openFile, openPage, server, toEnd } from './ensemble-page';
 
 test('the user kills the leader, sees the new one, exports the step trace and replays it @quick', async ({
   page,
@@ -10,8 +10,7 @@ test('the user kills the leader, sees the new one, exports the step trace and re
   await openPage(page);
   await toEnd(page);
   const [first, firstEpoch] = [await leaderName(page), await epoch(page)];
-  await leaders(page).click();
-  await page.locator('[data-verb="crash"]').click();
+  await page.getByRole('button', { name: 'Kill the leader', exact: true }).click();
   await expect(server(page, first)).toHaveAttribute('data-life', 'down');
   await toEnd(page);
   const second = await leaderName(page);

@@ -100,6 +100,7 @@ test('after an act, a click on the process stops time and shows its verbs again'
   await leader.click();
   await expect(page.getByTestId('play')).toHaveAccessibleName('Play');
   await page.locator('[data-verb="write"]').click();
+  await page.getByRole('textbox', { name: 'Path' }).press('Enter');
   await expect(undo(page)).toContainText('write to S5');
 });
 

@@ -105,12 +105,12 @@ test('the keys of a clicker turn the screen black and back on', async ({ page })
   await expect(presenter(page)).toBeVisible();
 });
 
-test('Backspace returns from a what-if to the run before it', async ({ page }) => {
+test('Backspace returns from an act to the run before it', async ({ page }) => {
   await present(page);
   await page.keyboard.press('End');
   await expect(page.getByTestId('over')).toBeVisible();
   const end = await said(page);
-  await page.getByTestId('next-question').click();
+  await page.getByTestId('act-kill').click();
   await expect(page.locator('[data-life="down"]')).toHaveCount(1);
   await page.keyboard.press('Backspace');
   await expect(claim(page)).toHaveText(end);

@@ -78,7 +78,11 @@ describe('the suggestion', () => {
   it('is the return of the service for which a saga waits, or else that button is the main one', () => {
     const stuck = 'crash A; O order 1; run settled';
     const state = clusterOf('protocol: saga', stuck).getState();
-    expect([nextQuestion(state), suggestion(state), mainButton(state)]).toMatchObject([{ commands: ['start A'] }, null, 'restore']);
+    expect([nextQuestion(state), suggestion(state), mainButton(state)]).toMatchObject([
+      { commands: ['start A'] },
+      null,
+      'restore',
+    ]);
   });
 
   it.each([

@@ -21,7 +21,8 @@ export function clusterOf(setup: string, commands = '', clock: Clock = stillCloc
 /** The commands of a button, or the last part of the id of its reason. */
 export function effectOf(state: PlayerState, id: ButtonId): string | undefined {
   const effect = buttonsOf(state).find((button) => button.id === id)?.effect;
-  if (effect?.type === 'acts') return effect.acts.map((act) => commandText(act, currentTrace(state), state.entry)).join('; ');
+  if (effect?.type === 'acts')
+    return effect.acts.map((act) => commandText(act, currentTrace(state), state.entry)).join('; ');
   if (effect?.type === 'disabled') return effect.reason.id.split('.').at(-1);
   return effect?.type === 'command' ? effect.command : effect?.type;
 }

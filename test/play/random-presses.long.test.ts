@@ -14,20 +14,23 @@ import { clusterOf, effectOf } from './cluster';
 const setups: readonly string[] = [
   'servers: 5',
   'servers: 3; observers: 1',
-  'servers: 3; variant: paper',
+  'servers: 3; config: {variant: paper}',
   'servers: 3; clients: {A: {}, B: {}}',
   'protocol: raft',
-  'protocol: raft; servers: 3; preVote: on; checkQuorum: on',
+  'protocol: raft; servers: 3; config: {preVote: on, checkQuorum: on}',
   'protocol: paxos',
   'protocol: paxos; servers: 3',
   'protocol: multi-paxos',
-  'protocol: multi-paxos; prepares: always',
+  'protocol: multi-paxos; config: {prepares: always}',
   'protocol: fast-paxos',
   'protocol: paxos-commit',
-  'protocol: two-phase-commit',
-  'protocol: two-phase-commit; cooperation: on',
-  'protocol: three-phase-commit; variant: book',
-  'protocol: three-phase-commit; variant: skeen',
+  'protocol: two-phase-commit; config: {variant: presumed-nothing}',
+  'protocol: two-phase-commit; config: {variant: presumed-abort}',
+  'protocol: two-phase-commit; config: {variant: presumed-commit}',
+  'protocol: two-phase-commit; config: {cooperation: on}',
+  'protocol: three-phase-commit; config: {variant: book}',
+  'protocol: three-phase-commit; config: {variant: skeen}',
+  'protocol: three-phase-commit; config: {variant: book, recovery: ask}',
   'protocol: saga',
   'protocol: tcc',
   'protocol: outbox',
@@ -41,12 +44,17 @@ it('tries every protocol', () => {
 it.each(setups)('with %s, a request is served after random presses and Restore all', (setup) => {
   for (const seed of seedsOf(12)) {
     const { getState } = afterRandomPresses(setup, seed);
-    const where = (): string => `seed ${seed}: ${getState().commandLog.map(({ text }) => text).join('; ')} => ${JSON.stringify(currentScene(getState())?.claim.says)}`;
+    const where = (): string =>
+      `seed ${seed}: ${getState()
+        .commandLog.map(({ text }) => text)
+        .join('; ')} => ${JSON.stringify(currentScene(getState())?.claim.says)}`;
     pressButton(getState(), 'restore');
     getState().toEnd();
     expect.soft(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
-    if (effectOf(getState(), 'write') === 'startOver') continue;
-    expect.soft(pressButton(getState(), 'write'), where()).toBe(true);
+    // A decided Paxos offers Start over. A client that asks anyway gets the decision.
+    if (effectOf(getState(), 'write') === 'startOver') getState().actByKey('write');
+    else expect.soft(pressButton(getState(), 'write'), where()).toBe(true);
+    expect.soft(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
     getState().toEnd();
     const outcome = last(currentTrace(getState()).head.world.requests)?.outcome;
     expect.soft(outcome?.type === 'answered' ? outcome.result.error : String(outcome?.type), where()).toBeNull();

@@ -15,6 +15,10 @@ export function suggestion(state: PlayerState): Claim['next'] {
   return buttonFor(other, state) === null ? other : null;
 }
 
+/** What a speaker asks with a key or from the notes. These have no buttons, so they keep a question that the stage leaves out. */
+export const speakersQuestion = (state: PlayerState, isPair: boolean): Claim['next'] =>
+  (isPair ? null : suggestion(state)) ?? nextQuestion(state);
+
 /** The button that is the usual next step. There is none while the run has acts of its own to come. */
 export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   const present = state.life ?? state;

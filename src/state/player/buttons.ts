@@ -74,11 +74,12 @@ function split(world: AnyWorld, minority: readonly ProcessId[]): ActButton['effe
 /** The network heals first, so that no process starts behind a cut. */
 function restore(world: AnyWorld): ActButton['effect'] {
   const acts: AnyAct[] = hasCutLink(world) ? [{ type: 'heal', who: [] }] : [];
-  for (const process of world.processes) {
+  const { start, processes } = world.setup;
+  for (const [i, process] of world.processes.entries()) {
     const life = lifeOf(process);
-    // If all start by themselves, one that is still off is about to boot, or is a client that the user adds later.
-    if (life === 'down' || (life === 'off' && world.setup.start === 'none'))
-      acts.push({ type: 'start', process: process.id });
+    // Any other process that is off is about to boot, or is a client that the user adds later.
+    const needsStart = start === 'none' && processes[i]?.waitsBeside === undefined;
+    if (life === 'down' || (life === 'off' && needsStart)) acts.push({ type: 'start', process: process.id });
     if (life === 'paused') acts.push({ type: 'resume', process: process.id });
   }
   return acts.length === 0 ? disabled('nothingBroken') : acting(acts);

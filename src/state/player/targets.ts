@@ -9,7 +9,8 @@ type Looked = Pick<PlayerState, 'branches' | 'branch' | 'step' | 'entry' | 'sele
 
 /** The process that the crash key kills: the selected one, or else the leader. */
 export function processToCrash(state: Looked): ProcessId | null {
-  return selectedProcess(state) ?? leader(state.entry, worldAtPlayhead(state));
+  const world = worldAtPlayhead(state);
+  return selectedProcess(state) ?? state.entry.story.buttons?.leader(world) ?? leader(state.entry, world);
 }
 
 /** The process that the restart key starts: the selected one if it is down, or else the first that is down. */
@@ -33,8 +34,11 @@ export function isCutOff(world: AnyWorld, process: ProcessId): boolean {
 }
 
 /** The command behind "Write": a request to the selected process, or to any that the protocol prefers. */
-export const writeCommand = (state: Looked): string | null =>
-  state.entry.story.write(worldAtPlayhead(state), selectedProcess(state));
+export function writeCommand(state: Looked): string | null {
+  const [{ story }, world, selected] = [state.entry, worldAtPlayhead(state), selectedProcess(state)];
+  const usual = selected === null ? story.buttons?.request(world) : null;
+  return usual?.type === 'possible' ? usual.command : story.write(world, selected);
+}
 
 /** The process that the views follow. Outside the Workbench, it is not one that the user has selected only to act on it. */
 export const watchedProcess = (state: PlayerState): ProcessId | null =>

@@ -3,6 +3,7 @@ import { isWhatIf } from '../../../engine/kernel/story';
 import { pairOf } from '../../../state/page/compare/pair';
 import type { PageStore } from '../../../state/page/contract';
 import { currentRun, isRunInFront } from '../../../state/page/current-run';
+import { speakersQuestion } from '../../../state/page/suggestion';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import type { Walk } from '../../../state/page/talk/walk';
 import { usePageStore } from '../../../state/page/use-page';
@@ -84,7 +85,7 @@ export function perform(
     case 'restartClock':
       return presenting.restartClock(Date.now());
     case 'question': {
-      const next = nextQuestion(player.getState());
+      const next = speakersQuestion(player.getState(), pairOf(page) !== null);
       presenting.setBlank(false);
       return next === null ? undefined : pursue(player, next);
     }

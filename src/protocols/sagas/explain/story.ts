@@ -16,6 +16,7 @@ import { diskOf, say, writeRequest } from './situation';
 
 export const story: Story<Shop> = {
   buttons,
+  offer: remedy,
   claims,
   place,
   face,

@@ -15,7 +15,7 @@ import { type Scene, tell } from '../../../engine/story/telling';
 import type { PlayerState } from '../../player/contract';
 import { headingOf } from '../../player/own-acts';
 import { sceneAt, toldRun } from '../../player/told-run';
-import { nextQuestion } from '../what-next';
+import { speakersQuestion } from '../suggestion';
 
 export interface NotedSentence {
   readonly says: string;
@@ -91,7 +91,7 @@ function notedRun(state: PlayerState, name: string, t: Translate, isIdle: boolea
   const noted = ({ claim }: Scene): NotedSentence => ({ says: said(claim.says), because: said(claim.because) });
   const answer = latest?.trace === currentTrace(state) ? latest : null;
   const chapters = { title: said(run.chapters[chapter]?.title), number: chapter + 1, of: run.chapters.length };
-  const question = answer === null ? nextQuestion(state) : null;
+  const question = answer === null ? speakersQuestion(state, name !== '') : null;
   const answerTo = (next: Next): string =>
     !isWhatIf(next) ? explained(state, next, t) : scene === null ? '' : foreseen(state, scene, next, t, isIdle);
   return {

@@ -1,0 +1,62 @@
+import { expect, test } from '@playwright/test';
+import { leaderName, openPage, server, toEnd } from './ensemble-page';
+
+test.use({ hasTouch: true });
+
+test('the user kills, writes, splits and restores on a laptop, a phone and a projector', async ({ page }) => {
+  const [kill, write, split, restore] = ['kill', 'write', 'split', 'restore'].map((id) =>
+    page.getByTestId(`act-${id}`),
+  );
+  const row = page.getByTestId('act-buttons');
+  const reason = row.getByRole('tooltip');
+  const cut = page.locator('.scissors[data-cut]');
+  const scissorsTip = page.locator('.scissors span:visible');
+  await openPage(page);
+  await toEnd(page);
+  await expect(page.getByTestId('next-question')).toHaveCount(0);
+  await split.focus();
+  await page.keyboard.press('Tab');
+  await expect(restore).toBeDisabled();
+  await expect(reason).toHaveText('Nothing is dead, paused or cut off.');
+
+  await kill.click();
+  await toEnd(page);
+  await expect(write).toHaveClass(/primary/);
+  await write.click();
+  await toEnd(page);
+  await expect(page.getByTestId('claim')).toContainText('2.1');
+  await page.getByRole('button', { name: 'What if S3 misses a write, and S4 dies?' }).click();
+  await toEnd(page);
+  expect(await leaderName(page)).toBe('S2');
+
+  await split.click();
+  await restore.click();
+  await expect(page.locator('[data-life="down"]').or(cut)).toHaveCount(0);
+  await page.keyboard.press('Control+z');
+  await expect(server(page, 'S5')).toHaveAttribute('data-life', 'down');
+  // The mouse stays where it has healed the cut.
+  await cut.click();
+  await expect(cut).toHaveCount(0);
+  const previews = await page
+    .locator('.scissors')
+    .evaluateAll((all) => all.map((each) => getComputedStyle(each, '::after').visibility));
+  expect(previews).toEqual(['hidden', 'hidden', 'hidden', 'hidden']);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByTestId('view-logs').tap();
+  for (const button of [kill, write, split, restore]) await expect(button).toBeInViewport({ ratio: 1 });
+  expect((await restore.boundingBox())?.y).toBe((await kill.boundingBox())?.y);
+  await split.tap();
+  await split.tap({ force: true });
+  await expect(reason).toHaveText('The network is already split.');
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
+  await cut.hover();
+  await expect(scissorsTip).toHaveCount(1);
+  await expect(row).toHaveCSS('opacity', '1');
+  await expect(row).toHaveCSS('opacity', '0');
+  await expect(cut).toHaveCSS('opacity', '0');
+  await expect(scissorsTip).toHaveCount(0);
+});
