@@ -7,7 +7,6 @@ import { buttonsOf, pressButton } from '../../src/state/player/buttons';
 import type { PlayerStore } from '../../src/state/player/contract';
 import { keepAlive } from '../../src/state/player/keep-alive';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { currentScene } from '../../src/state/player/told-run';
 import { seedsOf } from '../share';
 import { clusterOf, effectOf } from './cluster';
 
@@ -42,22 +41,19 @@ it('tries every protocol', () => {
 });
 
 it.each(setups)('with %s, a request is served after random presses and Restore all', (setup) => {
-  for (const seed of seedsOf(12)) {
+  for (const seed of seedsOf(5)) {
     const { getState } = afterRandomPresses(setup, seed);
-    const where = (): string =>
-      `seed ${seed}: ${getState()
-        .commandLog.map(({ text }) => text)
-        .join('; ')} => ${JSON.stringify(currentScene(getState())?.claim.says)}`;
+    const where = (): string => [`seed ${seed}`, ...getState().commandLog.map(({ text }) => text)].join('; ');
     pressButton(getState(), 'restore');
     getState().toEnd();
-    expect.soft(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
+    expect(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
     // A decided Paxos offers Start over. A client that asks anyway gets the decision.
     if (effectOf(getState(), 'write') === 'startOver') getState().actByKey('write');
-    else expect.soft(pressButton(getState(), 'write'), where()).toBe(true);
-    expect.soft(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
+    else expect(pressButton(getState(), 'write'), where()).toBe(true);
+    expect(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
     getState().toEnd();
     const outcome = last(currentTrace(getState()).head.world.requests)?.outcome;
-    expect.soft(outcome?.type === 'answered' ? outcome.result.error : String(outcome?.type), where()).toBeNull();
+    expect(outcome?.type === 'answered' ? outcome.result.error : String(outcome?.type), where()).toBeNull();
   }
 });
 

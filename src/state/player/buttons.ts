@@ -58,7 +58,8 @@ const buttonsIn = oncePer((buttons: Buttons<ProtocolTypes>) =>
 
 function writeButton({ request, requestName: name }: Buttons<ProtocolTypes>, world: AnyWorld): ActButton {
   const usual = request(world);
-  if (usual.type === 'decided') return { id: 'write', name: say('startOver'), effect: { type: 'startOver' } };
+  if (usual.type === 'decided')
+    return { id: 'write', name: { id: 'story.startOver', values: {} }, effect: { type: 'startOver' } };
   return usual.type === 'possible'
     ? { id: 'write', name, effect: { type: 'command', command: usual.command } }
     : { id: 'write', name, effect: { type: 'disabled', reason: usual.reason } };

@@ -1,6 +1,8 @@
 import { type JSX, type MouseEvent, useId } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { startOver } from '../../../state/page/start-over';
 import { mainButton } from '../../../state/page/suggestion';
+import { usePageStore } from '../../../state/page/use-page';
 import { type ActButton, buttonsOf, pressButton } from '../../../state/player/buttons';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button } from '../../controls/button';
@@ -10,6 +12,7 @@ import './act-buttons.css';
 /** Kill the leader, Write, Split and Restore all. A disabled button still takes the focus, and then shows its reason. */
 export function ActButtons(): JSX.Element {
   const t = useWords();
+  const page = usePageStore();
   const player = usePlayerStore();
   const buttons = usePlayer(buttonsOf);
   const main = usePlayer(mainButton);
@@ -20,7 +23,8 @@ export function ActButtons(): JSX.Element {
     if (effect.type === 'disabled') return currentTarget.focus();
     // Most acts disable their button, and its reason would then look like a refusal.
     if (detail > 0) currentTarget.blur();
-    pressButton(player.getState(), id);
+    if (effect.type === 'startOver') startOver(page);
+    else pressButton(player.getState(), id);
   };
   return (
     <div className="act-buttons" data-testid="act-buttons">
