@@ -27,7 +27,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
     kind,
     parts: { ...useRunParts(kind), shortcuts: true, controls: 'buttons' },
   });
-  useLife();
+  useLife('live');
   const Tools = useAddOns()?.Tools;
   const buttons =
     kind === 'projector' ? (

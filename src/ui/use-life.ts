@@ -1,11 +1,14 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { keepAlive } from '../state/player/keep-alive';
 import { usePlayerStore } from '../state/player/use-player';
 import { useReducedMotion } from './reduced-motion';
 
-/** Keeps heartbeats flying after the last sentence, unless the user prefers less motion. */
-export function useLife(isWanted = true): void {
+/** Chooses what follows the last sentence: a live cluster, a loop of heartbeats, or nothing. */
+export function useLife(kind: 'live' | 'heartbeats' | 'none'): void {
   const player = usePlayerStore();
-  const isOn = !useReducedMotion() && isWanted;
-  useEffect(() => (isOn ? keepAlive(player) : undefined), [isOn, player]);
+  const isCalm = useReducedMotion();
+  useLayoutEffect(
+    () => (kind === 'none' ? undefined : keepAlive(player, { isLive: kind === 'live', isCalm })),
+    [kind, isCalm, player],
+  );
 }

@@ -1,5 +1,5 @@
 import type { Sentence } from './describe';
-import type { ProcessId } from './ids';
+import type { Instant, ProcessId } from './ids';
 import type { Facts, ProtocolTypes } from './protocol';
 import type { Step, Trace } from './trace';
 import type { Setup, World } from './world';
@@ -27,6 +27,10 @@ export interface Dialect<P extends ProtocolTypes> {
   readonly expectations: readonly VerbHelp[];
   /** Whether only heartbeats are in flight. `run settled` waits for this. */
   isSettled(trace: Trace<P>): boolean;
+  /** Whether a run that has not settled only repeats attempts that cannot succeed. Under Play, the story of an act ends there. */
+  retriesInVain?(trace: Trace<P>): boolean;
+  /** A timer that always runs, but changes something only after one of these deadlines. A live cluster waits for them. */
+  readonly cleanup?: { readonly timer: string; deadlines(world: World<P>): readonly Instant[] };
   /** The limit of the protocol that this step has exceeded, as in `Problem.expected`. The command then stops. Null if there is none. */
   exceededIn?(step: Step<P>): string | null;
   /** Names for the examples of the help. An example without its name is left out. */

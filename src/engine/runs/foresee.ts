@@ -19,17 +19,18 @@ const soon = 50_000;
  * Runs until nothing happens but heartbeats, so that the time line knows how long the story is. The limits count from the last
  * act: a run that never comes to rest must not grow each time that the user plays it.
  */
-export function foresee(trace: AnyTrace, { dialect }: ProtocolEntry): AnyTrace {
+export function foresee(trace: AnyTrace, entry: ProtocolEntry): AnyTrace {
+  let longest = trace;
+  for (let next = nextForeseen(longest, entry); next !== null; next = nextForeseen(longest, entry)) longest = next;
+  return longest;
+}
+
+/** The run with one more step. Null where `foresee` ends it. */
+export function nextForeseen(trace: AnyTrace, { dialect }: ProtocolEntry): AnyTrace | null {
   const { step = 0, at = 0, act } = last(trace.interventions) ?? {};
   // A run can look settled although the user has just moved a timer. The step of an act comes just after its instant.
   const due = act?.type === 'timer' && act.after < soon ? at + 1 + act.after : -1;
   const most = Math.min(runLimits.steps, step + mostAfterAct(trace));
-  const until = instant(at + runLimits.patience);
-  let longest = trace;
-  while (longest.steps.length < most && (longest.head.world.now <= due || !isAtRest(longest, dialect))) {
-    const next = extend(longest, until);
-    if (next === null) break;
-    longest = next;
-  }
-  return longest;
+  const goesOn = trace.steps.length < most && (trace.head.world.now <= due || !isAtRest(trace, dialect));
+  return goesOn ? extend(trace, instant(at + runLimits.patience)) : null;
 }

@@ -8,7 +8,6 @@ import { toArray } from '../../engine/kernel/vector';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { runLine } from '../../engine/runs/command-line';
 import { commandText } from '../../engine/runs/command-text';
-import { foresee } from '../../engine/runs/foresee';
 import { maxBranches } from '../../engine/runs/limits';
 import type { Notice } from '../../engine/runs/notice';
 import { placeAt } from '../../engine/runs/place-at';
@@ -23,7 +22,9 @@ import { remembering } from './history';
 import { keyActs } from './key-acts';
 import type { Shown } from './life';
 import { runInKnownFuture } from './run-known';
+import { storyOfAct } from './story-end';
 import { moved, type Store } from './transport';
+import { watched } from './watched';
 
 /** The command log keeps this many lines. */
 export const longestLog = 500;
@@ -44,7 +45,7 @@ export function createActing({ get, set }: Store): Pick<PlayerActions, 'act' | '
     demonstrate: (continued, name) => {
       if (carryOut(demonstrated(get(), continued, name), true)) get().play();
     },
-    actByKey: (key) => keyActs[key](get()),
+    actByKey: (key) => keyActs[key](watched(get())),
     command: (text, options) => {
       const line = text.trim();
       const until = instantMeant(get(), line);
@@ -110,7 +111,7 @@ function commanded(state: PlayerState, line: string): Deed {
   return { isDone: true, changes: { ...elapsed(state, clock), ...said(state, line, notice) } };
 }
 
-/** An act keeps the heartbeats that the stage has shown since the end of the story, so its timers are those of the rings. */
+/** An act keeps all that the stage has shown since the end of the story, so its timers are those of the rings. */
 const present = (state: PlayerState): Shown => state.life ?? state;
 
 /** While a run plays, the playhead can be between two microseconds. */
@@ -142,7 +143,7 @@ const left: Notice = { kind: 'info', about: 'leftScenario', id: 'commands.left',
 function changed(state: PlayerState, trace: AnyTrace, text: string, notice: Notice | null): Deed {
   // By hand, the next choice must not wait for a film of disks and connections.
   const skips = isByHand(trace.head.world);
-  const told = state.isWorkbench && !skips ? trace : foresee(trace, state.entry);
+  const told = state.isWorkbench && !skips ? trace : storyOfAct(state, trace);
   const reached = skips ? told : trace;
   const forked = fork(state, told, text);
   if (forked.branches.length > maxBranches)

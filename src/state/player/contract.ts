@@ -33,7 +33,9 @@ export interface PlayerState extends MadeRun, View, Manner {
   /** The selection whose verbs have made room for an offer to undo. Another click brings them back. */
   readonly actedOn: Selection | null;
   readonly isPlaying: boolean;
-  /** The heartbeats after the end of the story. They do not count as playing, and the playhead stays. */
+  /** Whether Play shows this run. There it has no end: the cluster goes on after its story, and playing never rewinds. */
+  readonly isLive: boolean;
+  /** The time after the end of the story. It does not count as playing, and the playhead stays. */
   readonly life: Life | null;
   /** A command that runs to an instant as fast as possible. Null while the user watches. */
   readonly running: { readonly command: string; readonly until: Instant } | null;
@@ -82,7 +84,7 @@ export interface PlayerActions {
   pause(): void;
   togglePlay(): void;
   readonly animate: Playback['animate'];
-  /** At the end of a story, starts or resumes the loop of heartbeats, if the cluster has one. */
+  /** At the end of a story, lets time pass on a copy of the run, if anything is due. */
   live(): void;
   /** Runs to an instant as fast as possible, with some steps in each frame. `pause` stops it. */
   runTo(until: Instant, command: string): void;

@@ -18,8 +18,8 @@ export interface HeartbeatLoop extends Scale {
   readonly again: Instant;
 }
 
-const [fewestRounds, mostRounds] = [3, 14];
-const [stepsInPart, mostSteps] = [16, 800];
+export const [fewestRounds, mostRounds] = [3, 14];
+export const [stepsInPart, mostSteps] = [16, 800];
 
 /** Null if the next rounds bring news, or if no heartbeat follows. */
 export function heartbeatLoop(run: AnyTrace, { story }: ProtocolEntry): HeartbeatLoop | null {
@@ -51,7 +51,7 @@ const hasNews = ({ scenes, lanes, flights }: Telling, before: Telling): boolean 
   [...slice(flights, before.flights.length)].some(({ tokens }) => tokens.length > 0);
 
 /** The two rounds before which the timers are most alike, so that the rings hardly jump when the loop starts again. */
-function smoothestSeam(trace: AnyTrace, starts: readonly Instant[]): Interval | null {
+export function smoothestSeam(trace: AnyTrace, starts: readonly Instant[]): Interval | null {
   const moments = starts.map((at) => ({ at, timers: timersBefore(trace, at) }));
   const seams = moments.flatMap((first, i) =>
     moments.slice(i + fewestRounds).map((second) => {

@@ -2,6 +2,7 @@ import type { Branch } from '../../engine/runs/made-run';
 import type { Notice } from '../../engine/runs/notice';
 import type { PlayerActions, PlayerState } from './contract';
 import type { Store } from './transport';
+import { newsOf } from './watched';
 
 /** What undo restores: the run and the view. Versions of a trace share their steps, so this needs little memory. */
 export type Remembered = Readonly<ReturnType<typeof runOf>>;
@@ -70,7 +71,7 @@ function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
 }
 
 export function runOf(state: PlayerState) {
-  const { entry, scenario, title, summary, notes, scriptEnd } = state;
-  const { branches, branch, playhead, step, furthest } = state;
+  const { entry, scenario, title, summary, notes, scriptEnd, furthest } = state;
+  const { branches, branch, playhead, step } = newsOf(state.life) ?? state;
   return { entry, scenario, title, summary, notes, scriptEnd, branches, branch, playhead, step, furthest };
 }

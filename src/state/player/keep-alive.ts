@@ -1,18 +1,40 @@
-import type { PlayerStore } from './contract';
+import { currentTrace } from '../../engine/runs/selectors';
+import { isBroken } from './advance';
+import { clusterStatus } from './cluster-status';
+import type { PlayerState, PlayerStore } from './contract';
 import { hasEnded } from './transport';
+import { newsOf } from './watched';
 
-/** Lets the cluster live whenever playing or an act ends the story. The result puts it to rest. */
-export function keepAlive(player: PlayerStore): () => void {
+export interface LifeOptions {
+  /** As in `PlayerState`. Without it, only heartbeats follow the story. */
+  readonly isLive?: boolean;
+  /** The user prefers less motion, so a loop of heartbeats never starts by itself. */
+  readonly isCalm?: boolean;
+}
+
+/** Lets the cluster live whenever playing or an act ends the story. The result puts it to rest, and keeps its news. */
+export function keepAlive(player: PlayerStore, { isLive = false, isCalm = false }: LifeOptions = {}): () => void {
   let isKept = true;
+  player.setState({ isLive });
+  const goOn = (): void => {
+    const state = player.getState();
+    const isAtAlarm = isLive && isBroken(currentTrace(state), state.step);
+    if (isKept && !isAtAlarm && (!isCalm || clusterStatus(state) === 'paused')) state.live();
+  };
   const stop = player.subscribe((state, before) => {
     const hasStopped = before.isPlaying && !state.isPlaying && hasEnded(state);
     const hasActed = state.undoable !== before.undoable && state.scenario === before.scenario;
     // A talk or a lesson first pauses, and then moves to its stop.
-    if (hasStopped || hasActed) queueMicrotask(() => isKept && player.getState().live());
+    if (hasStopped || hasActed) queueMicrotask(goOn);
+    if (isCalm && loops(state) && before.life !== null && !loops(before)) state.pause();
   });
   return () => {
     isKept = false;
     stop();
-    player.setState({ life: null });
+    const news = newsOf(player.getState().life);
+    if (news !== null) player.getState().seek(news.playhead);
+    player.setState({ life: null, isLive: false });
   };
 }
+
+const loops = ({ life }: PlayerState): boolean => life !== null && life.stretch.again !== null;

@@ -41,6 +41,7 @@ const dated = (changes: Partial<PlayerState>, present: StepIndex): Partial<Playe
 export const resting = {
   actedOn: null,
   isPlaying: false,
+  isLive: false,
   life: null,
   running: null,
   told: null,

@@ -1,13 +1,16 @@
 import { currentTrace } from '../../engine/runs/selectors';
 import { endOf, lastStep } from '../../engine/runs/timeline';
-import type { PlayerActions } from './contract';
+import { hasNewsAhead } from './cluster-status';
+import type { Player, PlayerActions } from './contract';
 import { sceneAt, stopOf, toldRun } from './told-run';
 import { hasEnded, type Store } from './transport';
+import { watched } from './watched';
 
 /** Moves from sentence to sentence and from chapter to chapter. */
-export function createScenes({
-  get,
-}: Store): Pick<PlayerActions, 'nextScene' | 'previousScene' | 'nextChapter' | 'previousChapter'> {
+export function createScenes(
+  store: Store,
+): Pick<PlayerActions, 'nextScene' | 'previousScene' | 'nextChapter' | 'previousChapter'> {
+  const get = (): Player => watched(store.get());
   const goTo = (position: number): void => {
     const stop = stopOf(get(), position);
     if (stop === undefined) return;
@@ -22,7 +25,7 @@ export function createScenes({
     const known = currentTrace(get());
     if (step < lastStep(known)) stopAt(endOf(known));
     else if (isWorkbench) stepForward();
-    else if (!hasEnded(get())) play();
+    else if (!hasEnded(get()) || hasNewsAhead(get())) play();
   };
   /** Goes to the beginning of the scene, or to the one before if the playhead is there already. */
   const back = (first: number, before: number): void =>

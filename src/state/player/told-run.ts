@@ -85,10 +85,12 @@ export const saidIn = (language: Language, notes: readonly Note[]): readonly Sai
 
 /** The clock for a reader of these words. */
 export function readingAloud(trace: AnyTrace, telling: Telling, words: Translate): PacedReading {
-  const timeOf = ({ claim: { says, because } }: Scene): number =>
-    readingSeconds([says, because].map((each) => (each === null ? '' : words(each))).join(' '));
+  const timeOf = (scene: Scene): number => secondsToRead(scene, words);
   return readingOf(telling, endOf(trace), usualLatency(trace), timeOf);
 }
+
+export const secondsToRead = ({ claim: { says, because } }: Scene, words: Translate): number =>
+  readingSeconds([says, because].map((each) => (each === null ? '' : words(each))).join(' '));
 
 /** The notes that belong to this branch. After an act of the user they no longer fit. */
 export const notesOf = (state: Told): readonly Note[] =>

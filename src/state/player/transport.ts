@@ -1,10 +1,6 @@
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { type Instant, instant, type StepIndex } from '../../engine/kernel/ids';
 import { isAtRest } from '../../engine/kernel/is-at-rest';
 import { runLimits } from '../../engine/kernel/limits';
-import { oncePer } from '../../engine/kernel/once-per';
-import type { AnyTrace } from '../../engine/runs/any-trace';
-import { foresee } from '../../engine/runs/foresee';
 import type { Notice } from '../../engine/runs/notice';
 import { type Place, placeAt } from '../../engine/runs/place-at';
 import { currentTrace } from '../../engine/runs/selectors';
@@ -12,14 +8,17 @@ import { beforeFirst, endOf, instantOf, lastStep, stepBefore } from '../../engin
 import type { Reading } from '../../engine/story/reading';
 import { advance, type Halt, manySteps, maxStepsPerFrame, nextOf, nextPlace, steppedTo } from './advance';
 import { startOfStories } from './beginning';
-import { isChanged, withTrace } from './branches';
+import { withTrace } from './branches';
 import { toldNext } from './calm';
 import type { Player, PlayerActions, PlayerState } from './contract';
 import { paceOf } from './known-pace';
-import { lifeAfter, lived } from './life';
+import { lifeAfter, lived, type Shown } from './life';
 import { type Clock, createPlayback } from './playback';
 import { isMoving } from './shown';
+import { preparedStart } from './start/prepared-start';
+import { isTold, livesOn, wholeStory } from './story-end';
 import { toldRun } from './told-run';
+import { momentOf, newsOf, watched } from './watched';
 
 export interface Store {
   get(): Player;
@@ -47,12 +46,17 @@ export function createTransports(
     }
   };
   const playback = createPlayback(clock, (elapsedMs) => {
-    const { life, speed } = stateOf(states(), 0);
+    const state = stateOf(states(), 0);
     if (isPlaying()) pass(elapsedMs);
-    else if (life?.isPaused === false) setAll({ life: lived(life, elapsedMs * speed) });
+    else if (state.life?.isPaused === false) setAll(lived(state, state.life, elapsedMs * state.speed));
     return states().every(isMoving);
   });
   const isPlaying = (): boolean => states().every((state) => state.isPlaying);
+  const isLive = (): boolean => stores.length === 1 && states().every((state) => state.isLive && !state.isWorkbench);
+  /** Makes the copy the run. By default only if it has news, which the user must find again after a move. */
+  const keepCopy = (moment: Shown | null = newsOf(stateOf(states(), 0).life)): void => {
+    if (moment !== null && stores.length === 1) setAll(momentOf(moment));
+  };
   const pass = (elapsedMs: number): void => {
     const now = states();
     const running = now[0]?.running ?? null;
@@ -71,6 +75,7 @@ export function createTransports(
       set({ isPlaying: false, running: null, playhead: instant(Math.floor(get().playhead)), ...notice });
   };
   const runTo = (until: Instant, command: string): void => {
+    keepCopy();
     setAll({ isPlaying: true, running: { until, command } });
     // Finish a short command before the call returns.
     pass(0);
@@ -78,9 +83,7 @@ export function createTransports(
   };
   /** Computes all stories before they play, up to the end of the longest one. Otherwise the clock would change on the way. */
   const foretell = (): void => {
-    const traces = states().map((state) =>
-      endsWithNote(state) ? currentTrace(state) : foresee(currentTrace(state), state.entry),
-    );
+    const traces = states().map(wholeStory);
     const end = greatest(traces.map(endOf)) ?? instant(0);
     for (const [run, { get, set }] of stores.entries()) {
       const trace = traces[run];
@@ -88,7 +91,8 @@ export function createTransports(
     }
   };
   const play = (): void => {
-    // At the end of the story, it starts again where it opened.
+    if (isLive() && states().every(isOver)) return live();
+    // Elsewhere, a story that is over starts again where it opened.
     if (states().every(isOver)) {
       moveTo(states().map(beginningOf));
       seek(startOfStories(states()));
@@ -99,29 +103,35 @@ export function createTransports(
   const live = (): void => {
     const state = stateOf(states(), 0);
     if (stores.length > 1 || isMoving(state) || !isOver(state)) return;
-    const life = state.life ?? lifeAfter(state);
-    if (life === null) return;
+    if (state.life?.halt === 'long') keepCopy();
+    const kept = stateOf(states(), 0);
+    const life = kept.life ?? lifeAfter(kept);
+    if (life === null || life.halt !== null) return;
     setAll({ life: { ...life, isPaused: false } });
     playback.wake();
   };
   const togglePlay = (): void => {
-    if (states().some(isMoving)) pause();
-    else if (stateOf(states(), 0).life !== null) live();
+    if (states().some(isMoving)) return pause();
+    if (stateOf(states(), 0).life !== null) live();
     else play();
+    if (isLive() && !states().some(isMoving))
+      setAll({ notice: { kind: 'info', id: 'story.nothingToPlay', values: {} } });
   };
-  const seek = (when: Instant): void => moveTo(placesAt(states(), instant(Math.max(0, Math.round(when)))));
-  const toStart = (): void => {
-    pause();
-    moveTo(states().map(beginningOf));
+  const seek = (when: Instant): void => {
+    keepCopy();
+    moveTo(placesAt(states(), instant(Math.max(0, Math.round(when)))));
   };
-  /** Pauses and moves to an instant. Null is the beginning. */
+  /** Pauses and moves to an instant. Null is the beginning. Play shows nothing earlier than a prepared start. */
   const stopAt = (when: Instant | null): void => {
-    if (when === null) return toStart();
     pause();
-    seek(when);
+    keepCopy();
+    const goal = greatest([when, isLive() ? preparedStart(stateOf(states(), 0)) : null]);
+    if (goal === null) moveTo(states().map(beginningOf));
+    else seek(goal);
   };
-  const stepForward = ({ set }: Store): void => {
+  const stepForward = ({ get, set }: Store): void => {
     pause();
+    if (livesOn(get())) keepCopy(get().life);
     const places = states().map(placeOf);
     const ahead = nextOf(places);
     if (typeof ahead === 'string') set({ notice: halted(ahead) });
@@ -137,23 +147,26 @@ export function createTransports(
         togglePlay,
         live,
         seek,
-        seekStep: (step) => stopAt(instantOfKnown(store.get(), step)),
+        seekStep: (step) => stopAt(instantOfKnown(watched(store.get()), step)),
         stopAt,
-        stepBack: () => stopAt(instantBefore(states())),
+        stepBack: () => stopAt(instantBefore(states().map(watched))),
         stepForward: () => stepForward(store),
-        toStart,
-        toEnd: () => stopAt(greatest(states().map((state) => instantOfKnown(state, lastStep(currentTrace(state)))))),
+        toStart: () => stopAt(null),
+        toEnd: () =>
+          stopAt(
+            greatest(
+              states()
+                .map(watched)
+                .map((state) => instantOfKnown(state, lastStep(currentTrace(state)))),
+            ),
+          ),
       }) satisfies Partial<PlayerActions>,
   );
 }
 
-/** No protocol knows whether retries under a user's rule are in vain. So a note at the end of such a scenario has the last word. */
-const endsWithNote = (state: PlayerState): boolean =>
-  currentTrace(state).setup.code !== undefined && state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);
+const isOver = (state: PlayerState): boolean => state.life !== null || isTold(state, placeOf(state));
 
-const isOver = (state: PlayerState): boolean => isTold(state, placeOf(state));
-
-/** Whether nothing follows. In the Workbench, the heartbeats of a quiet run follow. */
+/** Whether the story is over. In the Workbench, the heartbeats of a quiet run follow. */
 export const hasEnded = (state: PlayerState): boolean =>
   isOver(state) || typeof nextPlace(currentTrace(state), state.step) === 'string';
 
@@ -230,6 +243,8 @@ function hurried(
 }
 
 function played(states: readonly Player[], elapsedMs: number, reading: Reading): readonly Partial<PlayerState>[] {
+  // An act or an undo can end the story between two frames.
+  if (states.every((state) => livesOn(state) && isOver(state))) return states.map(() => ({ isPlaying: false }));
   const speed = Math.max(...states.map((state) => state.speed));
   const haste = Math.max(...states.map((state) => state.haste));
   const watching = states.length > 1 ? null : toldRun(stateOf(states, 0)).reading.watching;
@@ -239,7 +254,12 @@ function played(states: readonly Player[], elapsedMs: number, reading: Reading):
     halted: run,
   } = advance(states.map(placeOf), elapsedMs * speed, {
     paceOf: (from, next) => paceOf({ reading, watching, haste }, from, next),
-    isStop: (i, { trace, step }) => stateOf(states, i).breakpointAt(trace, step) !== null,
+    isStop: (i, place) => {
+      const state = stateOf(states, i);
+      // A long frame must not add steps that belong to the copy.
+      const isAtEnd = states.length === 1 && livesOn(state) && isTold(state, place);
+      return isAtEnd || state.breakpointAt(place.trace, place.step) !== null;
+    },
   });
   const changes = places.map((place, i) => moved(stateOf(states, i), place));
   if (states.every((state, i) => isTold(state, places[i]) || hasSettled(state, places[i])))
@@ -261,16 +281,6 @@ function played(states: readonly Player[], elapsedMs: number, reading: Reading):
       : {}),
   }));
 }
-
-/** Whether the story is over. After that there are only heartbeats. */
-const isTold = (state: PlayerState, place: Place | undefined): boolean =>
-  place !== undefined &&
-  !state.isWorkbench &&
-  place.step === lastStep(place.trace) &&
-  (endsWithNote(state) || settledIn(state.entry)(place.trace));
-
-/** While the cluster lives, several views ask in every frame. */
-const settledIn = oncePer(({ dialect }: ProtocolEntry) => oncePer((trace: AnyTrace) => isAtRest(trace, dialect)));
 
 /** Whether playing has reached the known end of a quiet run. In the Workbench you can play on, to watch the heartbeats. */
 function hasSettled(state: PlayerState, place: Place | undefined): boolean {

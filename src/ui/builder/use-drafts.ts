@@ -8,7 +8,8 @@ import { answerOfSize, type BuildOffer, protocolIn } from '../../state/player/cl
 import type { PlayerState } from '../../state/player/contract';
 import { type Draft, draftOf, freshDraft, withAnswers } from '../../state/player/start/draft';
 import type { Edit } from '../../state/player/start/edits';
-import { ownDraftOf, ownId, type Titles } from '../../state/player/start/read-start';
+import { ownId } from '../../state/player/start/prepared-start';
+import { ownDraftOf, type Titles } from '../../state/player/start/read-start';
 import type { TypedScenario } from '../../state/player/start/read-text';
 import { usePlayerStore } from '../../state/player/use-player';
 

@@ -4,7 +4,9 @@ import type { Question } from '../../engine/kernel/describe';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { PlayerStore } from '../../state/player/contract';
+import { isResumable } from '../../state/player/shown';
 import { usePlayer } from '../../state/player/use-player';
+import { watched } from '../../state/player/watched';
 
 interface Asked {
   readonly question: Question;
@@ -25,14 +27,17 @@ let goOn: () => void = () => undefined;
 
 /** Stops the run and answers a question about this moment. An old error disappears. The answer disappears as soon as the run moves. */
 export function ask(player: PlayerStore, question: Question): void {
-  const { isPlaying, pause, dismissNotice, step, ...run } = player.getState();
+  const { pause, dismissNotice } = player.getState();
+  const isPlaying = isResumable(player.getState());
   pause();
   dismissNotice();
+  const { step, ...run } = watched(player.getState());
   const trace = currentTrace(run);
   change({ question, trace });
   goOn = isPlaying ? () => player.getState().play() : () => undefined;
-  unsubscribe = player.subscribe((now) => {
-    if (now.isPlaying || now.step !== step || currentTrace(now) !== trace) change(null);
+  unsubscribe = player.subscribe((state) => {
+    const now = watched(state);
+    if (isResumable(now) || now.step !== step || currentTrace(now) !== trace) change(null);
   });
 }
 

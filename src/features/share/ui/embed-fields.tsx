@@ -1,7 +1,7 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { usePlayer } from '../../../state/player/use-player';
+import { useStoredRun } from '../../../state/player/use-player';
 import { Check, Field, Input } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import { type EmbedPanel, type EmbedWishes, embedPanels, type SharePorts } from './ports';
@@ -18,7 +18,7 @@ export function EmbedFields({ link, title, ports }: EmbedFieldsProps): JSX.Eleme
   const t = useWords();
   const [wishes, setWishes] = useState(usual);
   const change = (part: Partial<EmbedWishes>): void => setWishes({ ...wishes, ...part });
-  const steps = usePlayer((state) => currentTrace(state).steps.length);
+  const steps = useStoredRun((state) => currentTrace(state).steps.length);
   const limit = (text: string): number | null => (text === '' ? null : Math.min(steps, Math.max(0, Number(text))));
   return (
     <section className="share-embed">

@@ -11,9 +11,7 @@ import { withoutLastGaps, wordsIn } from '../../../engine/text/typed-rows';
 import { halfWidth } from '../../../engine/text/typed-signs';
 import type { BuildOffer } from '../cluster-draft';
 import { answersOf, type Draft, draftOf, readSettings, type Seat, seatsOf, startLineIn } from './draft';
-
-/** The id of every scenario that the editor makes. */
-export const ownId = 'cluster';
+import { ownId } from './prepared-start';
 
 /** A field of a card, or an entry of a log, counted from 1. Without a name, `key` is a setting or a command. */
 export interface Spot {

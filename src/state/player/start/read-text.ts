@@ -6,7 +6,8 @@ import type { Diagnostic } from '../../../engine/scenario/problem';
 import { readParts } from '../../../engine/scenario/script';
 import type { BuildOffer } from '../cluster-draft';
 import type { Draft } from './draft';
-import { ownDraftOf, ownId, type Titles } from './read-start';
+import { ownId } from './prepared-start';
+import { ownDraftOf, type Titles } from './read-start';
 
 /** The text of a scenario as the user has typed it. It has either a problem, or a scenario and a draft. */
 export interface TypedScenario {

@@ -1,4 +1,5 @@
 import { type HTMLAttributes, type PointerEvent, useRef, useState } from 'react';
+import { isResumable } from '../../../state/player/shown';
 import { usePlayerStore } from '../../../state/player/use-player';
 import type { Point } from '../../stage/ways';
 import { type Pull, pullOf } from './pull';
@@ -68,7 +69,7 @@ export function usePull({ width, find, point, finish, click }: PullOptions): {
         const from = placeOf(event);
         const target = event.button === 0 && event.isPrimary ? find(from) : null;
         isClick.current = target !== null;
-        press.current = target && { target, from, wasPlaying: player.getState().isPlaying };
+        press.current = target && { target, from, wasPlaying: isResumable(player.getState()) };
         // Otherwise the same movement could also be a stroke that cuts the network.
         event.currentTarget.toggleAttribute('data-pressed', target !== null);
         if (target !== null) point(target);

@@ -7,6 +7,7 @@ import { currentTrace, stepAtPlayhead } from '../../../engine/runs/selectors';
 import { watchedProcess } from '../../../state/player/targets';
 import { currentScene } from '../../../state/player/told-run';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { watched } from '../../../state/player/watched';
 import { type AnyStep, type LinePlace, nearestStep, shownStep, stepRunning } from './steps';
 import { toldStep } from './told-step';
 
@@ -44,7 +45,7 @@ export function useStepping(algorithm: Algorithm): Stepping {
   });
   const process = usePlayer(watchedProcess);
   if (miss !== null && (miss.step !== step || miss.process !== process)) setMiss(null);
-  const index = Math.min(step?.index ?? -1, currentTrace(player.getState()).steps.length);
+  const index = Math.min(step?.index ?? -1, currentTrace(watched(player.getState())).steps.length);
   const dismiss = (): void => setMiss(null);
   const goTo = ({ at }: AnyStep, line?: Line): void => {
     player.getState().stopAt(at);
@@ -52,7 +53,7 @@ export function useStepping(algorithm: Algorithm): Stepping {
   };
   // The Workbench has not computed the steps after its last act yet.
   const wholeRun = (): AnyTrace => {
-    const state = player.getState();
+    const state = watched(player.getState());
     return state.isWorkbench ? foresee(currentTrace(state), state.entry) : currentTrace(state);
   };
   const move = (way: 1 | -1): void => {

@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { endNote, hasNewsAhead } from '../../../state/player/cluster-status';
 import { isMoving } from '../../../state/player/shown';
 import { usePlayer } from '../../../state/player/use-player';
 import { useIsOver } from '../../use-story';
@@ -41,7 +42,9 @@ export function PlayButton(): JSX.Element {
 function SceneButton({ action }: { readonly action: 'previousScene' | 'nextScene' }): JSX.Element {
   const t = useWords();
   const go = usePlayer((state) => state[action]);
-  const isOver = useIsOver() && action === 'nextScene';
+  const goesOn = usePlayer(hasNewsAhead);
+  const note = usePlayer(endNote);
+  const isOver = useIsOver() && !goesOn && action === 'nextScene';
   return (
     // With `disabled`, the button would lose the focus.
     <button
@@ -49,7 +52,7 @@ function SceneButton({ action }: { readonly action: 'previousScene' | 'nextScene
       data-testid={action}
       aria-label={t(`story.time.${action}`)}
       aria-disabled={isOver}
-      title={isOver ? t('story.over') : undefined}
+      title={isOver && note !== null ? t(note) : undefined}
       onClick={go}
     >
       <Sign outline={outlines[action]} />

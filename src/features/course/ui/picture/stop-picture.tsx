@@ -70,7 +70,7 @@ function RunPicture({ stop, isTurned, kind, pointed = null, room, isFull, reset 
       card.toggleAttribute('data-lit', card.dataset.process === pointed);
   });
   useDeselect();
-  useLife(!isSealed);
+  useLife(isSealed ? 'none' : 'heartbeats');
   const size = { '--width': layout.width } as CSSProperties;
   return (
     <MeasuresContext value={layout.around}>

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { usePlayer } from '../../../../state/player/use-player';
+import { useStoredRun } from '../../../../state/player/use-player';
 import { offeredViews } from '../../../../ui/band/views';
 import { Button, Check, Field, Input, Select } from '../../../../ui/controls';
 import { type ExportSettings, rangeOf, rangeTypes, speeds, widths } from './settings';
@@ -20,7 +20,7 @@ export function LookFields({
   change,
 }: SettingsFieldsProps & { readonly names: readonly Look[] }): JSX.Element {
   const t = useWords();
-  const entry = usePlayer((state) => state.entry);
+  const entry = useStoredRun((state) => state.entry);
   // A picture without a view still has the main view of its protocol.
   const views = entry.mainView ? offeredViews(entry) : [...offeredViews(entry), 'none' as const];
   const choice = <Name extends Look>(
@@ -52,8 +52,8 @@ export function LookFields({
 /** Which steps to export. */
 export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Element {
   const t = useWords();
-  const trace = usePlayer(currentTrace);
-  const step = usePlayer((state) => state.step);
+  const trace = useStoredRun(currentTrace);
+  const step = useStoredRun((state) => state.step);
   const count = trace.steps.length;
   const range = rangeOf(settings, trace, step);
   const values = range === null ? {} : { from: range.from + 1, to: range.to + 1, count: range.to - range.from + 1 };

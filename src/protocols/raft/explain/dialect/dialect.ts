@@ -23,6 +23,7 @@ import { writeSetup } from './setup-writer';
 export const dialect: Dialect<Raft> = {
   ...{ readSetup, writeSetup, readRequest, writeRequest, requests: requestVerbs },
   ...{ readExpectation, expectations: expectationForms, isSettled, facts },
+  retriesInVain,
   roles: { leader: leaderOf },
   samples: { message: 'AppendEntries', answer: 'Appended', timer: 'heartbeat', milestone: 'leaderElected' },
 };
@@ -33,11 +34,7 @@ export const dialect: Dialect<Raft> = {
  */
 function isSettled(trace: Trace<Raft>): boolean {
   const { world } = trace.head;
-  const isQuiet = upcoming(world).every((entry) => {
-    if (entry.type === 'boot' || entry.type === 'synced' || entry.type === 'event') return false;
-    return entry.type !== 'arrive' || entry.parcel.type !== 'message' || isHeartbeat(entry.parcel.message);
-  });
-  if (!isQuiet) return false;
+  if (!isQuiet(world)) return false;
   const { leader: newest } = overviewOf(world);
   const hasMajority = (id: ProcessId): boolean => reachesMajority(world, id);
   // If a rule is off, a term can have several leaders. The one with a majority can go on.
@@ -58,6 +55,24 @@ function isSettled(trace: Trace<Raft>): boolean {
     // The next heartbeat or another attempt will answer a read.
     return context.commitIndex === last && lastIndex(context.stable.log) === last && context.reads.length === 0;
   });
+}
+
+const isQuiet = (world: World<Raft>): boolean =>
+  upcoming(world).every((entry) => {
+    if (entry.type === 'boot' || entry.type === 'synced' || entry.type === 'event') return false;
+    return entry.type !== 'arrive' || entry.parcel.type !== 'message' || isHeartbeat(entry.parcel.message);
+  });
+
+/** Whether nobody can lead, and two elections have begun since the last act. `isTold` misses those of a server that was a candidate before. */
+function retriesInVain({ steps, interventions, head: { world } }: Trace<Raft>): boolean {
+  if (!isQuiet(world) || canAnyWin(world) || isStillLed(world)) return false;
+  if (leaders(world).some((id) => reachesMajority(world, id))) return false;
+  const since = at(interventions, interventions.length - 1)?.step ?? -1;
+  const timeouts = [...slice(steps, since + 1)].filter(
+    ({ occurrence }) =>
+      occurrence.type === 'event' && occurrence.event.kind === 'timer' && occurrence.event.timer === 'electionTimeout',
+  );
+  return timeouts.length >= 2;
 }
 
 /**

@@ -8,7 +8,7 @@ import { clientExpectations, readExpectation } from './expectations';
 import { facts } from './facts';
 import { withProperQuotes } from './proper-quotes';
 import { readRequest, requestVerbs, writeRequest } from './request-words';
-import { isSettled } from './settled';
+import { cleanupDeadlines, isSettled } from './settled';
 import { readSetup } from './setup-reader';
 import { writeSetup } from './setup-writer';
 
@@ -22,6 +22,7 @@ export const dialect: Dialect<Service> = {
   withProperQuotes,
   exceededIn,
   ...{ readSetup, writeSetup, readRequest, writeRequest, readExpectation, isSettled, facts },
+  cleanup: { timer: 'containers', deadlines: cleanupDeadlines },
   roles: Object.fromEntries(roles),
   requests: requestVerbs,
   expectations: [...clientExpectations, ...ensemble.expectations],

@@ -1,3 +1,4 @@
+import { type Instant, instant } from '../../../../engine/kernel/ids';
 import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
@@ -72,3 +73,11 @@ function isServerAtRest(world: World<Service>, process: World<Service>['processe
     mortals(server.tree.root).every(({ node }) => (dueAt(node) ?? horizon) >= horizon)
   );
 }
+
+/** From when a leader may delete each empty container, and each znode with a time to live. */
+export const cleanupDeadlines = (world: World<Service>): readonly Instant[] =>
+  world.processes.flatMap((process) => {
+    const server = process.status === 'up' && process.timers.containers !== undefined ? serverOf(process) : null;
+    const deadlinesMs = server === null ? [] : mortals(server.tree.root).flatMap(({ node }) => dueAt(node) ?? []);
+    return deadlinesMs.map((ms) => instant(ms * 1000));
+  });
