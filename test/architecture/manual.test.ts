@@ -29,11 +29,12 @@ function leadsSomewhere(page, link) {
 }
 
 describe('the manual', () => {
-  it('has every page in the table of the README', () => {
-    const table = readFileSync('README.md', 'utf8')
+  it('has every page in its index', () => {
+    const table = readFileSync('docs/README.md', 'utf8')
       .split('\n')
       .filter((line) => line.startsWith('| ['));
-    expect(pages.filter((page) => !table.some((row) => row.includes(`](${page})`)))).toEqual([]);
+    const isListed = (page) => table.some((row) => row.includes(`](${page.replace('docs/', '')})`));
+    expect(pages.filter((page) => !isListed(page))).toEqual(['docs/README.md']);
   });
 
   it('shows exactly the pictures that `npm run screenshots` takes', () => {
