@@ -4,6 +4,7 @@ import { measureClients } from './cases/clients';
 import { measureEngine } from './cases/engine';
 import { measureExportSize } from './cases/export-size';
 import { measureGrowth } from './cases/growth';
+import { measureIdleHour } from './cases/idle-hour';
 import { measureOpenLink } from './cases/open-link';
 import { profileEngine } from './cases/profile';
 import { measureProtocol } from './cases/protocol';
@@ -20,6 +21,7 @@ const tasks = {
   profile: profileEngine,
   protocol: measureProtocol,
   retained: measureRetained,
+  idleHour: measureIdleHour,
   seek: measureSeek,
   growth: measureGrowth,
   exportSize: measureExportSize,

@@ -24,5 +24,8 @@ test('after the story the cluster lives, until the user pauses or prefers less m
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(play).toHaveAccessibleName('Play');
   await play.click();
+  await expect(play).toHaveAccessibleName('Pause');
+  expect(await stepNumber(page)).toBe(end);
+  await page.keyboard.press('Home');
   await expect.poll(() => stepNumber(page)).toBeLessThan(end);
 });

@@ -11,7 +11,7 @@ export function measureRetained({ servers, steps }: { readonly servers: number; 
   return { steps: trace.steps.length, bytesPerStep: (after - before) / trace.steps.length };
 }
 
-function heapAfterCollection(): number {
+export function heapAfterCollection(): number {
   collectGarbage();
   collectGarbage();
   return process.memoryUsage().heapUsed;

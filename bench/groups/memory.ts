@@ -1,4 +1,4 @@
-import { atMost, type Figure } from '../figures';
+import { atMost, detail, type Figure } from '../figures';
 import { number } from '../table';
 import type { Bench } from './context';
 
@@ -13,5 +13,19 @@ export async function memoryFigures(bench: Bench): Promise<readonly Figure[]> {
       ...{ unit: 'bytes', goal: servers === 5 ? atMost(1000) : null, details: [] },
     });
   }
+  for (const protocol of ['zookeeper', 'raft'])
+    for (const servers of bench.isQuick ? [5] : [5, 25]) {
+      const name = `${protocol}, ${servers} servers`;
+      bench.say(`memory, an idle hour of ${name}`);
+      const { growth, addedBytes } = await bench.measure('idleHour', { protocol, servers });
+      figures.push({
+        group: 'memory: heap after an idle hour, with the same link',
+        name,
+        value: growth * 100,
+        unit: '%',
+        goal: atMost(105),
+        details: [detail('added', addedBytes, 'bytes')],
+      });
+    }
   return figures;
 }

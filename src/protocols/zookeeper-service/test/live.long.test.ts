@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { clusterStatus, isIdle } from '../../../state/player/cluster-status';
+import type { Player } from '../../../state/player/contract';
+import { liveCluster } from '../../../state/player/live-fixture';
+import { watched } from '../../../state/player/watched';
+import { entries } from '../entries';
+
+const clusterWith = (line: string) =>
+  liveCluster(
+    `---\nclients: {A: {}}\nconfig: {extendedTypesEnabled: on}\n---\nrun settled\n${line}\nrun settled`,
+    entries[0],
+  );
+const hasZnode = (state: Player): boolean =>
+  JSON.stringify(worldAtPlayhead(state).processes[0].state.context.tree.root).includes('brief');
+
+it('a time to live ends while the user watches, and the page says that time runs fast', async () => {
+  const { get, watch } = clusterWith('A create -t 90000 /brief x');
+  const { branches } = get();
+  get().play();
+  expect([hasZnode(get()), clusterStatus(get())]).toEqual([true, 'rushing']);
+  expect(await watch(120, (state) => !hasZnode(state))).toBeLessThan(30);
+  await watch(120);
+  expect([hasZnode(watched(get())), isIdle(get())]).toEqual([false, true]);
+  expect(get().branches).toBe(branches);
+});
+
+it('the session of a dead client expires while the user watches', async () => {
+  const { get, watch } = clusterWith('A create -e /brief x');
+  get().command('crash A');
+  expect(hasZnode(get())).toBe(true);
+  expect(await watch(120, (state) => !hasZnode(state))).toBeLessThan(40);
+});
+
+it.each(['A create -e /brief x', 'A create -t 864000000 /brief x'])('nothing is in reach after %s', (line) => {
+  expect(isIdle(clusterWith(line).get())).toBe(true);
+});
