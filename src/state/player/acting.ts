@@ -21,6 +21,7 @@ import { fork } from './fork';
 import { remembering } from './history';
 import { keyActs } from './key-acts';
 import type { Shown } from './life';
+import { beginTelling } from './partly-told';
 import { runInKnownFuture } from './run-known';
 import { storyOfAct } from './story-end';
 import { moved, type Store } from './transport';
@@ -33,11 +34,13 @@ export const longestLog = 500;
 export function createActing({ get, set }: Store): Pick<PlayerActions, 'act' | 'actByKey' | 'command' | 'demonstrate'> {
   const carryOut = ({ isDone, changes }: Deed, waits = false): boolean => {
     const hasActed = changes.branches !== undefined;
-    set(changes);
+    const next = { ...get(), ...changes };
     // The story continues on its own. If it is over, do not play: that would restart it. In the Workbench you decide when
     // time passes.
-    const continues = get().step < lastStep(currentTrace(get()));
-    if (isDone && hasActed && continues && !waits && !get().isWorkbench) get().play();
+    const continues = next.step < lastStep(currentTrace(next));
+    const plays = isDone && hasActed && continues && !waits && !next.isWorkbench;
+    set(plays ? { ...changes, partlyTold: beginTelling(next) } : changes);
+    if (plays) get().play();
     return isDone;
   };
   return {

@@ -12,6 +12,7 @@ import type { Selection, View } from '../../engine/runs/view';
 import type { Told } from './calm';
 import type { Done } from './history';
 import type { Life } from './life';
+import type { PartlyTold } from './partly-told';
 import type { Playback } from './playback';
 
 export type Language = 'en' | 'zh-CN';
@@ -37,6 +38,7 @@ export interface PlayerState extends MadeRun, View, Manner {
   readonly isLive: boolean;
   /** The time after the end of the story. It does not count as playing, and the playhead stays. */
   readonly life: Life | null;
+  readonly partlyTold: PartlyTold | null;
   /** A command that runs to an instant as fast as possible. Null while the user watches. */
   readonly running: { readonly command: string; readonly until: Instant } | null;
   /** What lists and tables show while the run plays. Null means the playhead. */

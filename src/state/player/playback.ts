@@ -23,7 +23,11 @@ export type Motion = (elapsedMs: number) => boolean;
 const longestFrameMs = 100;
 
 /** The only clock of the page. It requests frames while `tick` or a motion returns true and the page is visible. */
-export function createPlayback(clock: Clock, tick: (elapsedMs: number) => boolean): Playback {
+export function createPlayback(
+  clock: Clock,
+  tick: (elapsedMs: number) => boolean,
+  whileCovered?: () => void,
+): Playback {
   let pending: number | null = null;
   let before: number | null = null;
   let stopListening: (() => void) | null = null;
@@ -54,7 +58,8 @@ export function createPlayback(clock: Clock, tick: (elapsedMs: number) => boolea
     const elapsed = before === null ? 0 : Math.min(now - before, longestFrameMs);
     const isWaiting = clock.isCovered();
     before = isWaiting ? null : now;
-    if (!isWaiting) {
+    if (isWaiting) whileCovered?.();
+    else {
       for (const motion of motions) if (!motion(elapsed)) motions.delete(motion);
       isAwake &&= tick(elapsed);
     }

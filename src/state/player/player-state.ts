@@ -15,6 +15,7 @@ export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => 
     set({
       told: null,
       ...(endsLife(changes) && { life: null }),
+      ...(changes.isPlaying === false && { partlyTold: null }),
       ...dated(changes, get().step),
       seen: seenAfter(changes, get()),
       furthest: furthestAfter(changes, get()),
@@ -43,6 +44,7 @@ export const resting = {
   isPlaying: false,
   isLive: false,
   life: null,
+  partlyTold: null,
   running: null,
   told: null,
   noticeStep: beforeFirst,

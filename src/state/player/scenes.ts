@@ -10,7 +10,7 @@ import { watched } from './watched';
 export function createScenes(
   store: Store,
 ): Pick<PlayerActions, 'nextScene' | 'previousScene' | 'nextChapter' | 'previousChapter'> {
-  const get = (): Player => watched(store.get());
+  const get = (): Player => ({ ...watched(store.get()), partlyTold: null });
   const goTo = (position: number): void => {
     const stop = stopOf(get(), position);
     if (stop === undefined) return;

@@ -13,6 +13,7 @@ import { type PacedReading, type Reading, readingOf, usualLatency } from '../../
 import { type Scene, type Telling, tell } from '../../engine/story/telling';
 import { noteFor } from './branches';
 import type { Language, PlayerState } from './contract';
+import { toldTrace } from './partly-told';
 import { usedLast } from './used-last';
 
 /** The current run as the page tells it, and the clock of its reader. */
@@ -40,7 +41,7 @@ interface Known extends PacedRun {
 let known: readonly Known[] = [];
 
 export function toldRun(state: Told): PacedRun {
-  const trace = currentTrace(state);
+  const trace = toldTrace(state);
   const { notes, language } = state;
   const isKnown = (one: Known): boolean => one.trace === trace && one.notes === notes && one.language === language;
   const found = known.find(isKnown) ?? { trace, notes, language, ...told(state, trace) };

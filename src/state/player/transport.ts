@@ -13,6 +13,7 @@ import { toldNext } from './calm';
 import type { Player, PlayerActions, PlayerState } from './contract';
 import { paceOf } from './known-pace';
 import { lifeAfter, lived, type Shown } from './life';
+import { tellMore } from './partly-told';
 import { type Clock, createPlayback } from './playback';
 import { isMoving } from './shown';
 import { preparedStart } from './start/prepared-start';
@@ -45,12 +46,18 @@ export function createTransports(
       if (place !== undefined) set(moved(get(), place));
     }
   };
-  const playback = createPlayback(clock, (elapsedMs) => {
+  const finishTelling = (): void => {
+    if (states().some(({ partlyTold }) => partlyTold !== null)) setAll({ partlyTold: null });
+  };
+  const tick = (elapsedMs: number): boolean => {
+    if (states().some(tellMore)) return true;
+    finishTelling();
     const state = stateOf(states(), 0);
     if (isPlaying()) pass(elapsedMs);
     else if (state.life?.isPaused === false) setAll(lived(state, state.life, elapsedMs * state.speed));
     return states().every(isMoving);
-  });
+  };
+  const playback = createPlayback(clock, tick, finishTelling);
   const isPlaying = (): boolean => states().every((state) => state.isPlaying);
   const isLive = (): boolean => stores.length === 1 && states().every((state) => state.isLive && !state.isWorkbench);
   /** Makes the copy the run. By default only if it has news, which the user must find again after a move. */
