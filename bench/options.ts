@@ -13,6 +13,7 @@ export const usualGroups = [
   'build',
   'frames',
   'keys',
+  'acts',
   'open',
   'loading',
   'animation',

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { projectRoot } from '../scripts/dependencies.mjs';
 import { buildChild, buildPage, withTemporaryFolder } from './build';
 import { type Figure, isReached } from './figures';
+import { actFigures } from './groups/acts';
 import { animationFigures } from './groups/animation';
 import { buildFigures } from './groups/build';
 import { checkerFigures } from './groups/checker';
@@ -45,6 +46,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   rules: ruleFigures,
   build: buildFigures,
   frames: frameFigures,
+  acts: actFigures,
   keys: keyFigures,
   open: openFigures,
   loading: loadingFigures,

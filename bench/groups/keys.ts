@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { atMost, detail, type Figure } from '../figures';
+import { delayOfKey } from '../page/key-delay';
 import { atRest } from '../page/rest';
 import { closePage, type Pages, withBrowser } from '../page/served';
 import { median } from '../statistics';
@@ -37,28 +38,7 @@ async function firstPress(pages: Pages, { key, shows }: Press): Promise<number> 
   const page = await pages.page((opened: Page) => opened.emulateMedia({ reducedMotion: 'reduce' }));
   await page.waitForLoadState('networkidle');
   await atRest(page);
-  await page.evaluate(noteDelay, shows);
-  await page.keyboard.press(key);
-  const delay = await page.locator('html[data-bench-delay]').getAttribute('data-bench-delay');
+  const delay = await delayOfKey(page, key, shows);
   await closePage(page);
-  return Number(delay);
-}
-
-/** This runs in the page. It uses methods, because tsx adds a helper to inner functions that the page does not have. */
-function noteDelay(shows: string): void {
-  const watch = {
-    pressed: 0,
-    press({ timeStamp }: Event): void {
-      watch.pressed = timeStamp;
-      requestAnimationFrame(watch.look);
-    },
-    look(): void {
-      requestAnimationFrame(document.querySelector(shows) === null ? watch.look : watch.note);
-    },
-    // The browser has now painted the frame.
-    note(): void {
-      document.documentElement.setAttribute('data-bench-delay', String(performance.now() - watch.pressed));
-    },
-  };
-  window.addEventListener('keydown', watch.press, { capture: true, once: true });
+  return delay;
 }

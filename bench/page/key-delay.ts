@@ -1,0 +1,27 @@
+import type { Page } from '@playwright/test';
+
+/** The milliseconds from a key to the first painted frame in which the selector `shows` matches. It works once for each page. */
+export async function delayOfKey(page: Page, key: string, shows: string): Promise<number> {
+  await page.evaluate(noteDelay, shows);
+  await page.keyboard.press(key);
+  return Number(await page.locator('html[data-bench-delay]').getAttribute('data-bench-delay'));
+}
+
+/** This runs in the page. It uses methods, because tsx adds a helper to inner functions that the page does not have. */
+function noteDelay(shows: string): void {
+  const watch = {
+    pressed: 0,
+    press({ timeStamp }: Event): void {
+      watch.pressed = timeStamp;
+      requestAnimationFrame(watch.look);
+    },
+    look(): void {
+      requestAnimationFrame(document.querySelector(shows) === null ? watch.look : watch.note);
+    },
+    // The browser has now painted the frame.
+    note(): void {
+      document.documentElement.setAttribute('data-bench-delay', String(performance.now() - watch.pressed));
+    },
+  };
+  window.addEventListener('keydown', watch.press, { capture: true, once: true });
+}
