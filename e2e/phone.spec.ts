@@ -89,13 +89,13 @@ test('after an act, the verbs and the offer to undo it cover no messages', async
     server(page, 'S1').boundingBox(),
   ]);
   expect(offer?.y).toBeGreaterThan((card?.y ?? 0) + (card?.height ?? 999));
-  const back = await page.getByTestId('previousScene').boundingBox();
-  expect(back?.x).toBeGreaterThan((offer?.x ?? 0) + (offer?.width ?? 999));
+  const next = await page.getByTestId('nextScene').boundingBox();
+  expect(offer?.x).toBeGreaterThan((next?.x ?? 0) + (next?.width ?? 999));
   await page.locator('.verbs-undo').evaluate((offer) => offer.getAnimations()[0]?.finish());
   await expect(page.getByTestId('verbs')).toBeHidden();
 });
 
-test('a table shows why a vote wins', async ({ page }) => {
+test('a line shows why a vote wins', async ({ page }) => {
   await page.goto('/#scenario=main-job&step=0');
   await expect(claim(page)).toContainText('none of them leads yet');
   await page.getByRole('button', { name: 'Next sentence' }).tap();
@@ -158,16 +158,17 @@ test('the phase and the terms of a commit protocol stay readable', async ({ page
       },
       [inner, outer],
     );
-  // A new term comes first in the note, and an older one follows what the tally says.
-  for (const [phase, term, place] of [
-    ['A transfer', 'C: coordinator', '.story-note span:nth-of-type(2)'],
-    ['Phase 1: CanCommit', 'prepared: it can', '.story-note span:first-of-type'],
+  for (const [phase, term] of [
+    ['A transfer', 'C: coordinator'],
+    ['Phase 1: CanCommit', 'P: participant'],
   ] as const) {
     await page.getByRole('button', { name: 'Next sentence' }).tap();
     await expect(page.locator('.header-chapter')).toHaveText(phase);
-    await expect(page.locator(place)).toContainText(term);
+    await page.getByTestId('open-key').tap();
+    await expect(page.getByTestId('help')).toContainText(term);
     expect(await isInside('.header-chapter', '.header-section'), phase).toBe(true);
-    expect(await isInside(place, '.story-note'), term).toBe(true);
+    expect(await isInside('.help-box > div', '.story-help'), term).toBe(true);
+    await page.getByTestId('help').getByRole('button').tap();
   }
 });
 

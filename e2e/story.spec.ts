@@ -79,16 +79,30 @@ test('on a phone, no answer overlaps the way back to the run', async ({ page }) 
   expect(highest).toBeGreaterThan(50);
 });
 
-test('a run ends with the whole answer to its question, in the line below the cards', async ({ page }) => {
+test('a run ends with the whole answer to its question, in place of the reason', async ({ page }) => {
   await page.goto('/#scenario=rec-5');
   await expect(claim(page)).toBeVisible();
   const summary = page.locator('.story-summary');
   await expect(summary).toHaveCount(0);
   await page.keyboard.press('End');
   await expect(summary).toContainText('split brain');
-  const [answer, card, time] = await Promise.all(
-    [summary, page.locator('[data-process=S3]'), page.getByTestId('play')].map((part) => part.boundingBox()),
+  const [answer, card, headline] = await Promise.all(
+    [summary, page.locator('[data-process=S3]'), claim(page)].map((part) => part.boundingBox()),
   );
-  expect(answer?.y).toBeGreaterThan((card?.y ?? 999) + (card?.height ?? 0));
-  expect(time?.y).toBeGreaterThan((answer?.y ?? 999) + (answer?.height ?? 0));
+  expect(answer?.y).toBeGreaterThan(headline?.y ?? 999);
+  await expect(page.getByTestId('reason')).toHaveCount(0);
+  expect(card?.y).toBeGreaterThan((answer?.y ?? 999) + (answer?.height ?? 0));
+});
+
+test('a term explains itself on focus, and the explanation outlasts its sentence', async ({ page }) => {
+  await page.goto('/#scenario=fle-3&step=0');
+  const [term, help] = [page.locator('.story-term', { hasText: 'zxid' }).first(), page.getByTestId('help')];
+  await term.focus();
+  await expect(help).toContainText('Larger is newer');
+  const before = await claim(page).innerText();
+  await page.keyboard.press('End');
+  await expect(claim(page)).not.toHaveText(before);
+  await expect(help).toContainText('Larger is newer');
+  await page.keyboard.press('Escape');
+  await expect(help).toHaveCount(0);
 });

@@ -17,14 +17,14 @@ it('only at the last step, the page says that the run ends, and “next” is of
     );
   player.getState().setManner({ isWorkbench: false });
   player.getState().toEnd();
-  expect(markup()).toMatch(/The run ends here.*data-testid="next-question"/);
+  expect(markup()).toMatch(/data-testid="next-question".*The run ends here/);
   expect(markup()).toMatch(/data-testid="nextScene"[^>]* aria-disabled="true"/);
   player.getState().previousScene();
   expect(markup()).not.toMatch(/The run ends here/);
   expect(markup()).toMatch(/data-testid="nextScene"[^>]* aria-disabled="false"/);
 });
 
-it('the line below the cards ends a run with its summary, unless the user has changed the run', () => {
+it('the summary replaces the reason at the end, unless the user has changed the run', () => {
   const run = playerOf('---\nsummary: Two are enough.\nservers: 3\n---\nrun settled\n');
   const markup = (): string =>
     renderToStaticMarkup(
@@ -34,7 +34,8 @@ it('the line below the cards ends a run with its summary, unless the user has ch
     );
   run.getState().setManner({ isWorkbench: false });
   run.getState().toEnd();
-  expect(markup()).toMatch(/class="story-row".*Two are enough\..*data-testid="next-question"/);
+  expect(markup()).toMatch(/Two are enough\..*data-testid="next-question".*class="story-row"/);
+  expect(markup()).not.toContain('data-testid="reason"');
   expect(markup()).not.toContain('The run ends here');
   run.getState().command('crash leader');
   run.getState().toEnd();

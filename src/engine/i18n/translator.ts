@@ -53,17 +53,25 @@ export function onTexts(listener: () => void): () => void {
 export function createTranslator(language: LanguageTag): Translate {
   const cached = translators.get(language);
   if (cached !== undefined) return cached;
-  const translate: Translate = (said, given = {}) => {
+  const translate = translatorWith(language, same);
+  translators.set(language, translate);
+  return translate;
+}
+
+/** The text of a sentence with blanks in place of its values. Every other character keeps its position. */
+export const withoutValues = (language: LanguageTag, said: Said): string =>
+  translatorWith(language, (value) => ' '.repeat(value.length))(said);
+
+function translatorWith(language: LanguageTag, insert: Insert): Translate {
+  return (said, given = {}) => {
     const { id, values, defaultText = id }: Said = typeof said === 'string' ? { id: said, values: given } : said;
     const texts = known.get(language);
     const text = texts?.byId.get(id);
     if (texts === undefined || text === undefined) return defaultText;
     const message = typeof text === 'string' ? texts.compile(text) : text;
-    const formatted = format(message, values, language, same);
-    return formatted.includes('$t(') ? withNested(message, values, language, id) : formatted;
+    const formatted = format(message, values, language, insert);
+    return formatted.includes('$t(') ? withNested(message, values, language, id, insert) : formatted;
   };
-  translators.set(language, translate);
-  return translate;
 }
 
 export const hasText = (language: LanguageTag, id: string): boolean => known.get(language)?.byId.has(id) === true;
@@ -109,12 +117,14 @@ const isChoices = (format: unknown): format is Readonly<Record<string, Compiled>
  * A text can contain others of its namespace, as in `$t(departure.{reason})`. A value can contain anything, so it is inserted only
  * after these are found. Until then, its number in ⟦ ⟧ stands for it.
  */
-function withNested(message: Compiled, values: Values, language: LanguageTag, id: string): string {
+function withNested(message: Compiled, values: Values, language: LanguageTag, id: string, insert: Insert): string {
   const inserted: string[] = [];
   const outline = format(message, values, language, (value) => `⟦${inserted.push(value) - 1}⟧`);
   const filled = (text: string): string => text.replace(/⟦(\d+)⟧/g, (_, number) => inserted[Number(number)] ?? '');
   return outline.replace(/\$t\(([\w.⟦⟧-]+)\)|⟦\d+⟧/g, (whole, key?: string) =>
-    key === undefined ? filled(whole) : createTranslator(language)(`${id.slice(0, id.indexOf('.'))}.${filled(key)}`),
+    key === undefined
+      ? insert(filled(whole))
+      : createTranslator(language)(`${id.slice(0, id.indexOf('.'))}.${filled(key)}`),
   );
 }
 

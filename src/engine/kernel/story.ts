@@ -29,6 +29,10 @@ export interface Story<P extends ProtocolTypes> {
   fields?(message: P['message'], setup: Setup<P>): Facts;
   /** What the processes are counting, the oldest first. */
   tallies(world: World<P>): readonly Tally[];
+  /** Why the best vote wins, from the moment that it spreads until the election ends. */
+  contest?(world: World<P>): Contest | null;
+  /** The terms that any claim of this protocol can use. */
+  readonly terms?: readonly Term[];
   /** The present period, for the time line: "epoch 1", "cannot write". */
   period(world: World<P>): PeriodName;
   /** What to try at the end of a run, if the protocol knows something better than a crash of its leader. */
@@ -114,12 +118,18 @@ export interface Claim<Kind extends string = string> {
   readonly contest: Contest | null;
   /** Whether it teaches the point of a run. A handout shows such claims first. */
   readonly isKey: boolean;
-  /** Explains the terms in this claim. The page shows each of them once. */
-  readonly terms: readonly Sentence[];
+  /** Explains the terms in this claim. A handout lists them. */
+  readonly terms: readonly Term[];
   /** The goal of the checker that it announces. */
   readonly goal?: string;
   /** Only a run that was observed in real logs has this. */
   readonly proof?: Proof;
+}
+
+/** An explanation. The text `ID.words` lists the words that it explains, with `|` between them. Without that, it is in the key. */
+export interface Term extends Sentence {
+  /** It is true only as long as its claim is. */
+  readonly isMomentary?: true;
 }
 
 export interface NamedEntry extends Pick<Cell, 'slot' | 'era'> {

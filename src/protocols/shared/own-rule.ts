@@ -50,6 +50,7 @@ export function withOwnRules<P extends ProtocolTypes>({ story, portrait }: Telle
     story: {
       ...labelled,
       claims: (past) => (past.setup.code ? claimsWithCode(past, labelled, own, tell) : story.claims(past)),
+      contest: (world) => (world.setup.code ? null : (story.contest?.(world) ?? null)),
       tallies: (world) => (world.setup.code && own.rules[world.setup.code.rule]?.counts ? [] : story.tallies(world)),
     },
   };

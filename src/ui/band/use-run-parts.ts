@@ -6,6 +6,7 @@ import { useChosenView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
 import { useAsked } from '../caption/asking';
+import { useSummaryWidth } from '../caption/run-end';
 import type { Kind } from '../layout/measures';
 import { type Parts, stageParts } from '../layout/parts';
 import { usePlayedRules } from '../stage/rules-off';
@@ -23,10 +24,11 @@ export function useRunParts(kind: Kind, hasTabs = true): Parts {
   const world = usePlayer((state) => (name === 'logs' ? currentTrace(state).head.world : null));
   const rows = useMemo(() => (world === null ? undefined : story.logs?.(world).rows.length), [story, world]);
   const view = name === null ? null : { name, rows };
+  const summary = useSummaryWidth();
   const full = useFullParts();
   if (full !== null && hasTabs) return full;
   // The disks explain what the main view shows.
-  return { ...stageParts, cards: name === mainView ? 'whole' : 'fitting', view };
+  return { ...stageParts, cards: name === mainView ? 'whole' : 'fitting', summary, view };
 }
 
 /** The parts of a run whose view fills the screen, or null. The answer to a question is drawn on the stage, so it brings that back. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { ViewName } from '../../engine/story/view-names';
-import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
 import { layoutOf } from '../layout/layout-of';
@@ -9,26 +9,35 @@ import { LayoutContext } from '../layout/use-layout';
 import { markupIn } from '../page-fixture';
 import { MarksKey } from './marks-key';
 
-let page: PageStore;
+function keyAfter(setup: string, commands: string, view: ViewName = 'states'): string {
+  const player = playerOf(`---\n${setup}\n---\n${commands}\n`);
+  player.getState().toEnd();
+  const [tally = null] = player.getState().entry.story.tallies(worldAtPlayhead(player.getState()));
+  const terms = ['disk', 'zxid'].map((name) => ({ id: `zookeeper.story.term.${name}`, values: {} }));
+  const layout = layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } });
+  return markupIn(
+    createPage(player),
+    <LayoutContext value={layout}>
+      <MarksKey tally={tally} terms={terms} />
+    </LayoutContext>,
+  );
+}
 
-it('names the dark lines of the time line from the first disk write to the end of its chapter', () => {
-  const player = playerOf('---\nservers: 3\n---\nrun settled\nleader create /a\nrun settled\n');
-  page = createPage(player);
-  const key = (view: ViewName = 'time'): string =>
-    markupIn(
-      page,
-      <LayoutContext
-        value={layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } })}
-      >
-        <MarksKey />
-      </LayoutContext>,
-    );
-  player.getState().toStart();
-  expect(key()).toBe('');
-  player.getState().toEnd();
-  expect(key()).toContain('writing to disk');
-  expect(key('states')).toBe('');
-  player.getState().command('crash leader');
-  player.getState().toEnd();
-  expect(key()).toBe('');
+it('explains the blocks, the halves, the rings and the boxes of a write', () => {
+  const key = keyAfter('servers: 5', 'run settled\nS5 create /a\nrun until S1 sends ACK');
+  expect(key).toMatch(
+    /not known to be committed.*Upper half.*A ring is a timer.*Each box is one answer.*A majority of five/,
+  );
+  expect(key).not.toContain('A zxid like');
+});
+
+it('leaves out what the picture does not have', () => {
+  expect(keyAfter('servers: 3', 'run settled')).not.toMatch(/committed|Each box|writing to disk/);
+  expect(keyAfter('servers: 3', 'run settled', 'time')).toContain('writing to disk');
+});
+
+it('says that a majority is one of the voters if there are observers', () => {
+  expect(keyAfter('servers: 3\nobservers: 2', 'run settled\nS3 create /a')).toContain(
+    'A majority of three voters is two',
+  );
 });

@@ -61,7 +61,7 @@ interface RowButtonProps {
   readonly onClick: (event: MouseEvent) => void;
 }
 
-/** The button at the right end of the row below the cards. */
+/** A link that leads on from the sentences. */
 export const RowButton = ({ text, name, onClick }: RowButtonProps): JSX.Element => (
   <button type="button" className="story-next" data-testid={name} onClick={onClick}>
     {text}

@@ -1,24 +1,47 @@
 import { type ComponentType, createContext, type JSX, use } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import { type Claim, isWhatIf } from '../../engine/kernel/story';
+import { suggestion } from '../../state/page/suggestion';
 import { nextQuestion } from '../../state/page/what-next';
 import { isUsersTurn } from '../../state/player/by-hand';
 import { canUndo } from '../../state/player/history';
 import { usePlayer } from '../../state/player/use-player';
+import { textWidth } from '../layout/text-width';
+import { useLayout } from '../layout/use-layout';
 import { NextQuestion } from './next-question';
+import { useHasUndo } from './undo-button';
 
 /** What the page offers at the end of a run. An exercise, a talk and an embedded run offer nothing. */
 export const AfterRunContext = createContext<ComponentType | null>(null);
 
-/** The right end of the line below the cards: what the reader can do next. `isOver` is true at the end of the run. */
+function useSuggestion(isShown = true): Claim['next'] {
+  const choose = useLayout().parts.shortcuts ? suggestion : nextQuestion;
+  return usePlayer((state) => (isShown ? choose(state) : null));
+}
+
+/** In ems: an arrow with the gap before the next link, and the longest link of `AfterRunContext`, which loads late. */
+const [arrowWidth, afterRunWidth] = [2.4, 14];
+
+/** The room that `Onward` needs, in ems. */
+export function useOnwardWidth(isShown: boolean, isOver: boolean): number {
+  const next = useSuggestion(isShown);
+  const t = useWords();
+  const hasAfterRun = use(AfterRunContext) !== null && isShown && isOver;
+  const own = next === null ? 0 : textWidth(t(isWhatIf(next) ? next.asks : next.asked), 1, true) + arrowWidth;
+  return own + (hasAfterRun ? afterRunWidth : 0);
+}
+
+/** What the reader can do next. `isOver` is true at the end of the run. */
 export function Onward({ isOver }: { readonly isOver: boolean }): JSX.Element {
-  const next = usePlayer(nextQuestion);
+  const next = useSuggestion();
+  const hasSteadyUndo = useHasUndo();
   const t = useWords();
   const undo = usePlayer((state) => (isUsersTurn(state) && canUndo(state) ? state.undo : null));
   const AfterRun = use(AfterRunContext);
   return (
     <div className="story-onward" data-over={isOver || undefined}>
       {next === null ? null : <NextQuestion next={next} />}
-      {undo && (
+      {undo && !hasSteadyUndo && (
         <button type="button" className="story-next" onClick={() => undo()} data-testid="undo-choice">
           {t('story.verb.undo.short')}
         </button>

@@ -7,10 +7,10 @@ import { eraColour, eraInk } from '../stage/era-colour';
 import { placesOf, type Quorum, type QuorumPlace } from './places-of';
 import { canAnswer } from './quorum-note';
 
-/** The size of a card, and the distance to the next one. A large quorum has boxes without names. */
-const cards = { width: 45, height: 40, pitch: 52, radius: 6.7 };
-const boxes = { width: 19, height: 17, pitch: 23, radius: 3 };
-const mostCards = 8;
+/** The size of a card, and the distance to the next one. A large quorum has two rows of boxes without names. */
+const cards = { width: 45, height: 40, pitch: 52, radius: 6.7, rows: 1 };
+const boxes = { width: 21, height: 21, pitch: 25, radius: 3, rows: 2 };
+const mostCards = 9;
 /** The line is higher than the cards. */
 const height = 52;
 
@@ -24,40 +24,42 @@ interface QuorumMarksProps extends SVGProps<SVGSVGElement> {
 export function QuorumMarks({ quorum, tally, world, ...frame }: QuorumMarksProps): JSX.Element {
   const t = useWords();
   const { needed, later } = placesOf(quorum, (id) => canAnswer(world, id, tally.by));
-  const size = quorum.need > mostCards ? boxes : cards;
-  const card = (place: QuorumPlace, x: number): JSX.Element => (
+  const size = quorum.have.length + quorum.missing.length > mostCards ? boxes : cards;
+  const card = (place: QuorumPlace, left: number, index: number): JSX.Element => (
     <Card
-      key={x}
-      x={x}
+      key={index}
+      x={left + Math.floor(index / size.rows) * size.pitch}
+      y={(height - size.height) / 2 + ((index % size.rows) - (size.rows - 1) / 2) * size.pitch}
       size={size}
       era={tally.era}
       type={place.type}
       name={'id' in place ? nameIn(world, place.id) : ''}
     />
   );
-  const line = needed.length * size.pitch + 1;
-  const width = line + 3 + (later.length === 0 ? 0 : later.length * size.pitch + 6);
+  const widthOf = (places: readonly QuorumPlace[]): number => Math.ceil(places.length / size.rows) * size.pitch;
+  const line = widthOf(needed) + 1;
+  const width = line + 3 + (later.length === 0 ? 0 : widthOf(later) + 6);
   const who = quorum.have.map(({ id }) => nameIn(world, id));
   return (
     <svg className="story-quorum" viewBox={`0 0 ${width} ${height}`} role="img" {...frame}>
       <title>{`${t('story.quorum', { have: quorum.have.length, need: quorum.need, who })}. ${t('story.dashed')}`}</title>
-      {needed.map((place, i) => card(place, i * size.pitch))}
+      {needed.map((place, i) => card(place, 0, i))}
       <line x1={line} x2={line} y2={height} stroke="var(--ink)" strokeWidth="3" />
-      {later.map((place, i) => card(place, line + 9 + i * size.pitch))}
+      {later.map((place, i) => card(place, line + 9, i))}
     </svg>
   );
 }
 
 interface CardProps {
   readonly x: number;
+  readonly y: number;
   readonly size: typeof cards;
   readonly era: Era;
   readonly type: QuorumPlace['type'];
   readonly name: string;
 }
 
-function Card({ x, size, era, type, name }: CardProps): JSX.Element {
-  const y = (height - size.height) / 2;
+function Card({ x, y, size, era, type, name }: CardProps): JSX.Element {
   const frame = {
     ...{ x: x + 1, y: y + 1, width: size.width - 2, height: size.height - 2, rx: size.radius },
     ...{ fill: 'var(--paper)', strokeWidth: 2.3 },

@@ -1,12 +1,12 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Tally } from '../../engine/kernel/story';
+import type { Contest, Tally } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { usePlayer } from '../../state/player/use-player';
-import { useStoryMeasures } from '../use-story';
-import { noTerm, type Term } from './first-uses';
+import { ContestLine } from './contest-line';
+import { KeyButton } from './help';
 import { QuorumMarks } from './quorum-marks';
-import { notesBehind, useQuorumNote } from './quorum-note';
+import { useQuorumNote } from './quorum-note';
 import './quorum-row.css';
 
 interface QuorumRowProps {
@@ -15,10 +15,7 @@ interface QuorumRowProps {
   readonly more?: number;
   /** Shown at the right end. */
   readonly next: ReactNode;
-  /** Explains a new term. */
-  readonly term?: Term;
-  /** The key of the marks on the cards. */
-  readonly marks?: ReactNode;
+  readonly contest?: Contest | null;
   /** Whether to say that the run ends here. */
   readonly isOver?: boolean;
   /** The reason of the claim. The row does not repeat it. */
@@ -28,26 +25,14 @@ interface QuorumRowProps {
 }
 
 /**
- * The line below the cards: who counts already, a note, and the way onward. The note has its texts in the order of their importance,
+ * The line below the cards: who counts already, a note, and the key. The note has its texts in the order of their importance,
  * and shows those that have room.
  */
 export function QuorumRow(props: QuorumRowProps): JSX.Element {
-  const { tally, more = 0, next, term = noTerm, marks, isOver = false, reason, answer = '' } = props;
+  const { tally, more = 0, next, contest = null, isOver = false, reason, answer = '' } = props;
   const t = useWords();
   const world = usePlayer(worldAtPlayhead);
-  const found = useQuorumNote(tally, world);
-  // A full row can still be not enough, but it has no dashed or red box.
-  const isOpen = tally?.quorums.some(({ have, need }) => have.filter(({ coming }) => !coming).length < need);
-  const general = [
-    found.isGeneral && found.note !== '' && found.note !== reason && <span key="note">{found.note}</span>,
-    isOpen && !tally?.enough && (
-      <span key="boxes" data-key>
-        {t('story.dashed')}
-      </span>
-    ),
-  ];
-  // An audience cannot ask what a box is.
-  const isKeyFirst = useStoryMeasures().kind === 'projector';
+  const note = useQuorumNote(tally, world);
   return (
     <div className="story-row">
       <div className="story-count">
@@ -66,16 +51,14 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
         )}
         {answer === '' ? (
           <div className="story-note">
+            {contest && <ContestLine contest={contest} />}
+            {note !== '' && note !== reason && <span>{note}</span>}
             {isOver && <span data-testid="over">{t('story.over')}</span>}
-            {notesBehind(found, term, reason).map((text) => (
-              <span key={text}>{text}</span>
-            ))}
-            {marks}
-            {isKeyFirst ? general.toReversed() : general}
           </div>
         ) : (
           <p className="story-answer">{answer}</p>
         )}
+        {answer === '' && <KeyButton />}
       </div>
       {next}
     </div>

@@ -1,17 +1,40 @@
 import { type JSX, type PropsWithChildren, useLayoutEffect, useRef } from 'react';
 import { isChanged } from '../../state/player/branches';
+import { isUsersTurn } from '../../state/player/by-hand';
 import { headingIn } from '../../state/player/heading';
 import { usePlayer } from '../../state/player/use-player';
-import { useStoryMeasures } from '../use-story';
+import { textWidth } from '../layout/text-width';
+import { useIsOver, useStoryMeasures } from '../use-story';
+import { useAsked } from './asking';
+import { useOnwardWidth } from './onward';
 import './run-end.css';
 
-/** The last claim need not answer the question of a run, but its summary does. It says nothing about a changed run. */
-export const useSummary = (): string =>
-  usePlayer((state) => (isChanged(state) ? '' : headingIn(state.scenario, state.language).summary));
+/** Whether the run rests at its end. */
+export function useIsAtRest(): boolean {
+  const isBusy = usePlayer((state) => state.isPlaying || isUsersTurn(state));
+  return useIsOver() && !isBusy;
+}
 
-/** The line below the cards at the end of a run: its summary, and behind it the way onward. */
+/** The last claim need not answer the question of a run, but its summary does. It is empty before the end, and in a changed run. */
+export function useSummary(): string {
+  const isAtRest = useIsAtRest();
+  return usePlayer((state) => (!isAtRest || isChanged(state) ? '' : headingIn(state.scenario, state.language).summary));
+}
+
+/** Lines break between words, so they are not quite full. */
+const slack = 1.04;
+
+/** The room for the summary and its links, in ems. Undefined while the page shows none. */
+export function useSummaryWidth(): number | undefined {
+  const summary = useSummary();
+  const links = useOnwardWidth(summary !== '', true);
+  const isAsked = useAsked() !== null;
+  return summary === '' || isAsked ? undefined : Math.ceil(slack * textWidth(summary, 1) + links);
+}
+
+/** The end of a run: its summary, and behind it the way onward. */
 export function RunEnd({ summary, children }: PropsWithChildren<{ readonly summary: string }>): JSX.Element {
-  const { width, kind } = useStoryMeasures();
+  const { width, kind, sky } = useStoryMeasures();
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the room changes with the measures
   useLayoutEffect(() => {
@@ -23,7 +46,7 @@ export function RunEnd({ summary, children }: PropsWithChildren<{ readonly summa
     const observer = new MutationObserver(shrink);
     observer.observe(room, { childList: true, characterData: true, subtree: true });
     return () => observer.disconnect();
-  }, [width, kind]);
+  }, [width, kind, sky.top]);
   return (
     <div ref={box} className="story-end" data-testid="over">
       <div>

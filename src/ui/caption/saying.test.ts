@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { measure } from '../layout/measures';
-import { sayingOf } from './saying';
+import { sayingBeside, sayingOf } from './saying';
 
 const laptop = measure({ width: 1440, height: 900 }, false);
 const phone = measure({ width: 390, height: 844 }, false);
@@ -16,6 +16,13 @@ describe('the claim', () => {
     const note = 'All four logs are equal, so the largest id among the living wins';
     expect(sayingOf(`${note} this time`, '', laptop).claimFit).toBe('small');
     expect(sayingOf(`${note}. ${note}`, '', laptop).claimFit).toBe('double');
+  });
+
+  it('takes the suggestion into its line if the reason would become too small', () => {
+    const beside = (words: number) =>
+      sayingBeside('S3 leads.', 'word '.repeat(words), laptop, { undo: 0, suggestion: 400 });
+    expect(beside(10)).toMatchObject({ reasonFit: 'full', isSuggestionHigh: false });
+    expect(beside(23)).toMatchObject({ reasonFit: 'full', isSuggestionHigh: true });
   });
 
   it('passes its second sentence to the reason on a phone', () => {

@@ -11,6 +11,7 @@ export interface Saying {
   readonly reason: string;
   readonly claimFit: Fit;
   readonly reasonFit: Fit;
+  readonly isSuggestionHigh?: boolean;
 }
 
 /** Makes a claim and its reason fit the width of the page. */
@@ -25,6 +26,30 @@ export function sayingOf(claim: string, reason: string, { kind, width, margin }:
     reasonFit: fitOf(textWidth(reason, reasonSize), room),
   };
 }
+
+/** The widths of what shares the lines of the claim and the reason. */
+interface Neighbours {
+  readonly undo: number;
+  readonly suggestion: number;
+}
+
+/** Leaves room for Undo behind the claim, and for a suggestion behind the reason. A long reason sends that up to the claim. */
+export function sayingBeside(
+  claim: string,
+  reason: string,
+  measures: Measures,
+  { undo, suggestion }: Neighbours,
+): Saying {
+  if (measures.kind === 'phone') return sayingOf(claim, reason, measures);
+  const without = (taken: number): Saying => sayingOf(claim, reason, { ...measures, width: measures.width - taken });
+  const isSuggestionHigh = suggestion > 0 && !['full', 'small'].includes(without(suggestion).reasonFit);
+  const { claimFit } = without(undo + (isSuggestionHigh ? suggestion : 0));
+  return { ...without(isSuggestionHigh ? 0 : suggestion), claimFit, isSuggestionHigh };
+}
+
+/** About how wide a part of a line is. */
+export const widthIn = (text: string, size: number, fit: Fit, isBold: boolean): number =>
+  fit === 'double' || fit === 'tiny' ? 0 : textWidth(text, size * shrunk[fit], isBold);
 
 /** On a phone, the second sentence of a long claim joins the reason. */
 function phoneSaying(claim: string, reason: string, room: number): Saying {

@@ -1,32 +1,30 @@
-import { type ComponentType, type JSX, useMemo } from 'react';
+import { type ComponentType, type JSX, useMemo, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { isByHand } from '../../engine/kernel/by-hand';
 import type { Question } from '../../engine/kernel/describe';
-import type { Tally } from '../../engine/kernel/story';
-import { hasCutLink } from '../../engine/kernel/world';
+import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { Scene } from '../../engine/story/telling';
 import { usePair } from '../../state/page/use-page';
-import { isUsersTurn } from '../../state/player/by-hand';
 import type { PlayerState } from '../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useInvitation } from '../actions/by-hand/use-invitation';
 import { useLayout } from '../layout/use-layout';
-import { useIsOver, useScene, useStoryMeasures, useToldRun } from '../use-story';
+import { useScene, useStoryMeasures } from '../use-story';
 import { useAsked } from './asking';
 import { Caption } from './caption';
-import { ContestTable } from './contest-table';
-import { termsAt } from './first-uses';
+import { shownContest } from './contest-line';
+import { type Help, HelpBox, HelpContext } from './help';
 import { MarksKey } from './marks-key';
-import { Onward } from './onward';
+import { Onward, useOnwardWidth } from './onward';
 import { shownTally } from './places-of';
 import { useRunHeading } from './protocol-name';
 import { QuorumRow } from './quorum-row';
-import { RingNote } from './ring-note';
-import { RunEnd, useSummary } from './run-end';
-import { sayingOf } from './saying';
+import { RunEnd, useIsAtRest, useSummary } from './run-end';
+import { sayingBeside } from './saying';
 import { Says } from './says';
 import { SpokenClaim } from './spoken-claim';
+import { UndoButton, useHasUndo } from './undo-button';
+import { useTerms, useTermUses } from './use-terms';
 import './story-talk.css';
 
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
@@ -39,70 +37,104 @@ export interface StoryTalkProps {
 }
 
 /** The three places for text: the claim, its reason, and one line below the cards. */
-export function StoryTalk({ answer: Answer, talliesIn }: StoryTalkProps): JSX.Element | null {
-  const asked = useAsked();
+export function StoryTalk(props: StoryTalkProps): JSX.Element | null {
   const scene = useScene();
-  const isPlaying = usePlayer((state) => state.isPlaying);
-  const isChoosing = usePlayer(isUsersTurn);
-  const isOver = useIsOver() && !isPlaying && !isChoosing;
-  const { kind, boxes } = useLayout();
-  if (scene === null) return null;
-  const told = <Told {...{ scene, isOver, talliesIn }} />;
-  return (
-    <div
-      className={`story-talk${asked === null && scene.claim.tone === 'broken' ? ' is-broken' : ''}`}
-      data-brief={(kind === 'phone' && boxes.quorum.height === 0) || undefined}
-    >
-      {asked === null ? told : <Answer asked={asked}>{told}</Answer>}
-    </div>
-  );
+  return scene && <SceneTalk {...props} scene={scene} />;
 }
 
-interface ToldProps extends Pick<StoryTalkProps, 'talliesIn'> {
-  readonly scene: Scene;
-  readonly isOver: boolean;
-}
-
-function Told({ scene, isOver, talliesIn }: ToldProps): JSX.Element {
+function SceneTalk({ answer: Answer, talliesIn, scene }: StoryTalkProps & { readonly scene: Scene }): JSX.Element {
   const t = useWords();
-  const measures = useStoryMeasures();
-  const hasQuorumLine = useLayout().boxes.quorum.height > 0;
-  const run = useToldRun();
-  const term = useMemo(() => termsAt(run, scene, t), [run, scene, t]);
-  const { tone, contest } = scene.claim;
+  const asked = useAsked();
+  const { kind, boxes } = useLayout();
   const world = usePlayer(worldAtPlayhead);
   const { getState } = usePlayerStore();
   const { tally, more } = useMemo(
     () => shownTally(talliesIn?.(getState()) ?? getState().entry.story.tallies(world)),
     [getState, talliesIn, world],
   );
+  const terms = useTerms(scene, tally);
+  const [help, show] = useState<Help | null>(null);
+  const hasUndo = useHasUndo() && asked === null;
+  const told = <Told scene={scene} tally={tally} more={more} terms={terms} />;
+  return (
+    <HelpContext value={useMemo(() => ({ help, show }), [help])}>
+      <div
+        className={`story-talk${asked === null && scene.claim.tone === 'broken' ? ' is-broken' : ''}`}
+        data-brief={(kind === 'phone' && boxes.quorum.height === 0) || undefined}
+        data-undo={hasUndo || undefined}
+      >
+        {asked === null ? told : <Answer asked={asked}>{told}</Answer>}
+      </div>
+      <div aria-live="polite">
+        {help !== null && (
+          <HelpBox help={help}>
+            {help.type === 'key' ? (
+              <MarksKey tally={tally} terms={terms} />
+            ) : (
+              <>
+                <strong>{help.word}</strong>
+                <p>{t(help.term)}</p>
+              </>
+            )}
+          </HelpBox>
+        )}
+      </div>
+      {hasUndo && <UndoButton />}
+    </HelpContext>
+  );
+}
+
+interface ToldProps {
+  readonly scene: Scene;
+  readonly tally: Tally | null;
+  readonly more: number;
+  readonly terms: readonly Term[];
+}
+
+/** With the gap before it, in ems. */
+const undoWidth = 4.5;
+
+function Told({ scene, tally, more, terms }: ToldProps): JSX.Element {
+  const measures = useStoryMeasures();
+  const { boxes, fonts } = useLayout();
+  const hasQuorumLine = boxes.quorum.height > 0;
+  // A compact stage is too narrow for anything beside the reason, and for the contest beside the tally.
+  const isWide = hasQuorumLine && measures.kind !== 'compact';
+  const story = usePlayer(({ entry }) => entry.story);
+  const world = usePlayer(worldAtPlayhead);
+  const isOver = useIsAtRest();
   const summary = useSummary();
+  const isSummed = summary !== '';
   const heading = useRunHeading();
   // The header names a single run, but a projector has none. The halves of a pair have their titles already.
   const isPair = usePair((pair) => pair !== null);
   const { claim, reason } = useInvitation(scene);
+  const saying = sayingBeside(claim, reason, measures, {
+    undo: useHasUndo() ? undoWidth * fonts.row : 0,
+    suggestion: useOnwardWidth(isWide && !isSummed, isOver) * fonts.row,
+  });
+  // Without a reason, a phone cannot pass the end of a long claim on to it.
+  const shown =
+    isWide && isSummed && saying.claim !== claim ? { ...saying, claim, claimFit: 'double' as const } : saying;
+  const uses = useTermUses(scene, shown, terms);
   const onward = <Onward isOver={isOver} />;
-  const isSummed = isOver && summary !== '';
+  const end = isSummed && <RunEnd summary={summary}>{onward}</RunEnd>;
   return (
     <>
       {isPair ? <Caption /> : measures.kind === 'projector' && <Caption heading={heading} />}
-      <Says saying={sayingOf(claim, reason, measures)} isBroken={tone === 'broken'} />
-      {/* The messages that wait at a cut or in queues need the room of the table. */}
-      {contest === null || hasCutLink(world) || isByHand(world) || !hasQuorumLine ? null : (
-        <ContestTable contest={contest} />
-      )}
+      <Says
+        saying={shown}
+        isBroken={scene.claim.tone === 'broken'}
+        uses={uses}
+        suggestion={isWide && onward}
+        summary={isWide && end}
+      />
       {hasQuorumLine && (
         <QuorumRow
           tally={tally}
           more={more}
-          next={isSummed ? <RunEnd summary={summary}>{onward}</RunEnd> : onward}
-          term={term}
-          marks={
-            <>
-              <RingNote />
-              <MarksKey hasTally={tally !== null} />
-            </>
-          }
+          contest={isWide ? shownContest(story, world, scene) : null}
+          next={!isWide && (end || onward)}
           isOver={isOver && !isSummed}
           reason={reason}
         />

@@ -42,7 +42,7 @@ export interface Design {
   readonly padding: number;
   /** From the baseline of the caption to the claim. A caption without a height shares the line above the box. */
   readonly captionRise: number;
-  readonly fonts: Readonly<Record<'caption' | 'claim' | 'reason' | 'row-title' | 'row' | 'small', number>>;
+  readonly fonts: Readonly<Record<'caption' | 'claim' | 'reason' | 'summary' | 'row-title' | 'row' | 'small', number>>;
 }
 
 const laptop: Design = {
@@ -60,10 +60,10 @@ const laptop: Design = {
   heights: { caption: 0, claim: 48, reason: 34, verbs: 56, quorum: 70, view: 262 },
   messages: { least: 84, usual: 158, most: 300 },
   controls: { buttons: 66, slider: 66, menu: 32 },
-  shortcuts: { width: 500, height: 46, isOwnRow: false },
+  shortcuts: { width: 500, height: 44, isOwnRow: false },
   padding: 12,
   captionRise: 18,
-  fonts: { caption: 18, claim: 46, reason: 24, 'row-title': 23, row: 21, small: 18 },
+  fonts: { caption: 18, claim: 46, reason: 24, summary: 21, 'row-title': 19, row: 18, small: 18 },
 };
 
 const projector: Design = {
@@ -84,7 +84,7 @@ const projector: Design = {
   shortcuts: { width: 600, height: 50, isOwnRow: false },
   padding: 4,
   captionRise: 8,
-  fonts: { caption: 24, claim: 44, reason: 28, 'row-title': 29, row: 24, small: 22 },
+  fonts: { caption: 24, claim: 44, reason: 28, summary: 24, 'row-title': 26, row: 24, small: 22 },
 };
 
 const phone: Design = {
@@ -105,7 +105,7 @@ const phone: Design = {
   shortcuts: { width: Number.POSITIVE_INFINITY, height: 44, isOwnRow: true },
   padding: 4,
   captionRise: 0,
-  fonts: { caption: 16, claim: 30, reason: 20, 'row-title': 20, row: 16, small: 16 },
+  fonts: { caption: 16, claim: 30, reason: 20, summary: 16, 'row-title': 17, row: 16, small: 16 },
 };
 
 const compact: Design = {
@@ -126,14 +126,14 @@ const compact: Design = {
   shortcuts: { ...laptop.shortcuts, isOwnRow: true },
   padding: 6,
   captionRise: 6,
-  fonts: { caption: 16, claim: 36, reason: 20, 'row-title': 19, row: 17, small: 15 },
+  fonts: { caption: 16, claim: 36, reason: 20, summary: 17, 'row-title': 19, row: 17, small: 15 },
 };
 
 /** The claim and its reason can have two lines each. */
 const half: Design = {
   ...compact,
   heights: { caption: 26, claim: 60, reason: 46, verbs: 16, quorum: 96, view: 206 },
-  fonts: { caption: 18, claim: 36, reason: 21, 'row-title': 21, row: 20, small: 18 },
+  fonts: { caption: 18, claim: 36, reason: 21, summary: 20, 'row-title': 21, row: 20, small: 18 },
 };
 
 const smallestFont = 15;
@@ -156,7 +156,7 @@ const projectorHalf: Design = {
   controls: { ...projector.controls, menu: 40 },
   padding: 0,
   captionRise: 6,
-  fonts: { caption: 24, claim: 32, reason: 24, 'row-title': 24, row: 24, small: 24 },
+  fonts: { caption: 24, claim: 32, reason: 24, summary: 24, 'row-title': 24, row: 24, small: 24 },
 };
 
 /** Every height of a run's parts. No style sheet and no screen repeats one. */

@@ -25,6 +25,22 @@ export function heightsOf(design: Design, parts: Parts, room: number | undefined
   return shareRoom(design, { ...usualHeights(design, { ...lower, quorum: false }), view: room }, room);
 }
 
+/** In units of the font size. */
+const summaryPitch = 1.15;
+
+/** Makes room for the lines of a summary. The cards move only if the messages cannot spare that much. */
+export function withSummary(heights: Heights, design: Design, lines: number): Heights {
+  const wanted = Math.max(0, Math.ceil((lines * summaryPitch + 0.3) * design.fonts.summary) - heights.reason);
+  const ofMessages = Math.min(wanted, Math.max(0, heights.messages - design.messages.least));
+  const ofView = Math.min(wanted - ofMessages, Math.floor(heights.view / 10));
+  return {
+    ...heights,
+    reason: heights.reason + ofMessages + ofView,
+    messages: heights.messages - ofMessages,
+    view: heights.view - ofView,
+  };
+}
+
 export const totalOf = (heights: Heights): number => Object.values(heights).reduce((sum, height) => sum + height);
 
 function usualHeights(design: Design, parts: Parts): Heights {

@@ -24,6 +24,7 @@ function requestsOn(page: Measures, view: ViewPart): Record<string, LayoutReques
   const everywhere = {
     play: onPage(page, { ...stageParts, shortcuts: true, controls: 'buttons', view }),
     clients: onPage(page, { ...stageParts, cards: 'whole', shortcuts: true, controls: 'buttons', view }),
+    summed: onPage(page, { ...stageParts, shortcuts: true, summary: 900, controls: 'buttons', view }),
     full: onPage(page, { claim: true, notice: true, controls: 'buttons', view }),
     embed: onPage(page, { ...stageParts, controls: 'slider', view }),
     stageOnly: onPage(page, { ...stageParts, controls: 'slider' }),
@@ -129,6 +130,13 @@ it('puts the buttons at the end of the quorum’s line, and on a phone in a row 
     const { boxes, bandTop } = play(phone, view);
     expect(boxes.shortcuts).toEqual({ left: 16, top: bandTop - 44, width: 358, height: 44 });
   }
+});
+
+it('gives a summary its lines without moving the cards', () => {
+  const usual = play(laptop, { name: 'states' });
+  const { boxes, fonts } = layoutOf(onPage(laptop, { ...usual.parts, summary: 150 }));
+  expect(boxes.reason.height).toBeGreaterThan(3 * fonts.summary);
+  expect(boxes.cards).toEqual(usual.boxes.cards);
 });
 
 it('reflows a zoomed window, but neither a low laptop nor a small frame', () => {

@@ -2,7 +2,7 @@ import type { Box } from '../band/box';
 import { designFor } from './design-for';
 import { type Design, type LayoutKind, pageSizes } from './designs';
 import type { Kind, Measures } from './geometry';
-import { type Heights, heightsOf, totalOf, usualLanes } from './heights-of';
+import { type Heights, heightsOf, totalOf, usualLanes, withSummary } from './heights-of';
 import { type PartName, type Parts, partNames, type RunBox } from './parts';
 
 export interface LayoutRequest {
@@ -34,7 +34,10 @@ export function layoutOf(request: LayoutRequest): Layout {
   const { kind, fonts, stageZoom, captionRise } = design;
   const zoom = zoomOf(request);
   const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, (box.margin ?? design.margin) / zoom];
-  const heights = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoom);
+  const usual = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoom);
+  // The texts of a phone flow, so they share their room by themselves.
+  const summaryLines = kind === 'phone' ? 0 : Math.ceil(((parts.summary ?? 0) * fonts.summary) / (width - 2 * margin));
+  const heights = summaryLines === 0 ? usual : withSummary(usual, design, summaryLines);
   const order = orderOf(kind, parts);
   const boxOf = (name: keyof Heights): Box => ({
     left: margin,

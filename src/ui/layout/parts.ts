@@ -4,6 +4,8 @@ import type { ViewName } from '../../engine/story/view-names';
 export interface Parts {
   /** With its caption above and its reason below. */
   readonly claim?: boolean;
+  /** The width in ems of a summary that replaces the reason. Its further lines take room from the messages. */
+  readonly summary?: number | undefined;
   /** A line of text that has no other place, such as the rules that are off if there is no stage. */
   readonly notice?: boolean;
   readonly messages?: boolean | 'low';

@@ -12,6 +12,7 @@ import type { Scene } from '../../engine/story/telling';
 import { sceneAt, type ToldRun } from '../../state/player/told-run';
 import { slotsIn } from '../actions/by-hand/queue-layout';
 import { Queues } from '../actions/by-hand/queues';
+import { PrintedContest, shownContest } from '../caption/contest-line';
 import { shownTally } from '../caption/places-of';
 import { QuorumMarks } from '../caption/quorum-marks';
 import { pageSizes } from '../layout/designs';
@@ -57,6 +58,7 @@ const border = 2;
 const claimTop = boxes.claim.top - 24;
 /** From the baseline of a text to the part below it. */
 const descent = 11;
+const contestWidth = 24 * fonts.row;
 const foot = boxes.quorum.height + 6;
 
 /** The cards and the messages at one instant, without anything to click. */
@@ -99,6 +101,8 @@ export function PrintedStage({
   const slots = slotsIn(sky);
   const held = heldIn(sky);
   const { width, margin } = measures;
+  const scene = at(run.telling.scenes, sceneAt(run, step));
+  const contest = shownContest(story, world, scene);
   // An empty sky would only cost paper. But pictures side by side must have the same height.
   const isLow =
     measures === projector && [wires, large, crowd, heartbeats, slots].flat().length === 0 && !hasCutLink(world);
@@ -113,8 +117,18 @@ export function PrintedStage({
       }
     >
       <title>{title}</title>
-      {hasClaim && <Claimed scene={at(run.telling.scenes, sceneAt(run, step))} height={row.bottom + foot} />}
-      {hasClaim && <Counted tally={shownTally(story.tallies(world)).tally} world={world} top={row.bottom + 10} />}
+      {hasClaim && <Claimed scene={scene} height={row.bottom + foot} />}
+      {hasClaim && (
+        <Counted
+          tally={shownTally(story.tallies(world)).tally}
+          world={world}
+          top={row.bottom + 10}
+          end={width - margin - (contest ? contestWidth : 0)}
+        />
+      )}
+      {hasClaim && contest && (
+        <PrintedContest contest={contest} x={width - margin} y={row.bottom + 45} size={fonts.row} />
+      )}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
       <IdleWays crowd={crowd} />
@@ -131,16 +145,17 @@ interface CountedProps {
   readonly tally: Tally | null;
   readonly world: AnyWorld;
   readonly top: number;
+  readonly end: number;
 }
 
 /** Several quorums share the width, and are smaller if they must be. */
-function Counted({ tally, world, top }: CountedProps): JSX.Element | null {
+function Counted({ tally, world, top, end }: CountedProps): JSX.Element | null {
   const words = useWords();
   if (tally === null) return null;
   const [size, height] = [28, 52];
   const after = (x: number, text: string): number => x + (text === '' ? 0 : textWidth(text, size, true) + 16);
   const left = after(projector.margin, words(tally.of));
-  const room = (projector.width - projector.margin - left) / tally.quorums.length;
+  const room = (end - left) / tally.quorums.length;
   return (
     <g fill="var(--ink)" fontSize={size} fontWeight="650">
       <text x={projector.margin} y={top + 36}>

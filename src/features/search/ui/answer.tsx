@@ -42,7 +42,7 @@ export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
   const because = [reason, ...others].join('\n');
   const tally = countedIn(findings, tallies);
   const [quorum] = tally?.quorums ?? [];
-  // The row of a tally says itself what a majority is.
+  // The tally shows what a majority is, and its key says it.
   const known = quorum && t('story.majority', { of: quorum.have.length + quorum.missing.length, need: quorum.need });
   const rest = others.filter((text) => text !== known);
   useEffect(() => {

@@ -18,9 +18,7 @@ import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
 import { toldRun } from '../../../state/player/told-run';
 import { MarksKey } from '../../../ui/caption/marks-key';
-import { measure } from '../../../ui/layout/measures';
 import { markupIn } from '../../../ui/page-fixture';
-import { MeasuresContext } from '../../../ui/use-story';
 import { StatesView } from '../../../ui/views/states/states-view';
 import { zookeeperEntry } from '../entries';
 import { panels as zooKeeperPanels } from '../panels';
@@ -188,16 +186,9 @@ describe('why', () => {
   });
 });
 
-it('explains to an audience at any time what a white block means', () => {
+it('the key explains at any time what a white block means', () => {
   const returned = text.replace('crash S3', 'crash leader').replace(/run 3s$/, 'run 1ms\nstart S3\nrun 1ms');
   page = createPage(createPlayer({ entries: [entry], scenarios: [sourceOf('returned', returned)] }, stillClock()));
   currentState(page).toEnd();
-  const keyOn = (isProjector: boolean): string =>
-    textOf(
-      <MeasuresContext value={measure({ width: 1280, height: 720 }, isProjector)}>
-        <MarksKey />
-      </MeasuresContext>,
-    );
-  expect(keyOn(true)).toBe(' not known to be committed committed ');
-  expect(keyOn(false)).toBe('');
+  expect(textOf(<MarksKey tally={null} terms={[]} />)).toContain(' not known to be committed committed ');
 });

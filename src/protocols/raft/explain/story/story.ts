@@ -21,6 +21,7 @@ export const story: Story<Raft> = {
   face,
   ring,
   ...{ claims, place, tokens, tallies: tallySheet, offer: aboutRemoved },
+  terms: [say('term.term'), say('term.roles'), say('term.commitIndex')],
   fields,
   follows: ({ state }) => state.context.leader,
   logs,

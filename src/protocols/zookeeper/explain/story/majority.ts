@@ -1,5 +1,6 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Term } from '../../../../engine/kernel/story';
 import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
@@ -17,7 +18,7 @@ export const whyMajority = (config: ZooKeeperConfig): Sentence =>
 export const withoutObservers = ({ observers }: ZooKeeperConfig): Facts => ({ hasNonVoters: observers.length > 0 });
 
 /** How many servers may be down or cut off, and how many are. Empty if none may, if too many are, or if it depends on which ones. */
-export function whatMayFail(world: World<ZooKeeper>): readonly Sentence[] {
+export function whatMayFail(world: World<ZooKeeper>): readonly Term[] {
   const { groups, voters } = configIn(world);
   const spare = Math.floor((voters.length - 1) / 2);
   const { leader } = overviewOf(world);
@@ -25,6 +26,11 @@ export function whatMayFail(world: World<ZooKeeper>): readonly Sentence[] {
     (id) => !isRunning(processOf(world, id)) || (leader !== null && id !== leader.id && isCut(world, id, leader.id)),
   ).length;
   return groups === null && spare > 0 && away <= spare
-    ? [say('term.majority', { of: voters.length, spare, away, ...withoutObservers(world.setup.config) })]
+    ? [
+        {
+          ...say('term.majority', { of: voters.length, spare, away, ...withoutObservers(world.setup.config) }),
+          isMomentary: true,
+        },
+      ]
     : [];
 }

@@ -75,7 +75,12 @@ export function answerClaim(
   const [old, now] = [own, leader].map((knows) => lastWriteTo(request.path, knows));
   const terms =
     id === 'oldData' && request.type === 'getData' && old !== undefined && now !== undefined && newest.error === null
-      ? [say('term.values', { ...values, old: shortZxid(old.zxid), now: shortZxid(now.zxid) })]
+      ? [
+          {
+            ...say('term.values', { ...values, old: shortZxid(old.zxid), now: shortZxid(now.zxid) }),
+            isMomentary: true as const,
+          },
+        ]
       : [];
   return claimOf(id, server, values, { ...more, because, isKey, terms });
 }

@@ -3,6 +3,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';
 import { buttons } from './buttons';
+import { contest } from './contest';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { claimsWithJoins } from './join-claims';
@@ -29,6 +30,8 @@ export const story: Story<ZooKeeper> = {
   logs,
   tokens,
   tallies,
+  contest,
+  terms: [say('term.epoch'), say('term.zxid')],
   write,
   period(world) {
     const { leader } = overviewOf(world);
