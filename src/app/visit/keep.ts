@@ -1,7 +1,8 @@
 import { isWork } from '../../engine/sharing/run-shelf';
 import { pairOf } from '../../state/page/compare/pair';
-import type { PageStore } from '../../state/page/contract';
+import type { PageStore, Whereabouts } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
+import type { LeftRun } from '../../state/page/left-runs';
 import type { Memory } from '../../state/page/memory';
 import type { Player } from '../../state/player/contract';
 import { runName } from '../../state/player/run-name';
@@ -77,7 +78,7 @@ export function keepRun(
     const isSamePair = pair?.runs === before.pair?.runs;
     if (scenario === before.scenario && isSamePair) return;
     // A pair that ends stays in the list, with the acts in both runs.
-    if (scenario !== before.scenario || before.pair !== null) runs.startAnother();
+    if (scenario !== before.scenario || before.pair !== null) changeRecord(page, before);
     stopSecond?.();
     stopSecond = pair?.runs[1].subscribe(follow);
     saveNow();
@@ -92,6 +93,21 @@ export function keepRun(
   window.document.addEventListener('visibilitychange', () => {
     if (window.document.visibilityState === 'hidden') saveIfDue();
   });
+}
+
+const resumers = new WeakMap<LeftRun, () => void>();
+
+/** A run to which the user returns keeps its record. Otherwise each click on a tab would add a copy to the saved runs. */
+function changeRecord(page: PageStore, before: Whereabouts): void {
+  const { leftRuns, where, first } = page.getState();
+  const resume = runs.startAnother();
+  if (where.scenario === before.scenario) return;
+  const [left, back] = [leftRuns.of(before.scenario), leftRuns.of(where.scenario)];
+  if (left !== null) resumers.set(left, resume);
+  // Undo can lead to an earlier state of that run, which must not replace the saved one.
+  const isAsLeft =
+    back?.first.undoable === first.getState().undoable && back.where.pair?.runs[1] === where.pair?.runs[1];
+  if (isAsLeft) resumers.get(back)?.();
 }
 
 const keptFields = [

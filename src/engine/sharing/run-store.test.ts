@@ -100,6 +100,22 @@ describe('a tab', () => {
     expect(await contentOf(browser().tab().store.restore())).toBeNull();
   });
 
+  it.each([
+    [false, ['two']],
+    [true, ['changed', 'two']],
+  ])('goes on in a record that it has left, unless it was opened since (%s)', async (isOpened, others) => {
+    const { store } = browser(false).tab();
+    store.save(runOf(10), 'one');
+    const resume = store.startAnother();
+    store.save(runOf(20), 'two');
+    const [{ id }] = await contentOf(store.earlier());
+    if (isOpened) await store.take(id, () => store.save(runOf(30), 'changed'));
+    store.startAnother();
+    resume();
+    store.save(runOf(11), 'one');
+    expect(await titles(store)).toEqual(others);
+  });
+
   it('restores its own run after a reload', async () => {
     const { tab, closes } = browser();
     const [one, two] = [tab(), tab()];

@@ -40,8 +40,11 @@ export interface RunStore {
   restore(moved?: Promise<void>): Promise<Stored<SavedRun | null>>;
   /** Saves the current run in this tab's record, before it returns: the page might close right after. */
   save(run: SavedRun, title: string): Stored<null>;
-  /** Keeps the current run as an earlier one. The next save creates a new record. */
-  startAnother(): void;
+  /**
+   * Keeps the current run as an earlier one. The next save creates a new record. Call the result to go on in the old record. That
+   * overwrites nothing if somebody has opened it since.
+   */
+  startAnother(): () => void;
   /** All other runs, newest first. The work of the user comes before the runs that were only looked at. */
   earlier(): Stored<readonly EarlierRun[]>;
   read(id: string): Stored<SavedRun>;
@@ -71,6 +74,8 @@ interface Owner {
   id: string | null;
   release: () => void;
   isTaking: boolean;
+  /** The records that the user has opened from the list, oldest first. */
+  taken: readonly string[];
 }
 
 /** After a reload, the browser can take this long to release the lock of the old page. */
@@ -78,16 +83,21 @@ const reloadMs = 500;
 const tabKey = 'ensemble.run';
 
 export function runStore(ports: StorePorts): RunStore {
-  const owner: Owner = { writer: ports.newId(), id: null, release: () => undefined, isTaking: false };
+  const owner: Owner = { writer: ports.newId(), id: null, release: () => undefined, isTaking: false, taken: [] };
   return {
     restore: (moved = Promise.resolve()) => restore(ports, owner, moved).catch(troubleOf),
     save: (run, title) => orTrouble(() => save(ports, owner, run, title)),
     startAnother: () => {
-      if (owner.isTaking) return;
+      if (owner.isTaking) return () => undefined;
+      const { id, taken } = owner;
       // Until the next save, a reload returns to the old run.
       owner.release();
       owner.release = () => undefined;
       owner.id = null;
+      return () => {
+        // The next save notices if another tab has taken it.
+        if (id !== null && !owner.taken.includes(id, taken.length)) ownAtOnce(ports, owner, id);
+      };
     },
     earlier: () => orTrouble(() => earlier(ports, owner)),
     read: (id) => orTrouble(() => read(ports, id)),
@@ -185,9 +195,13 @@ function beginRecord(ports: StorePorts, owner: Owner, record: RunRecord): void {
   const id = ports.newId();
   // If this fails, a reload still returns to the last run that was saved.
   ports.shelf.write(runKey(id), record);
+  ownAtOnce(ports, owner, id);
+  void prune(ports).catch(troubleOf);
+}
+
+function ownAtOnce(ports: StorePorts, owner: Owner, id: string): void {
   const claim = ports.locks?.claim(id);
   own(ports, owner, id, () => void claim?.then((release) => release?.()));
-  void prune(ports).catch(troubleOf);
 }
 
 async function prune(ports: StorePorts): Promise<void> {
@@ -217,6 +231,7 @@ function read(ports: StorePorts, id: string): Stored<SavedRun> {
 
 async function take(ports: StorePorts, owner: Owner, id: string, show: () => void): Promise<Stored<null>> {
   if (id !== owner.id) await adopt(ports, owner, id);
+  owner.taken = [...owner.taken, id];
   owner.isTaking = true;
   try {
     show();
