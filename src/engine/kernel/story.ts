@@ -102,7 +102,7 @@ export interface Claim<Kind extends string = string> {
   readonly says: StorySentence;
   /** At most 85 characters, 40 in Chinese. */
   readonly because: StorySentence | null;
-  /** Null: the claim belongs to the chapter before it. */
+  /** Null: the claim belongs to the chapter before it. Until the user gets there, the title `ID` reads `ID.ahead`, or is a number. */
   readonly chapter: Sentence | null;
   /** The step of the event that it tells. If the same happens again, it is news again. A situation has no step. */
   readonly step?: StepIndex;

@@ -28,7 +28,7 @@ export function Band({ buttons, notice, hasTabs = true, time }: BandProps): JSX.
     <div className={`band is-${kind}`} data-testid="band">
       <div className="band-bar">
         {buttons}
-        <ChapterSlider most={width < 1000 ? 4 : 9} />
+        <ChapterSlider most={width < 1000 ? 3 : 4} />
         {hasTabs && <ViewTabs view={view} paneId={id} canClose={kind === 'phone'} />}
       </div>
       <BandNotice>{notice}</BandNotice>

@@ -9,9 +9,13 @@ import { eraColour, eraName } from '../stage/era-colour';
 import { useToldRun } from '../use-story';
 import { useSliderRole } from '../views/time/time-slider';
 import { usePlayhead } from '../views/time/use-playhead';
-import { type Part, partsAround, type Segment, segmentsOf, shareOf } from './segments';
+import { nameOf, type Part, partsAround, type Segment, segmentsOf, shareOf } from './segments';
 import { useDrag } from './use-drag';
+import { useLastSeenScene } from './use-last-seen-scene';
 import './chapter-slider.css';
+
+/** Of many chapters, only the current one and its neighbours have room for a name. */
+const withNeighbours = 3;
 
 type Seconds = Pick<Segment, 'from' | 'to'>;
 
@@ -20,12 +24,13 @@ export function ChapterSlider({ most }: { readonly most: number }): JSX.Element 
   const t = useWords();
   const player = usePlayerStore();
   const run = useToldRun();
-  const segments = useMemo(() => segmentsOf(run), [run]);
+  const lastSeen = useLastSeenScene();
   const present = Math.max(0, usePresentChapter());
   // While you drag, the widths must stay the same. Otherwise time would move away under the pointer.
-  const [held, hold] = useState<number | null>(null);
-  const centre = held ?? present;
-  const parts = partsAround(segments.length, centre, most);
+  const [held, hold] = useState<{ readonly centre: number; readonly seen: number } | null>(null);
+  const { centre, seen } = held ?? { centre: present, seen: lastSeen };
+  const segments = useMemo(() => segmentsOf(run, seen), [run, seen]);
+  const parts = partsAround(segments.length, centre, segments.length > most ? Math.min(most, withNeighbours) : most);
   const track = useRef<HTMLDivElement>(null);
   const secondsOf = ({ first, end }: Part): Seconds => ({
     from: segments[first]?.from ?? 0,
@@ -45,24 +50,24 @@ export function ChapterSlider({ most }: { readonly most: number }): JSX.Element 
   };
   const drag = useDrag(
     (x) => {
-      hold(centre);
+      hold(held ?? { centre, seen });
       goUnder(x);
     },
     () => hold(null),
   );
-  const buttonOf = ({ title, start }: Segment, position: number): JSX.Element | null =>
-    title && (
+  const buttonOf = (segment: Segment, position: number): JSX.Element | null =>
+    segment.title && (
       <button
         key={position}
         type="button"
         aria-current={position === present ? 'step' : undefined}
-        title={t(title)}
+        title={nameOf(segment, position, t)}
         onClick={() => {
           player.getState().dismissNotice();
-          player.getState().seek(start);
+          player.getState().seek(segment.start);
         }}
       >
-        <span>{t(title)}</span>
+        <span>{nameOf(segment, position, t)}</span>
       </button>
     );
   return (
@@ -77,22 +82,23 @@ export function ChapterSlider({ most }: { readonly most: number }): JSX.Element 
     >
       <Position />
       {parts.map((part) => {
-        const { first, end } = part;
+        const { first, end, isFolded } = part;
         const buttons = segments.slice(first, end).map((segment, i) => buttonOf(segment, first + i));
-        const era = segments[end - 1]?.era ?? 'none';
+        const era = segments[end - 1]?.era ?? null;
         // The titles far from the playhead give way first.
         const style = {
           flexShrink: 40 ** Math.min(Math.abs(first - centre), most),
-          '--era': eraName(era) === 'none' ? undefined : eraColour(era, '-mid'),
+          '--era': era === null || eraName(era) === 'none' ? undefined : eraColour(era, '-mid'),
         } as CSSProperties;
         return (
           <div
             key={first}
-            className={first <= present ? 'chapter is-reached' : 'chapter'}
+            className={era === null ? 'chapter' : 'chapter is-reached'}
+            data-folded={isFolded || undefined}
             style={style}
             onPointerUp={buttons.some(Boolean) ? undefined : ({ clientX }) => goUnder(clientX)}
           >
-            {buttons.length > 1 ? <ChapterList buttons={buttons} /> : buttons}
+            {isFolded ? <ChapterList buttons={buttons} /> : buttons}
             {first <= present && present < end && <Knob {...secondsOf(part)} />}
           </div>
         );

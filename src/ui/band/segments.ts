@@ -1,3 +1,4 @@
+import type { Translate } from '../../engine/i18n/translator';
 import type { Sentence } from '../../engine/kernel/describe';
 import type { Instant } from '../../engine/kernel/ids';
 import type { Era } from '../../engine/kernel/story';
@@ -5,6 +6,7 @@ import { at, lowerBound } from '../../engine/kernel/vector';
 import { lengthOf, secondAt } from '../../engine/story/reading';
 import type { Lane } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/told-run';
+import { chapterAt } from '../caption/chapters';
 
 /** A chapter on the slider. */
 export interface Segment {
@@ -13,16 +15,28 @@ export interface Segment {
   /** In seconds of the reader. */
   readonly from: number;
   readonly to: number;
-  readonly era: Era;
+  /** Null if the user has not got there yet. */
+  readonly era: Era | null;
 }
 
-export function segmentsOf({ chapters, reading, telling }: ToldRun): readonly Segment[] {
+/** `lastSeen` is the position of the furthest scene that the user has seen. No colour comes from a later one. */
+export function segmentsOf({ chapters, reading, telling }: ToldRun, lastSeen: number): readonly Segment[] {
+  const seen = at(telling.scenes, lastSeen);
+  const reached = chapterAt(chapters, lastSeen);
   return chapters.flatMap(({ title, scenes }, i) => {
     const [first, middle, next] = [scenes[0], scenes[Math.floor((scenes.length - 1) / 2)], chapters[i + 1]?.scenes[0]];
-    if (first === undefined || middle === undefined) return [];
+    if (first === undefined || middle === undefined || seen === undefined) return [];
     const to = next === undefined ? lengthOf(reading) : secondAt(reading, next.at);
-    return { title, start: first.at, from: secondAt(reading, first.at), to, era: eraAt(telling.lanes, middle.at) };
+    const era = i > reached ? null : eraAt(telling.lanes, middle.at < seen.at ? middle.at : seen.at);
+    return { title, start: first.at, from: secondAt(reading, first.at), to, era };
   });
+}
+
+/** A chapter that lies ahead never has its title, which could tell the outcome. Without a neutral name, it has its number. */
+export function nameOf({ title, era }: Segment, position: number, t: Translate): string {
+  const numbered = t('story.chapter.numbered', { number: position + 1 });
+  if (title === null) return numbered;
+  return era === null ? t({ id: `${title.id}.ahead`, values: {}, defaultText: numbered }) : t(title);
 }
 
 /** The era of the newest leader. Without a leader, it is vacant as long as somebody looks for one. */
@@ -39,6 +53,8 @@ function eraAt(lanes: readonly Lane[], when: Instant): Era {
 export interface Part {
   readonly first: number;
   readonly end: number;
+  /** It opens a list, and has no name. */
+  readonly isFolded: boolean;
 }
 
 /** The `most` chapters around `centre` each have a part of the slider. All earlier ones share one, and so do all later ones. */
@@ -46,7 +62,7 @@ export function partsAround(count: number, centre: number, most: number): readon
   const from = Math.max(0, Math.min(centre - Math.floor(most / 2), count - most));
   const own = Array.from({ length: Math.min(most, count) + 1 }, (_, i) => from + i);
   const edges = [...new Set([0, ...own, count])];
-  return edges.slice(1).map((end, i) => ({ first: edges[i] ?? 0, end }));
+  return edges.slice(1).map((end, i) => ({ first: edges[i] ?? 0, end, isFolded: end <= from || end > from + most }));
 }
 
 /** Where a value is between two others, from 0 to 1. */
