@@ -78,6 +78,7 @@ test('the page replaces its first picture without moving any text', async ({ bro
           '.story-reason',
           '.card-memory',
           '.header-title',
+          '.run-title',
           '.header',
           '.header-search',
           '.header-sections',

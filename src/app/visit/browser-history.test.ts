@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { currentTrace } from '../../engine/runs/selectors';
 import { checkDialogs, checkRoute, openInquiry } from '../../state/page/checking';
 import { beginLockStep } from '../../state/page/compare/lock-step';
@@ -8,6 +8,7 @@ import { createPage } from '../../state/page/create-page';
 import { playRoute } from '../../state/page/route';
 import { addressOf, routeAt } from '../../state/page/routes';
 import { showAlone } from '../../state/page/show-alone';
+import { startOver } from '../../state/page/start-over';
 import { leaveCover, openerOf } from '../../state/page/way-back';
 import type { PlayerStore } from '../../state/player/contract';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
@@ -50,6 +51,11 @@ function browser() {
   const document = { addEventListener: () => undefined, removeEventListener: () => undefined };
   return { window: { history, location, addEventListener, document } as unknown as Window, go, hasLeft: () => at < 0 };
 }
+
+beforeAll(() => {
+  vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
+  return () => vi.unstubAllGlobals();
+});
 
 let page: PageStore;
 let tab: ReturnType<typeof browser>;
@@ -184,6 +190,23 @@ describe('the Back button', () => {
     expect([state().title, addressOf(openerOf(page.getState().where))]).toEqual(['#table=costs', '#table=costs']);
   });
 
+  it('loses no act on either side of Start over, and Undo still works there', () => {
+    const acts = () => currentTrace(state()).interventions.length;
+    state().toEnd();
+    state().command('crash S1');
+    startOver(page);
+    expect(acts()).toBe(0);
+    state().toEnd();
+    for (const line of ['crash S2', 'crash S3']) state().command(line);
+    tab.go(-1);
+    expect(acts()).toBe(1);
+    state().command('start S1');
+    tab.go(1);
+    expect(state().undoable.at(-1)?.what).toBe('crash S3');
+    state().undo();
+    expect(acts()).toBe(1);
+  });
+
   it('returns to the run before, with what the user did there', () => {
     state().toEnd();
     state().command('crash S1');
@@ -224,6 +247,16 @@ describe('the Back button after a comparison', () => {
     tab.go(-1);
     expect(state().scenario.id).not.toBe('compared');
     expect(partner()).toBeUndefined();
+  });
+
+  it('returns to the acts in the second run after Start over', () => {
+    const acts = () => currentTrace(second.getState()).interventions.length;
+    second.getState().toEnd();
+    second.getState().command('crash S1');
+    startOver(page);
+    expect([partner() === second, acts()]).toEqual([true, 0]);
+    tab.go(-1);
+    expect([partner() === second, acts()]).toEqual([true, 1]);
   });
 
   it('returns to one run if the user had ended the comparison', () => {

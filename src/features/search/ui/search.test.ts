@@ -67,6 +67,10 @@ describe('the search for the actions of the page', () => {
     expect(queries.map((query) => find(query)[0]?.id)).toEqual(['open', 'share', 'open', undefined, undefined]);
   });
 
+  it.each(['reset', 'start over', 'reset the run', '重来', '重置', '重新开始'])('offers Start over for %s', (query) => {
+    expect(ask(query)[0]).toMatchObject({ id: 'startOver', isWeak: false });
+  });
+
   it('offers the answers after the question about who can win', () => {
     expect(ask('who can win?').slice(0, 2)).toMatchObject([{ id: 'who-can-win' }, { id: 'answers' }]);
   });

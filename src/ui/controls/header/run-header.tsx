@@ -15,6 +15,7 @@ import { ProtocolTabs } from './protocol-tabs';
 import { useOpenTab } from './run-library';
 import { RunMenu } from './run-menu';
 import { type HeaderTool, ToolButtons } from './tools';
+import { useIsNarrow } from './use-is-narrow';
 
 /** The element in which a feature can offer something about the run. Null on a phone. */
 export const runLinksSlot = createStore<HTMLElement | null>()(() => null);
@@ -37,10 +38,13 @@ function WideHeader(): JSX.Element {
   const isPair = usePair((pair) => pair !== null) && !isWorkbench;
   // The user's question stands in this row.
   const isAsking = useAsked() !== null && !isPair && !isWorkbench;
+  // The links to the checker stand in the row that has room.
+  const isNarrow = useIsNarrow();
+  const slot = <div className="header-links" ref={setSlot} />;
   const links = (
     <>
       {back}
-      <div className="header-links" ref={setSlot} />
+      {!isNarrow && slot}
     </>
   );
   return (
@@ -49,6 +53,7 @@ function WideHeader(): JSX.Element {
         <ProtocolTabs className="tabs protocol-tabs" />
         {isPair ? <RunMenu title={t('story.runs.choose')}>{t('story.runs.choose')}</RunMenu> : <Title />}
         <ToolButtons tools={[restart, edit]} />
+        {isNarrow && slot}
       </div>
     </Header>
   );
@@ -63,7 +68,7 @@ function Title(): JSX.Element {
     <RunMenu title={title || name}>
       <span className="header-title">
         {title && <strong className={isOnTab ? 'is-on-tab' : undefined}>{name} </strong>}
-        {variant && <small>{variant} </small>}
+        {variant && <small>{variant} · </small>}
         <span>{title || name}</span>
       </span>
     </RunMenu>

@@ -10,10 +10,8 @@ import { Button } from '../button';
 import { Menu } from '../menu';
 import { ProtocolTabs } from './protocol-tabs';
 import { type OfferedRun, RunLibraryContext, useOpenTab } from './run-library';
+import { useIsNarrow } from './use-is-narrow';
 import './run-menu.css';
-
-/** As in the style sheet, which hides the row of tabs so that the first picture fits every width. */
-const narrowWindow = '(max-width: 1180px)';
 
 interface RunMenuProps {
   /** The whole title, which the button may cut. */
@@ -69,7 +67,8 @@ function Entries({ runs, close }: { readonly runs: readonly OfferedRun[]; close(
   const { open } = use(RunLibraryContext);
   const tab = useOpenTab();
   const shownId = usePlayer(({ scenario }) => scenario.id);
-  const hasTabs = useStoryMeasures().kind === 'phone' || window.matchMedia(narrowWindow).matches;
+  const isNarrow = useIsNarrow();
+  const hasTabs = useStoryMeasures().kind === 'phone' || isNarrow;
   const variants = (tab ? [tab.healthyRun, ...tab.variants] : []).flatMap((id) => runs.filter((run) => run.id === id));
   const questions = runs
     .filter((run) => run.entrance > 0 && !variants.includes(run))
@@ -101,7 +100,8 @@ function Entries({ runs, close }: { readonly runs: readonly OfferedRun[]; close(
       {questions.map(({ id, title, protocol }) =>
         entry(id, [title, protocol], () => open(page, { kind: 'question', id })),
       )}
-      <div className="run-menu-row">
+      {/* When the list arrives, the focus must not stay at its end. */}
+      <div key={runs.length} className="run-menu-row">
         {entry('every-run', [t('story.runs.all')], () => page.getState().navigate({ screen: 'runs' }))}
         {entry('own-runs', [t('story.runs.own')], () => page.getState().openDialog('picker', { list: 'own' }))}
       </div>

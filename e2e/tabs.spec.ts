@@ -1,0 +1,48 @@
+import { expect, type Page, test } from '@playwright/test';
+import { openPage, pressInHeader, stage, toEnd } from './ensemble-page';
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
+
+const running = (page: Page) => stage(page).locator('[data-process][data-life="up"]');
+
+async function openTab(page: Page, protocol: string): Promise<void> {
+  await page.getByTestId(`protocol-${protocol}`).click();
+  await expect(page.getByTestId(`protocol-${protocol}`)).toHaveAttribute('aria-current', 'true');
+}
+
+test('a tab keeps its acts and saves them once, and Back takes back Start over', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page);
+  await openTab(page, 'raft');
+  await toEnd(page);
+  await page.keyboard.press('k');
+  for (const protocol of ['saga', 'raft', 'zookeeper', 'raft']) await openTab(page, protocol);
+  await expect(running(page)).toHaveCount(4);
+  await page.reload();
+  await expect(running(page)).toHaveCount(4);
+  await page.getByTestId('start-over').click();
+  await expect(running(page)).toHaveCount(5);
+  await page.goBack();
+  await expect(running(page)).toHaveCount(4);
+  await openTab(page, 'paxos');
+  await page.getByTestId('open-runs').click();
+  await page.getByTestId('choose-own-runs').click();
+  await expect(page.getByTestId('dialog-picker').getByText(/crash S5/)).toHaveCount(1);
+});
+
+test('a phone has the protocols and their variants in the menu of the title', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page);
+  const title = page.getByTestId('open-runs');
+  await title.click();
+  await page.getByTestId('protocol-saga').click();
+  await expect(title).toHaveText('Saga');
+  await title.click();
+  await page.getByTestId('choose-tcc-confirms').click();
+  await expect(title).toHaveText('TCC');
+  await toEnd(page);
+  await page.getByTestId('act-kill').click();
+  await expect(running(page)).toHaveCount(2);
+  await pressInHeader(page, 'start-over');
+  await expect(running(page)).toHaveCount(3);
+});
