@@ -29,6 +29,7 @@ import { ruleFigures } from './groups/rules';
 import { seekFigures } from './groups/seek';
 import { sizeFigures } from './groups/size';
 import { traceFigures } from './groups/trace';
+import { treeFigures } from './groups/tree';
 import { inChild } from './in-child';
 import { type GroupName, type Options, readOptions, usage } from './options';
 import { number, table } from './table';
@@ -36,6 +37,7 @@ import { number, table } from './table';
 const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figure[]>>> = {
   engine: engineFigures,
   clients: clientFigures,
+  tree: treeFigures,
   checker: checkerFigures,
   memory: memoryFigures,
   seek: seekFigures,

@@ -49,9 +49,9 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
   async console(page) {
     await openAtEnd(page, 'session-stale-read');
-    await page.getByRole('button', { name: /console/i }).click();
-    for (const line of ['create /jobs', 'ls -w /jobs', 'create -e -s /jobs/job- mine', 'ls /jobs']) {
-      await page.getByTestId('dialog-console').getByRole('textbox').fill(line);
+    await page.getByTestId('console').getByRole('combobox').waitFor();
+    for (const line of ['create /jobs', 'ls -w /jobs', 'create -e -s /jobs/job- mine', 'ls /jobs', '']) {
+      await page.getByTestId('console').getByRole('textbox').fill(line);
       await page.keyboard.press('Enter');
     }
   },

@@ -4,9 +4,10 @@ import { useWordsOf, WordsContext } from '../engine/i18n/use-words';
 import type { PageStore } from '../state/page/contract';
 import { PageProvider } from '../state/page/use-page';
 import { AddOnsContext } from '../ui/panels/add-ons';
+import { TerminalContext } from '../ui/panels/terminal';
 import { useFieldLimits } from '../ui/use-field-limits';
 import { ErrorBoundary } from './error-boundary';
-import { addOnsOf } from './registry';
+import { addOnsOf, loadTerminal } from './registry';
 
 /** Gives the views their stores and their texts, and shows an error in their place. */
 export function PageFrame({ page, children }: { readonly page: PageStore; readonly children: ReactNode }): JSX.Element {
@@ -16,7 +17,9 @@ export function PageFrame({ page, children }: { readonly page: PageStore; readon
     <ErrorBoundary page={page}>
       <PageProvider page={page}>
         <WordsContext value={words}>
-          <AddOnsContext value={addOnsOf}>{children}</AddOnsContext>
+          <AddOnsContext value={addOnsOf}>
+            <TerminalContext value={loadTerminal}>{children}</TerminalContext>
+          </AddOnsContext>
         </WordsContext>
       </PageProvider>
     </ErrorBoundary>

@@ -10,6 +10,7 @@ import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
 import { inCourse } from '../state/player/in-course';
 import type { AddOns } from '../ui/panels/add-ons';
+import type { TerminalLoader } from '../ui/panels/terminal';
 import { algorithmLoaders } from '../ui/views/algorithm/algorithms';
 
 /** The parts of each package that have loaded. */
@@ -33,6 +34,15 @@ export function loadedRegistry(): Registry {
 
 export const addOnsOf = ({ story }: ProtocolEntry): AddOns | undefined =>
   [...loaded.values()].find(({ entries }) => entries.some((entry) => entry.story === story))?.addOns;
+
+export const loadTerminal: TerminalLoader = async (page, protocol) => {
+  const owner = packages.find(
+    ({ terminal, protocols, replaces }) => terminal && [...protocols, replaces?.protocol].includes(protocol),
+  );
+  if (owner?.terminal === undefined) return null;
+  const [{ terminal }] = await Promise.all([owner.terminal(), loadProtocols(page, owner.protocols)]);
+  return terminal;
+};
 
 /** What the page starts with: the first protocol, and its first scenario. */
 export function firstRegistry(): Registry {

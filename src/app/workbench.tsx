@@ -42,6 +42,7 @@ export function Workbench(): JSX.Element {
   });
   const band: BandProps = {
     buttons: <BenchBar />,
+    isEditable: true,
     notice: isNoticed ? <NoticeLine /> : null,
     time: (box) => <NearTime box={box} />,
   };

@@ -15,6 +15,7 @@ import type { ProtocolTab } from '../engine/runs/protocol-tab';
 import type { Parts } from '../engine/scenario/parts';
 import type { AddOns } from '../ui/panels/add-ons';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
+import type { Terminal } from '../ui/panels/terminal';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value
@@ -55,6 +56,8 @@ export interface ProtocolPackage {
   readonly panels?: () => Promise<ProtocolViews>;
   /** The buttons for its tools, and what it adds to the time line. Unlike `panels`, these load with every run. */
   readonly addOns?: () => Promise<{ readonly addOns: AddOns }>;
+  /** Its console on the page. The protocol that it `replaces` loads it with the first line. */
+  readonly terminal?: () => Promise<{ readonly terminal: Terminal }>;
   /** The files that it opens besides scenarios and traces. `takeFile` hands the text to one of its tools, and returns that tool. */
   readonly opens?: {
     readonly fits: (name: string, text: string) => boolean;

@@ -45,8 +45,8 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
       <div className="story has-band" data-kind={kind} data-testid="story">
         <RunHeader />
         <main>
-          <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons }}>
-            {Tools && <Tools />}
+          <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>
+            {Tools && kind === 'phone' && <Tools />}
             {children}
           </RunFrame>
         </main>

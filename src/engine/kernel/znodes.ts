@@ -8,6 +8,17 @@ import type { World } from './world';
 export interface Znodes<P extends ProtocolTypes = ProtocolTypes> {
   /** All copies, with their changes since `before`. It is the same object while nothing in it changes. */
   treeOf(worlds: { readonly world: World<P>; readonly before: World<P> }): ZnodeTree;
+  /** What asks a server for this change. The server checks the path. */
+  requestFor(change: ZnodeChange): P['request'];
+  /** The name of the error in an answer, such as NodeExists. Null after a success. */
+  errorIn(result: P['result']): string | null;
+}
+
+export interface ZnodeChange {
+  readonly verb: 'create' | 'set' | 'delete';
+  readonly path: string;
+  /** A deletion ignores it. */
+  readonly data: string;
 }
 
 /** The copies, laid over each other. They can have many thousands of znodes, so a view asks only for those that it shows. */

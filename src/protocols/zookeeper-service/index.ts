@@ -13,6 +13,7 @@ export const zookeeperService: ProtocolPackage = {
   algorithms: () => import('./algorithm'),
   panels: () => import('./panels'),
   addOns: () => import('./panels/add-ons'),
+  terminal: () => import('./panels/console/terminal'),
   opens: {
     // A zoo.cfg under any name, or a compose file. No line of a scenario or of a trace begins like these.
     fits: (name, text) =>

@@ -2,13 +2,13 @@ import { type JSX, type ReactNode, useId } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { useLayout } from '../layout/use-layout';
 import { BandNotice } from './band-notice';
-import type { Box } from './box';
+import type { Box, ViewProps } from './box';
 import { ChapterSlider } from './chapter-slider';
 import { ViewPane } from './view-pane';
 import { ViewTabs } from './view-tabs';
 import './band.css';
 
-export interface BandProps {
+export interface BandProps extends Pick<ViewProps, 'isEditable'> {
   /** The controls before the slider. */
   readonly buttons?: ReactNode;
   /** Stands between the controls and the view, if the layout has room for it. */
@@ -19,7 +19,7 @@ export interface BandProps {
 }
 
 /** Below the stage: the controls, the chapters as a slider, and one view. */
-export function Band({ buttons, notice, hasTabs = true, time }: BandProps): JSX.Element {
+export function Band({ buttons, notice, hasTabs = true, isEditable, time }: BandProps): JSX.Element {
   const t = useWords();
   const id = useId();
   const { kind, width, parts, boxes } = useLayout();
@@ -34,7 +34,7 @@ export function Band({ buttons, notice, hasTabs = true, time }: BandProps): JSX.
       <BandNotice>{notice}</BandNotice>
       {view !== null && (
         <div id={id} className="band-pane" role="tabpanel" aria-label={t(`story.view.${view}`)}>
-          <ViewPane view={view} box={boxes.view} time={time} />
+          <ViewPane view={view} box={boxes.view} isEditable={isEditable} time={time} />
         </div>
       )}
     </div>

@@ -9,4 +9,6 @@ export interface Box {
 export interface ViewProps {
   /** The view's parent element has this place and size, and the view fills it. */
   readonly box: Box;
+  /** Whether the user can change the run through the view. */
+  readonly isEditable?: boolean | undefined;
 }

@@ -1,7 +1,6 @@
 import type { JSX } from 'react';
 import type { ViewName } from '../../engine/story/view-names';
 import type { Box, ViewProps } from './box';
-import { useUndockedBox } from './dock';
 import { views } from './views';
 
 interface ViewPaneProps extends ViewProps {
@@ -12,12 +11,11 @@ interface ViewPaneProps extends ViewProps {
 const units = (length: number): string => `calc(${length} * var(--u))`;
 
 /** One view, in an element of the size of its box. */
-export function ViewPane({ view, box: whole, time }: ViewPaneProps): JSX.Element {
+export function ViewPane({ view, box, isEditable, time }: ViewPaneProps): JSX.Element {
   const { Picture } = views[view];
-  const box = useUndockedBox(view, whole);
   return (
     <div className="band-view" style={{ width: units(box.width), height: units(box.height) }}>
-      {view === 'time' && time ? time(box) : <Picture box={box} />}
+      {view === 'time' && time ? time(box) : <Picture box={box} isEditable={isEditable} />}
     </div>
   );
 }

@@ -3,12 +3,13 @@ import type { Facts } from '../../../engine/kernel/protocol';
 import { processOf, type World } from '../../../engine/kernel/world';
 import type { ZnodeNote, Znodes } from '../../../engine/kernel/znodes';
 import type { Clients, PathInterest } from '../../zookeeper/explain/znode-tree';
-import { treeWith } from '../../zookeeper/explain/znodes';
+import { errorIn, treeWith } from '../../zookeeper/explain/znodes';
 import { type DataNode, findNode } from '../../zookeeper/model/data/data-tree';
 import { childPath } from '../../zookeeper/model/data/znode-path';
 import type { ServerContext } from '../../zookeeper/model/state';
 import { servingOf } from '../model/server/turn';
 import { serverOf, serversIn } from '../model/servers-only';
+import { dataWords } from '../model/shell/commands';
 import type { Service } from '../model/state';
 import { aclText, permsText } from '../model/tree/acl';
 import { lastKnown, ownerOf, tellerIn, withoutZeros } from './overview';
@@ -36,6 +37,8 @@ export const znodes: Znodes<Service> = {
       ],
       () => clientsOf(world),
     ),
+  requestFor: ({ verb, path, data }) => ({ words: verb === 'delete' ? [verb, path] : dataWords(verb, path, data) }),
+  errorIn,
 };
 
 const say = (id: string, values: Facts = {}): Sentence => ({ id: `zookeeper.service.panel.${id}`, values });

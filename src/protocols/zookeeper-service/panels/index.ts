@@ -2,7 +2,7 @@ import type { Overview, ProtocolPanel } from '../../../ui/panels/panel';
 import { panels as ofAgreement } from '../../zookeeper/panels';
 import { toolOf } from '../explain/search-hints';
 import { ConsistencyDialog } from './consistency/consistency-dialog';
-import { ConsoleDialog } from './console/console-dialog';
+import { ShowConsole } from './console/show-console';
 import { RecipePanel, ThreadsPanel, WatchesPanel } from './inspector/client-panels';
 import { OpenProcessors, ProcessorsPanel } from './inspector/processors-panel';
 import { clientPanel, serverPanel, servicePanel, withoutClients } from './inspector/service-panel';
@@ -31,7 +31,7 @@ export const panels: readonly ProtocolPanel[] = [
   clientPanel('recipe', RecipePanel),
 ];
 export const tools: readonly Overview[] = [
-  tool('console', needingClients('console', ConsoleDialog)),
+  tool('console', needingZooKeeper('console', ShowConsole)),
   tool('consistency', needingClients('consistency', ConsistencyDialog)),
   tool('tree', needingZooKeeper('tree', TreeDialog)),
   tool('zoo-cfg', ZooCfgDialog),

@@ -4,7 +4,7 @@ import { worldAt } from '../../../engine/kernel/run';
 import { perform } from '../../../engine/scenario/play';
 import { readScript } from '../../../engine/scenario/read-script';
 import { noWishes, withOpened } from '../../../ui/views/znodes/fold';
-import { layoutOf } from '../../../ui/views/znodes/layout';
+import { layoutOf, layoutOfRows, outlineOf, rowsInSight } from '../../../ui/views/znodes/layout';
 import { widthOfAll } from '../../../ui/views/znodes/notes';
 import { treeMove } from '../../../ui/views/znodes/tree-move';
 import { serviceEntry } from '../entries';
@@ -148,7 +148,7 @@ describe('a large tree', () => {
   });
 
   it('opens and closes as the user wishes', () => {
-    expect(jobsWith(withOpened(noWishes, tree, gap))).toHaveLength(60);
+    expect(jobsWith(withOpened(noWishes, gap))).toHaveLength(60);
     expect(jobsWith({ closed: new Set(['/jobs']) })).toEqual([]);
     expect(jobsWith({ shown: new Set(['/jobs/job69']) })).toContain('job69');
   });
@@ -169,4 +169,18 @@ describe('a large tree', () => {
     expect(moveBy('/jobs/job55', 'ArrowLeft')).toBe('choose /jobs');
     expect(moveBy(gap.id, 'Enter')).toBe(`open ${gap.id}`);
   });
+});
+
+it('one click unfolds 10,000 znodes, and only the rows in sight are laid out', () => {
+  const tree = restingTree(worldsOf('/many: {children: 10000}', ''));
+  const gap = outlineOf(tree, rooms.laptop, noWishes).rows.find(({ isGap }) => isGap);
+  const outline = outlineOf(tree, rooms.laptop, withOpened(noWishes, gap));
+  expect(outline.rows.filter(({ parent, isGap }) => parent === '/many' && !isGap)).toHaveLength(10_000);
+  for (const top of [0, 4321, 9990]) {
+    const sight = { scrollTop: top * outline.pitch * outline.scale, height: rooms.laptop.height };
+    const { rows } = layoutOfRows(tree, outline, rowsInSight(outline, sight, [7000, -1]), t);
+    expect(rows.length).toBeLessThan(35);
+    expect(rows.map(({ line }) => line)).toEqual(expect.arrayContaining([0, top, top + 10, 7000]));
+    expect(rows.reduce((sum, { skipped }) => sum + skipped + 1, 0)).toBe(outline.rows.length);
+  }
 });

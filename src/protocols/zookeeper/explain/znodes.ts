@@ -2,7 +2,7 @@ import { oncePer } from '../../../engine/kernel/once-per';
 import { isRunning, nameIn, processOf, type Setup, type World } from '../../../engine/kernel/world';
 import type { Znodes, ZnodeTree } from '../../../engine/kernel/znodes';
 import type { DataTree } from '../model/data/data-tree';
-import type { ZooKeeper } from '../model/state';
+import type { ZooKeeper, ZooKeeperResult } from '../model/state';
 import { lastZxidOfServer, leaderOf, type Server, treeOf } from './ensemble';
 import { type Clients, type ServerTrees, znodeTree } from './znode-tree';
 
@@ -13,7 +13,33 @@ const noClients: Clients = {
   detailOf: (_path, _server, detail) => detail,
 };
 
-export const znodes: Znodes<ZooKeeper> = { treeOf: (worlds) => treeWith(worlds, [], () => noClients) };
+const anyVersion = -1;
+
+export const znodes: Znodes<ZooKeeper> = {
+  treeOf: (worlds) => treeWith(worlds, [], () => noClients),
+  requestFor({ verb, path, data }) {
+    if (verb === 'create') return { type: 'create', path, data };
+    if (verb === 'set') return { type: 'setData', path, data, version: anyVersion };
+    return { type: 'delete', path, version: anyVersion };
+  },
+  errorIn,
+};
+
+/** The subclasses of KeeperException with which a server refuses a write. */
+const exceptions: readonly string[] = [
+  'BadArguments',
+  'NoAuth',
+  'NoChildrenForEphemerals',
+  'NodeExists',
+  'NoNode',
+  'NotEmpty',
+  'NotReadOnly',
+  'QuotaExceeded',
+];
+
+export function errorIn({ error }: Pick<ZooKeeperResult, 'error'>): string | null {
+  return exceptions.find((name) => name.toUpperCase() === error) ?? error;
+}
 
 /** The leader, or else the server that has applied the most. Running servers come first. */
 function referenceIn(world: World<ZooKeeper>): Server {

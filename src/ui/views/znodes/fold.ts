@@ -21,13 +21,15 @@ export interface Row {
 /** Paths that the user has unfolded or folded. They count even if the tree must scroll. */
 export interface Wishes {
   readonly shown: ReadonlySet<string>;
+  /** All their children have rows. */
+  readonly opened: ReadonlySet<string>;
   readonly closed: ReadonlySet<string>;
 }
 
-export const noWishes: Wishes = { shown: new Set(), closed: new Set() };
+export const noWishes: Wishes = { shown: new Set(), opened: new Set(), closed: new Set() };
 
-/** The page stays fast with this many rows. A click unfolds at most as many more. */
-const mostRows = 200;
+/** This many znodes compete for the rows of a tree that the user has not unfolded. No screen has room for more. */
+const mostRanked = 200;
 
 interface Child extends ZnodeChild {
   readonly parent: string;
@@ -46,17 +48,17 @@ const rankedIn = oncePer((tree: ZnodeTree): readonly Child[] => {
     const best: Child[] = [];
     // Of many thousands of plain children, only the first can ever get a row.
     tree.childrenOf(parent).forEach(({ path, interest }, index) => {
-      if (index < mostRows || interest !== 'plain') best.push({ path, interest, parent, index });
+      if (index < mostRanked || interest !== 'plain') best.push({ path, interest, parent, index });
     });
-    return best.sort(byInterest).slice(0, mostRows);
+    return best.sort(byInterest).slice(0, mostRanked);
   };
   const ranked: Child[] = [];
   const waiting = [...bestIn('/')];
-  for (let next = waiting.shift(); next && ranked.push(next) < mostRows; next = waiting.shift()) {
+  for (let next = waiting.shift(); next && ranked.push(next) < mostRanked; next = waiting.shift()) {
     const below = next.interest === 'internal' ? [] : bestIn(next.path);
     if (below.length === 0) continue;
     waiting.push(...below);
-    waiting.sort(byInterest).splice(mostRows);
+    waiting.sort(byInterest).splice(mostRanked);
   }
   return ranked;
 });
@@ -80,21 +82,21 @@ export function folded(tree: ZnodeTree, room: number, wishes: Wishes, canScroll:
   // If not even the gaps have room, each parent counts its folded children.
   const hasGaps = count >= Math.max(1, pinned) && fits(count);
   const fitting = ranked.slice(0, hasGaps ? count : Math.max(room, canScroll ? pinned : 0));
-  return rowsOf(tree, [...fitting, ...wishedIn(tree, wishes)], hasGaps || wishes.shown.size > 1);
+  return rowsOf(tree, [...fitting, ...wishedIn(tree, wishes)], hasGaps || wishes.opened.size > 0);
 }
 
-const ancestorsOf = (path: string): readonly string[] =>
+export const ancestorsOf = (path: string): readonly string[] =>
   path === '/' ? [] : Array.from(path.matchAll(/\//g), ({ index }) => path.slice(0, index) || '/');
 
-function wishedIn(tree: ZnodeTree, { shown, closed }: Wishes): readonly Child[] {
-  const parents = new Set([...shown].flatMap(ancestorsOf));
+function wishedIn(tree: ZnodeTree, { shown, opened, closed }: Wishes): readonly Child[] {
+  const parents = new Set([...opened, ...[...shown, ...opened].flatMap(ancestorsOf)]);
   return [...parents]
     .filter((parent) => !closed.has(parent))
     .flatMap((parent) =>
       tree
         .childrenOf(parent)
         .flatMap((child, index) =>
-          shown.has(child.path) || parents.has(child.path) ? { ...child, parent, index } : [],
+          opened.has(parent) || shown.has(child.path) || parents.has(child.path) ? { ...child, parent, index } : [],
         ),
     );
 }
@@ -174,12 +176,8 @@ function rowsOf(tree: ZnodeTree, shown: readonly Child[], hasGaps: boolean): rea
 }
 
 /** The wishes after the user has unfolded a row. */
-export function withOpened({ shown, closed }: Wishes, tree: ZnodeTree, { path, from }: Row): Wishes {
-  const children = tree
-    .childrenOf(path)
-    .filter((child, i) => (i >= from && i < from + mostRows) || child.interest === 'internal');
-  return {
-    shown: new Set([...shown, ...children.map((child) => child.path)]),
-    closed: new Set([...closed].filter((each) => each !== path)),
-  };
-}
+export const withOpened = ({ shown, opened, closed }: Wishes, { path }: Row): Wishes => ({
+  shown,
+  opened: new Set(opened).add(path),
+  closed: new Set([...closed].filter((each) => each !== path)),
+});

@@ -2,6 +2,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import type { TreeServer, Znode, ZnodeTree } from '../../../engine/kernel/znodes';
 import { textWidth } from '../../layout/text-width';
 import type { Room } from '../../layout/use-room';
+import { rowWindow, type Viewport } from '../../panels/windowing';
 import { textSizeIn } from '../text-size';
 import { folded, noWishes, type Row, rowsNeeded, type Wishes } from './fold';
 import { elided, fontSize, notesOn, type PlacedNote, placedNotes, quoted, shortened, widthOfAll } from './notes';
@@ -40,6 +41,8 @@ interface NamedRow extends Row {
 export interface PlacedRow extends NamedRow {
   readonly half: number;
   readonly line: number;
+  /** How many rows directly above it are out of sight, and not drawn. */
+  readonly skipped: number;
   readonly notes: readonly PlacedNote[];
 }
 
@@ -54,19 +57,53 @@ const usualLeft = 540;
 /** In pixels. */
 export const smallestText = 13;
 
+/** Which rows a tree has, and their size. It reads no znode, and scrolling does not change it. */
+export interface Outline extends Pick<TreeLayout, 'scale' | 'width' | 'pitch' | 'indent'> {
+  readonly rows: readonly Row[];
+  /** How many rows below the root stand in the left half, or in the only one. */
+  readonly inFirst: number;
+}
+
 /** An indented tree with a column for each server. A printed tree has no `wishes`, and never needs to scroll. */
 export function layoutOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, t: Translate): TreeLayout {
+  const outline = outlineOf(tree, room, wishes);
+  return layoutOfRows(tree, outline, [...outline.rows.keys()], t);
+}
+
+export function outlineOf(tree: ZnodeTree, room: Room, wishes: Wishes | null): Outline {
   const grid = gridOf(tree, room);
   const { scale, lines } = grid;
-  const all = folded(tree, lines * grid.halves, wishes ?? noWishes, wishes !== null);
-  const count = all.length - 1;
+  const rows = folded(tree, lines * grid.halves, wishes ?? noWishes, wishes !== null);
+  const count = rows.length - 1;
   const halves = count > lines && count <= lines * grid.halves ? 2 : 1;
   const inFirst = halves === 1 ? count : lines;
   const width = room.width / scale / halves;
-  const indent = Math.min(22, width / 4 / Math.max(...all.map(({ stems }) => stems.length)));
-  const named = all.map((row) => namedRow(row, tree, { width, indent }, t));
+  const depth = rows.reduce((most, { stems }) => Math.max(most, stems.length), 0);
+  const pitch = Math.max(pitches.least, Math.min(pitches.most, room.height / scale / (inFirst + 1)));
+  return { rows, inFirst, scale, width, pitch, indent: Math.min(22, width / 4 / depth) };
+}
+
+/** The indexes of the rows to draw, in order: those in sight, the `kept` ones, the head, and the last, which gives the tree its height. */
+export function rowsInSight(
+  { rows, inFirst, pitch, scale }: Outline,
+  { scrollTop, height }: Pick<Viewport, 'scrollTop' | 'height'>,
+  kept: readonly number[],
+): readonly number[] {
+  const count = rows.length;
+  // A tree in two halves fits into its room.
+  if (inFirst < count - 1) return [...rows.keys()];
+  const { first, end } = rowWindow({ scrollTop, height, rowHeight: pitch * scale, count });
+  const seen = Array.from({ length: end - first }, (_, i) => first + i);
+  return [...new Set([0, ...seen, ...kept, count - 1])].filter((index) => index >= 0).sort((a, b) => a - b);
+}
+
+/** Lays out only the rows at these indexes. */
+export function layoutOfRows(tree: ZnodeTree, outline: Outline, indexes: readonly number[], t: Translate): TreeLayout {
+  const { scale, width, pitch, indent, inFirst } = outline;
+  const named = indexes.flatMap((index) => outline.rows[index] ?? []).map((row) => namedRow(row, tree, outline, t));
   const columns = columnsOf(named, tree, width, t);
-  const rows = named.map((row, i): PlacedRow => {
+  const rows = named.map((row, position): PlacedRow => {
+    const i = indexes[position] ?? 0;
     const notes = row.znode ? notesOn(row.znode, columns.servers.length > 1, t) : [];
     // The notes of siblings begin below each other, if that leaves them their room.
     const aligned =
@@ -81,15 +118,16 @@ export function layoutOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, t: 
       ...row,
       half: Number(i > inFirst),
       line: i > inFirst ? i - inFirst : i,
+      skipped: i - 1 - (indexes[position - 1] ?? -1),
       notes: placedNotes(notes, left, columns.cellsLeft),
     };
   });
-  const parted = rows[inFirst + 1]?.parent;
+  const parted = outline.rows[inFirst + 1]?.parent;
   return {
     ...columns,
     scale,
     width,
-    pitch: Math.max(pitches.least, Math.min(pitches.most, room.height / scale / (inFirst + 1))),
+    pitch,
     indent,
     rows,
     continued: parted ? elided(t('znodes.continued', { name: parted }), columns.cellsLeft - edge) : null,

@@ -1,4 +1,4 @@
-import type { HTMLAttributes, JSX } from 'react';
+import { type HTMLAttributes, type JSX, type ReactNode, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { TreeServer } from '../../../engine/kernel/znodes';
 import type { PlacedRow, TreeLayout } from './layout';
@@ -10,12 +10,15 @@ interface TreeRowProps {
   readonly layout: TreeLayout;
   /** Only the chosen row has one. */
   readonly id: string | undefined;
+  /** The buttons and the form, if the user can change the tree. */
+  controls(isHovered: boolean): ReactNode;
   /** Gets the server whose column was clicked. */
   press(server: TreeServer | undefined): void;
 }
 
-export function TreeRow({ row, layout, id, press }: TreeRowProps): JSX.Element {
+export function TreeRow({ row, layout, id, controls, press }: TreeRowProps): JSX.Element {
   const t = useWords();
+  const [isHovered, setHovered] = useState(false);
   const { znode, name, suffix, stems, isOpen, hidden } = row;
   const { scale, servers, cellsLeft, cellWidth } = layout;
   return (
@@ -29,7 +32,11 @@ export function TreeRow({ row, layout, id, press }: TreeRowProps): JSX.Element {
       aria-expanded={isOpen || hidden > 0 ? isOpen : undefined}
       aria-selected={id !== undefined}
       data-znode={znode?.path}
-      onClick={({ clientX, currentTarget }) => {
+      controls={controls(isHovered)}
+      onPointerEnter={({ pointerType }) => setHovered(pointerType === 'mouse')}
+      onPointerLeave={() => setHovered(false)}
+      onClick={({ clientX, target, currentTarget }) => {
+        if (target !== currentTarget && !(target instanceof SVGElement)) return;
         const x = (clientX - currentTarget.getBoundingClientRect().left) / scale;
         press(znode ? servers[Math.floor((x - cellsLeft) / cellWidth)] : undefined);
       }}
@@ -40,31 +47,34 @@ export function TreeRow({ row, layout, id, press }: TreeRowProps): JSX.Element {
 }
 
 export const ContinuedRow = ({ layout }: { readonly layout: TreeLayout }): JSX.Element => (
-  <RowFrame layout={layout} place={{ half: 1, line: 0 }} aria-hidden>
+  <RowFrame layout={layout} place={{ half: 1, line: 0, skipped: 0 }} aria-hidden>
     <ContinuedHead layout={layout} />
   </RowFrame>
 );
 
 interface RowFrameProps extends HTMLAttributes<HTMLDivElement> {
   readonly layout: TreeLayout;
-  readonly place: Pick<PlacedRow, 'half' | 'line'>;
+  readonly place: Pick<PlacedRow, 'half' | 'line' | 'skipped'>;
+  readonly controls?: ReactNode;
 }
 
 /** Each row is an HTML element around its drawing, so the head can stay in sight while the others scroll. */
 const RowFrame = ({
-  layout: { width, pitch, scale },
-  place: { half, line },
+  layout: { width, pitch, scale, continued },
+  place: { half, line, skipped },
+  controls,
   children,
   ...rest
 }: RowFrameProps): JSX.Element => (
   <div
     className="znodes-row"
-    style={{ gridRow: line + 1, gridColumn: half + 1 }}
+    style={continued === null ? { marginTop: skipped * pitch * scale } : { gridRow: line + 1, gridColumn: half + 1 }}
     data-head={line === 0 || undefined}
     {...rest}
   >
     <svg aria-hidden="true" viewBox={`0 ${-pitch / 2} ${width} ${pitch}`} width={width * scale} height={pitch * scale}>
       {children}
     </svg>
+    {controls}
   </div>
 );

@@ -9,17 +9,28 @@ import { toldRun } from '../../../state/player/told-run';
 import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
 import type { ViewProps } from '../../band/box';
 import { lateData } from '../../late/late';
+import { ConsolePane } from './console/console-pane';
 import { LiveTree } from './live-tree';
 import { worldBeforeScene } from './world-before-scene';
 import './znodes.css';
 
-export const ZnodesView = ({ box }: ViewProps): JSX.Element => (
-  <ZnodeBrowser isWide={box.width > 1.8 * box.height && box.width > 600} />
-);
+export function ZnodesView({ box, isEditable = false }: ViewProps): JSX.Element {
+  if (!isEditable) return <ZnodeBrowser isWide={box.width > 1.8 * box.height && box.width > narrow} />;
+  const isWide = box.width > narrow;
+  return (
+    <div className="znodes-panes" data-wide={isWide || undefined}>
+      <ZnodeBrowser isWide={isWide && box.width > 2.8 * box.height} isEditable />
+      <ConsolePane hasTools={isWide} />
+    </div>
+  );
+}
+
+const narrow = 600;
 
 interface BrowserProps {
   /** Whether the tree and the details stand side by side. */
   readonly isWide: boolean;
+  readonly isEditable?: boolean;
   /** The path that is chosen at first. */
   readonly wanted?: string | null;
 }
@@ -33,13 +44,24 @@ export function ZnodeBrowser(props: BrowserProps): JSX.Element | null {
   return load ? <Browser key={scenario} znodes={use(loaderOf(load)(protocol.id))} {...props} /> : null;
 }
 
-function Browser({ znodes, isWide, wanted = null }: BrowserProps & { readonly znodes: Znodes }): JSX.Element {
+function Browser({
+  znodes,
+  isWide,
+  isEditable = false,
+  wanted = null,
+}: BrowserProps & { readonly znodes: Znodes }): JSX.Element {
   const world = useCalmPlayer(worldAtPlayhead);
   const before = useCalmPlayer(earlierWorld) ?? world;
   const selected = usePlayer(watchedProcess);
   return (
     <div className="znodes" data-wide={isWide || undefined} data-testid="znodes">
-      <LiveTree tree={znodes.treeOf({ world, before })} selected={selected} wanted={wanted} />
+      <LiveTree
+        znodes={znodes}
+        isEditable={isEditable}
+        tree={znodes.treeOf({ world, before })}
+        selected={selected}
+        wanted={wanted}
+      />
     </div>
   );
 }

@@ -1,16 +1,16 @@
 import { unreachable } from '../../../../engine/kernel/assert';
 import type { ZooKeeperRequest } from '../../../zookeeper/model/state';
 import type { Call } from '../../model/calls';
-import { readCommand } from '../../model/shell/commands';
+import { dataWords, readCommand } from '../../model/shell/commands';
 import type { ServiceRequest } from '../../model/state';
 
 /** A request of ZooKeeper without clients, in the words of zkCli. */
 export function wordsOf(request: ZooKeeperRequest): readonly string[] {
   switch (request.type) {
     case 'create':
-      return ['create', request.path, request.data];
+      return dataWords('create', request.path, request.data);
     case 'setData':
-      return ['set', ...versionOption(request.version), request.path, request.data];
+      return dataWords('set', request.path, request.data, versionOption(request.version));
     case 'delete':
       return ['delete', ...versionOption(request.version), request.path];
     case 'createSession':

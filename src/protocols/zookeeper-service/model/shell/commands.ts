@@ -101,10 +101,18 @@ function sized(given: Arguments): Data {
   return size && 'x'.repeat(given.as(size, read, `scenario.numberIn 0..${largestData}`) ?? 0);
 }
 
+const dataOption = (given: Arguments): Data => given.option('-data')?.text ?? sized(given);
+
+/** The words that write exactly this data, also if it looks like an option. */
+export function dataWords(verb: 'create' | 'set', path: string, data: string, options: Words = []): Words {
+  const isOption = optionFormsOf(verb).some((form) => form === data || form === `${data}:`);
+  return isOption ? [verb, '-data', data, ...options, path] : [verb, ...options, path, data];
+}
+
 function create(given: Arguments): Command {
   const [ttl, container, isSequential] = [given.option('-t'), given.option('-c'), given.has('-s')];
   const life = ttl ? integer(given, ttl) : container ? 'container' : given.has('-e') ? 'ephemeral' : 'persistent';
-  const [at, data, acl] = [path(given), sized(given) ?? given.next()?.text ?? null, given.next()];
+  const [at, data, acl] = [path(given), dataOption(given) ?? given.next()?.text ?? null, given.next()];
   const made: Create = { type: 'create', path: at, data, acl: acl ? aclIn(given, acl) : openAcl, isSequential, life };
   const complaint = clashIn(given);
   return { ...(given.has('-p') ? { type: 'createParents', call: made } : call(made)), ...(complaint && { complaint }) };
@@ -119,7 +127,7 @@ function clashIn({ has }: Arguments): string | null {
 }
 
 function setData(given: Arguments, versionIn: (given: Arguments) => number): Command {
-  const what = { path: path(given), data: sized(given) ?? given.need(expected('data')).text };
+  const what = { path: path(given), data: dataOption(given) ?? given.need(expected('data')).text };
   return call({ type: 'setData', ...what, version: versionIn(given) }, given.has('-s'));
 }
 
@@ -285,7 +293,9 @@ export function readCommand(words: Words): ReadWords<Command> {
 function readOne(words: Words, known: Verbs, otherwise: string): ReadWords<Command> {
   const [options = '', read] = known[meant(Object.keys(known), words[0]) ?? ''] ?? [];
   if (read === undefined) return fail(0, otherwise);
-  return readWith(words, options, (given) => {
+  // In any later place, `-data` is itself data.
+  const hasDataFirst = words[1] === '-data' && options.includes('-size:');
+  return readWith(words, hasDataFirst ? `${options} -data:` : options, (given) => {
     const command = read(given);
     return given.warnings.length === 0 ? command : { ...command, warnings: given.warnings };
   });

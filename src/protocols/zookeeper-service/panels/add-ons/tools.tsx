@@ -25,11 +25,12 @@ export function Tools(): JSX.Element | null {
   if (trace.setup.config.clients.length === 0) return null;
   return (
     <div className="service-tools">
-      {['console', 'consistency', 'zoo-cfg'].map((name) => {
+      {['consistency', 'zoo-cfg'].map((name) => {
         const isStale = name === 'consistency' && count > 0;
         return (
           <Button
             key={name}
+            kind={isStale ? 'plain' : 'quiet'}
             className={isStale ? 'is-stale' : ''}
             aria-haspopup="dialog"
             title={say(`${name}.about`)}

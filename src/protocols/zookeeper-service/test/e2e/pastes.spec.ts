@@ -9,12 +9,11 @@ const paste = (field, text) =>
 
 test('the console runs a paste line by line, and leaves the keys of an input method alone', async ({ page }) => {
   await page.goto('/#scenario=lock-holder-silent');
-  await page.getByTestId('tool-console').click();
-  const dialog = page.getByTestId('dialog-console');
-  const [input, output] = [dialog.getByRole('textbox'), dialog.getByRole('log')];
+  const pane = page.getByTestId('console');
+  const [input, output] = [pane.getByRole('textbox'), pane.getByRole('log')];
   await paste(input, 'run 1s\r\nB\r\ncreate /one a\nrmr /one\n\nget /one 1\necho srvr | nc zk 2181 | grep Mode\nls /');
   await expect(output).toContainText(
-    /Created \/one.*rmr \/one.*deleteall \/one.*get \/one 1.*grep Mode\s*(S\d)?Mode: \w+\[zk.*\[lock, one, zookeeper\]/s,
+    /Created \/one.*rmr \/one.*deleteall \/one.*get \/one 1.*grep Mode\s*(S\d)?Mode: \w+> ls.*\[lock, one, zookeeper\]/s,
   );
   await paste(input, 'ls /\n'.repeat(1001));
   await expect(output).toContainText('at most 1000 lines');

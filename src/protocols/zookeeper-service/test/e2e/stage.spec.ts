@@ -46,10 +46,10 @@ for (const [item, command, says] of [
 
 test('the buttons of the tools leave room for the end of a run', async ({ page }) => {
   await page.goto(`/${staleRead}`);
-  const tool = await page.getByTestId('tool-console').boundingBox();
+  const tool = await page.getByTestId('tool-consistency').boundingBox();
   await toEnd(page);
   const line = await page.locator('.story-row').boundingBox();
-  expect(line.x + line.width).toBeLessThanOrEqual(tool.x);
+  expect(line.y + line.height).toBeLessThanOrEqual(tool.y);
 });
 
 test('a question marks only its options, and does not say that a copy is old', async ({ page }) => {

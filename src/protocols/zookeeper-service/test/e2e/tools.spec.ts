@@ -10,8 +10,10 @@ test('a command of the console is an act of the run @quick', async ({ page }) =>
   await expect(stage(page)).toBeVisible();
   await toEnd(page);
   await page.getByTestId('open-overview-console').click();
-  const dialog = page.getByTestId('dialog-console');
-  const [input, output] = [dialog.getByRole('textbox'), dialog.getByRole('log')];
+  const pane = page.getByTestId('console');
+  const [input, output] = [pane.getByRole('textbox'), pane.getByRole('log')];
+  await expect(input).toBeFocused();
+  await expect(pane.getByRole('combobox')).toBeVisible();
   const enter = async (line: string): Promise<void> => {
     await input.fill(line);
     await input.press('Enter');
@@ -36,14 +38,14 @@ test('a command of the console is an act of the run @quick', async ({ page }) =>
   await expect(output).toContainText('The full name is /lock/n-0000000001');
   await enter('delete /markup');
   await expect(output).toContainText('type:NodeDeleted path:/markup');
-  expect(await violationsIn(page, { part: '[data-testid=dialog-console]' })).toEqual([]);
+  expect(await violationsIn(page, { part: '[data-testid=console]' })).toEqual([]);
   await expect(async () => {
     await page.getByTestId('stepBack').click();
     expect(await output.textContent()).not.toContain('path:/markup');
   }).toPass({ intervals: [0] });
   await expect(output).toContainText('Created /markup');
   await input.press('Escape');
-  await expect(dialog).toBeHidden();
+  await expect(input).not.toBeFocused();
 });
 
 test.describe('on the story page', () => {
@@ -59,21 +61,19 @@ test.describe('on the story page', () => {
     await expect(page.getByTestId('study-two').getByTestId('znodes')).toHaveCount(2);
   });
 
-  test('the console grows for a long answer, and shows its beginning', async ({ page }) => {
+  test('the console stands beside the tree, and shows the beginning of a long answer', async ({ page }) => {
     await page.goto('/#scenario=lock-holder-silent');
-    await page.getByTestId('tool-console').click();
-    const dialog = page.getByTestId('dialog-console');
-    await expect(dialog.getByLabel('More lines')).not.toBeChecked();
-    const [view, beside] = [await page.locator('.band-view').boundingBox(), await dialog.boundingBox()];
+    const pane = page.getByTestId('console');
+    const [view, beside] = [await page.getByTestId('znodes').boundingBox(), await pane.boundingBox()];
     expect(beside.y).toBeCloseTo(view.y, 0);
     expect(beside.x).toBeGreaterThan(view.x + view.width);
-    await dialog.getByRole('textbox').fill('help');
+    await pane.getByRole('textbox').fill('help');
     await page.keyboard.press('Enter');
-    await expect(dialog.getByLabel('More lines')).toBeChecked();
-    const [log, help] = [dialog.getByRole('log'), dialog.locator('pre').last()];
+    await expect(pane).toContainText('setAcl');
+    const [log, help] = [pane.getByRole('log'), pane.locator('pre').last()];
     const topOf = async (part: typeof log): Promise<number> => (await part.boundingBox())?.y ?? 0;
     await expect.poll(async () => (await topOf(help)) - (await topOf(log))).toBeGreaterThanOrEqual(0);
-    await dialog.getByRole('textbox').fill('ls /');
+    await pane.getByRole('textbox').fill('ls /');
     await page.keyboard.press('Enter');
     await expect(log).toContainText(/help.*setAcl.*ls \//s);
   });

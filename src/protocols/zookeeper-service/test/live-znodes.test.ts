@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { last } from '../../../engine/kernel/vector';
+import { commandLines } from '../../../engine/runs/scenario-text';
+import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
+import { createPlayer } from '../../../state/player/create-player';
+import { stillClock } from '../../../state/player/player-fixture';
+import { sourceOf } from '../../../state/player/source-fixture';
+import { complete, createConsole, runNext, start, submit } from '../../../ui/views/znodes/console/create-console';
+import { answerTo, pathOfChild } from '../../../ui/views/znodes/edit/answer';
+import { zookeeperEntry } from '../../zookeeper/entries';
+import { serviceEntry } from '../entries';
+import { presentTrace } from '../panels/console/run-command';
+import { terminal } from '../panels/console/terminal';
+
+/** Three servers at the end of these lines. S3 leads. */
+function playerWith(fields = '', lines = ['run settled']) {
+  const scenario = sourceOf('own', `---\nservers: 3\n${fields}\n---\n${lines.join('\n')}\n`);
+  const player = createPlayer({ entries: [zookeeperEntry, serviceEntry], scenarios: [scenario] }, stillClock());
+  player.getState().setManner({ isWorkbench: false });
+  player.getState().toEnd();
+  return player;
+}
+
+describe.each(['', 'clients: 1'])('a change of the tree with the setup “%s”', (fields) => {
+  async function change(player, verb, path, data = '') {
+    const znodes = await player.getState().entry.znodes();
+    player.getState().act({ type: 'request', process: 1, request: znodes.requestFor({ verb, path, data }) });
+    player.getState().toEnd();
+    const { says } = answerTo(last(worldAtPlayhead(player.getState()).requests), { verb, path }, 'S1', znodes);
+    return says.values.error || says.id.split('.').at(-1);
+  }
+
+  it('gets the answer of ZooKeeper', async () => {
+    const player = playerWith(fields);
+    for (const [verb, path, answer] of [
+      ['create', '/a', 'create'],
+      ['create', '/a', 'NodeExists'],
+      ['create', '/a/b', 'create'],
+      ['create', '/a/', 'BadArguments'],
+      ['create', '/..', 'BadArguments'],
+      ['create', '/😀', 'BadArguments'],
+      ['create', '/x/y', 'NoNode'],
+      ['delete', '/a', 'NotEmpty'],
+      ['delete', '/a/b', 'delete'],
+      ['set', '/a/b', 'NoNode'],
+      ['set', '/zookeeper/config', 'NoAuth'],
+    ])
+      expect(await change(player, verb, path), `${verb} ${path}`).toBe(answer);
+    player.getState().command('partition S1 | S2 S3');
+    expect(await change(player, 'set', '/a')).toBe('lost');
+    expect(await change(player, 'set', '/a')).toBe('notServing');
+  });
+
+  it('keeps names and data as text, also in a scenario and after a client has joined', async () => {
+    const player = playerWith(fields);
+    const texts = ['a b', `"x" 'y'`, '“配置”', '<b>&', '-e', '-v', '-data', '# \\'];
+    for (const text of texts)
+      for (const verb of ['create', 'set']) expect(await change(player, verb, `/${text}`, text), text).toBe(verb);
+    const lines = commandLines(currentTrace(player.getState()), player.getState().entry);
+    expect(await player.getState().addClient()).toMatchObject({ ok: true });
+    for (const each of [player, playerWith(fields, lines)]) {
+      const world = worldAtPlayhead(each.getState());
+      const tree = (await each.getState().entry.znodes()).treeOf({ world, before: world });
+      expect(texts.map((text) => tree.znodeAt(`/${text}`).reference.data)).toEqual(texts);
+    }
+  });
+});
+
+it('a new child can be given by its name or its path', () =>
+  expect([pathOfChild('/', 'a'), pathOfChild('/', '/a'), pathOfChild('/a', 'b'), pathOfChild('/a', '/a/b')]).toEqual([
+    '/a',
+    '/a',
+    '/a/b',
+    '/a/b',
+  ]));
+
+describe('the console beside the tree', () => {
+  function consoleOn(player, load = async () => terminal) {
+    const store = createConsole(player);
+    const ports = { store, player, load, t: createTranslator('en') };
+    const type = async (...lines) => {
+      for (const draft of lines) {
+        store.setState({ draft });
+        await submit(ports);
+        await runNext(ports);
+      }
+    };
+    const screen = () => terminal.screenOf(presentTrace(player), player.getState().entry, store.getState());
+    const text = () =>
+      screen()
+        .printed.map((line) => line.text)
+        .join('\n');
+    return { ...ports, ports, type, screen, text };
+  }
+
+  it('adds a client with the first line, and prints its answer once a further line skips to it', async () => {
+    const { player, type, screen, text } = consoleOn(playerWith('', ['run settled', 'crash S1', 'run settled']));
+    await type('create /a x');
+    expect(player.getState().isPlaying).toBe(true);
+    expect(text()).not.toContain('Created');
+    await type('ls /');
+    expect(text()).toMatch(/Created \/a\nls \/$/);
+    expect(screen().users.size).toBe(1);
+  });
+
+  it('follows Undo, also with what it has answered by itself', async () => {
+    const { player, type, text } = consoleOn(playerWith());
+    await type('ls /', 'create /a', 'version');
+    expect(text()).toMatch(/Created \/a.*CLI version/s);
+    player.getState().undo();
+    await type('ls /', 'create /b', '');
+    expect(text()).toContain('Created /b');
+    expect(text()).not.toMatch(/\/a|CLI version/);
+  });
+
+  it('lets two clients compete for a znode', async () => {
+    const { ports, type, text } = consoleOn(playerWith());
+    await type('create -e /lock');
+    await start(ports, true);
+    await type('create -e /lock', '');
+    expect(text()).toMatch(/Created \/lock.*Node already exists: \/lock/s);
+  });
+
+  it('takes lines while a call has no answer', async () => {
+    const { type, text } = consoleOn(playerWith());
+    await type('ls /', 'pause C1', 'create /a', 'resume C1', 'get /a', '');
+    expect(text()).toMatch(/create \/a\nresume C1.*Created \/a/s);
+  });
+
+  it('completes a path before there is a client', async () => {
+    const { store, ports, screen } = consoleOn(playerWith());
+    store.setState({ draft: 'ls /zoo' });
+    await complete(ports);
+    expect([store.getState().draft, screen()]).toEqual(['ls /zookeeper', null]);
+  });
+
+  it.each([
+    ['it is wrong', 'set /a', '', undefined],
+    ['its path is wrong', 'create app x', '', undefined],
+    ['no client can join', 'ls /', 'config: {variant: paper}', undefined],
+    ['the download fails', 'ls /', '', () => Promise.reject(new Error('offline'))],
+  ])('keeps a line if %s', async (_, line, fields, load) => {
+    const { store, type } = consoleOn(playerWith(fields), load);
+    await type(line);
+    expect(store.getState()).toMatchObject({ draft: line, waiting: [], isStarting: false });
+  });
+});
