@@ -9,6 +9,7 @@ export const usualGroups = [
   'command',
   'logs',
   'histories',
+  'tree',
   'rules',
   'build',
   'frames',

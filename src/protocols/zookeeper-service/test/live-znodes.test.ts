@@ -47,7 +47,7 @@ describe.each(['', 'clients: 1'])('a change of the tree with the setup “%s”'
       ['set', '/zookeeper/config', 'NoAuth'],
     ])
       expect(await change(player, verb, path), `${verb} ${path}`).toBe(answer);
-    player.getState().command('partition S1 | S2 S3');
+    player.getState().command('partition S1 / S2 S3');
     expect(await change(player, 'set', '/a')).toBe('lost');
     expect(await change(player, 'set', '/a')).toBe('notServing');
   });

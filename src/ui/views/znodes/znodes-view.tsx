@@ -20,7 +20,7 @@ export function ZnodesView({ box, isEditable = false }: ViewProps): JSX.Element 
   return (
     <div className="znodes-panes" data-wide={isWide || undefined}>
       <ZnodeBrowser isWide={isWide && box.width > 2.8 * box.height} isEditable />
-      <ConsolePane hasTools={isWide} />
+      <ConsolePane isWide={isWide} />
     </div>
   );
 }

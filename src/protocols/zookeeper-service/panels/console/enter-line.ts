@@ -4,9 +4,11 @@ import { last } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { lastNews } from '../../../../engine/runs/last-news';
+import { currentTrace } from '../../../../engine/runs/selectors';
 import { noMemory, readShellLine, type Seat, type ShellLine } from '../../../../engine/runs/shell-line';
-import { instantOf, lastStep } from '../../../../engine/runs/timeline';
+import { instantOf } from '../../../../engine/runs/timeline';
 import type { PlayerStore } from '../../../../state/player/contract';
+import { watched } from '../../../../state/player/watched';
 import type { Entered, Line, TerminalState, TypedLine } from '../../../../ui/panels/terminal';
 import { withoutZeros } from '../../explain/overview';
 import { fourLetterWords } from '../../model/server/four-letter-words';
@@ -43,7 +45,7 @@ export function enterLine(
     state: {
       user: read.type === 'user' ? read.user : user,
       memory: isDone ? read.memory : state.memory,
-      own: [...state.own, ...lines.map((line) => atEndOf(presentTrace(player), { ...line, process: user }))],
+      own: [...state.own, ...lines.map((line) => placed(player, { ...line, process: user }))],
       aside: isPasted ? null : aside,
       calledAt,
     },
@@ -57,8 +59,11 @@ function isRefusedByClient(trace: AnyTrace): boolean {
   return outcome?.type === 'answered' && outcome.step === step && outcome.result.error === 'BADARGUMENTS';
 }
 
-function atEndOf(trace: AnyTrace, line: Omit<Line, 'step'>): TerminalState['own'][number] {
-  const step = lastNews(trace, lastStep(trace));
+/** Puts a line below all that the console shows now. */
+function placed(player: PlayerStore, line: Omit<Line, 'step'>): TerminalState['own'][number] {
+  const shown = watched(player.getState());
+  const trace = currentTrace(shown);
+  const step = lastNews(trace, shown.step);
   return { ...line, step, at: instantOf(trace, step) };
 }
 

@@ -1,6 +1,7 @@
+import { writeFile } from 'node:fs/promises';
 import { expect, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { openPage, server, showView } from '../../../../../e2e/ensemble-page';
+import { openFile, openPage, server, showView } from '../../../../../e2e/ensemble-page';
 
 test('a newcomer changes the tree, lets a lock expire, and sends that as a link', async ({ page, browser }) => {
   test.slow();
@@ -76,4 +77,34 @@ test('a newcomer changes the tree, lets a lock expire, and sends that as a link'
   await expect(other.getByTestId('console')).toContainText(/Created \/lock.*crash C1.*NodeDeleted path:\/lock/s);
   await expect(other.locator('[data-znode="/app"]')).toHaveAccessibleName(/S1 S2 S3 S4: "<b>你 "好""/);
   await other.close();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('the search leads to zkCli, and a finger reaches any of 10,000 znodes', async ({ page }, info) => {
+    await openPage(page);
+    await page.getByTestId('open-picker').tap();
+    await page.getByTestId('find').fill('zkCli');
+    await page.getByTestId('find-overview-console').tap();
+    await expect(page.getByTestId('console-prompt')).toBeFocused();
+    await page.getByTestId('console').getByRole('button', { name: 'Close' }).tap();
+
+    const file = info.outputPath('many.txt');
+    await writeFile(file, '---\nservers: 3\nclients: 1\nznodes: {/many: {children: 10000}}\n---\nrun settled\n');
+    await openFile(page, file);
+    await expect(server(page, 'C1')).toBeVisible();
+    await page.keyboard.press('End');
+    await page.getByRole('treeitem', { name: /more$/ }).tap();
+    await page.getByRole('tree').evaluate((tree) => tree.scrollTo(0, tree.scrollHeight / 2));
+    const row = page.locator('[data-znode="/many/n-0000005001"]');
+    await expect(row).toBeInViewport();
+    expect(await page.getByRole('treeitem').count()).toBeLessThan(40);
+    await row.tap();
+    await row.getByRole('button', { name: 'Set' }).tap();
+    await row.getByLabel('Data').fill('far');
+    await row.getByRole('form').getByRole('button', { name: 'Set' }).tap();
+    await expect(row.getByTestId('znode-answer')).toBeInViewport();
+    await expect(row).toContainText('changed /many/n-0000005001', { timeout: 30_000 });
+  });
 });

@@ -1,5 +1,4 @@
-import type { JSX } from 'react';
-import { useStore } from 'zustand';
+import { type JSX, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { nameIn } from '../../../../engine/kernel/world';
@@ -15,16 +14,14 @@ import { useConsole, useScreen } from './use-console';
 import './console.css';
 
 /** zkCli. Until a run has a client, it is only a field, and has loaded none of the code behind it. */
-export function ConsolePane({ hasTools }: { readonly hasTools: boolean }): JSX.Element {
+export function ConsolePane({ isWide }: { readonly isWide: boolean }): JSX.Element {
   const t = useWords();
   const ports = useConsole();
   const { store } = ports;
   const screen = useScreen(store);
   const setup = usePlayer((state) => currentTrace(state).setup);
-  const isUsed = useStore(
-    store,
-    ({ user, aside, refusal, isStarting }) => isStarting || (user ?? aside ?? refusal) !== null,
-  );
+  // Below the tree, it is only its field until the user goes there.
+  const [isOpen, setOpen] = useState(false);
   const Tools = useAddOns()?.Tools;
   const describe = (id: ProcessId): string => {
     const [name, server = null] = [nameIn({ setup }, id), screen?.users.get(id)];
@@ -37,7 +34,13 @@ export function ConsolePane({ hasTools }: { readonly hasTools: boolean }): JSX.E
     void start(ports, true);
   };
   return (
-    <section className="console" aria-label="zkCli" data-used={isUsed || undefined} data-testid="console">
+    <section
+      className="console"
+      aria-label="zkCli"
+      data-open={isOpen || undefined}
+      onFocus={() => setOpen(true)}
+      data-testid="console"
+    >
       <div className="console-head">
         <strong>zkCli</strong>
         {screen && (
@@ -52,7 +55,12 @@ export function ConsolePane({ hasTools }: { readonly hasTools: boolean }): JSX.E
         <Button kind="quiet" data-testid="add-client" onClick={add}>
           {t('znodes.console.add')}
         </Button>
-        {hasTools && Tools && <Tools />}
+        {isWide && Tools && <Tools />}
+        {!isWide && (
+          <Button kind="quiet" aria-label={t('app.close')} onClick={() => setOpen(false)}>
+            ×
+          </Button>
+        )}
       </div>
       <Output store={store} screen={screen} />
       <Prompt ports={ports} screen={screen} />

@@ -40,6 +40,8 @@ export function createConsole(player: PlayerStore): ConsoleStore {
   const store = createStore<ConsoleState>()(() => ({ ...fresh, terminal: null, isStarting: false, draft: '' }));
   player.subscribe((now, before) => {
     const isOtherRun = now.scenario.id !== before.scenario.id;
+    // A line that has led to a new cluster is meant for that one.
+    if (isOtherRun && store.getState().refusal === null) store.setState({ draft: '' });
     // Adding a client changes the scenario too.
     if (isOtherRun || (now.scenario !== before.scenario && !store.getState().isStarting)) store.setState(fresh);
     else if (now.undoable.length < before.undoable.length) store.setState({ aside: null, refusal: null, waiting: [] });
