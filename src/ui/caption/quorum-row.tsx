@@ -4,6 +4,7 @@ import type { Contest, Tally } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { usePlayer } from '../../state/player/use-player';
 import { ContestLine } from './contest-line';
+import { EndNote } from './end-note';
 import { KeyButton } from './help';
 import { QuorumMarks } from './quorum-marks';
 import { useQuorumNote } from './quorum-note';
@@ -53,7 +54,7 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
           <div className="story-note">
             {contest && <ContestLine contest={contest} />}
             {note !== '' && note !== reason && <span>{note}</span>}
-            {isOver && <span data-testid="over">{t('story.over')}</span>}
+            <EndNote isOver={isOver} />
           </div>
         ) : (
           <p className="story-answer">{answer}</p>
