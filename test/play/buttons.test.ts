@@ -53,6 +53,16 @@ it.each(['servers: 3', 'protocol: raft'])('with %s, a new leader makes Write the
   expect(mainButton(getState())).toBe('write');
 });
 
+it.each([
+  [twoPhase, '', 'write'],
+  [twoPhase, 'crash C', 'restore'],
+  [paxos, 'crash A2', 'write'],
+  ['servers: 3', 'S1 create /a 1; run settled', 'write'],
+  ['servers: 3', 'crash S2; crash S3; run settled', 'restore'],
+])('with %s, at rest after "%s", the main button is %s', (setup, commands, id) => {
+  expect(mainButton(clusterOf(setup, commands).getState())).toBe(id);
+});
+
 it('the keys mean the same processes as the buttons', () => {
   const { getState } = clusterOf(paxos, 'crash P1');
   getState().actByKey('write');
@@ -73,6 +83,11 @@ describe('the suggestion', () => {
     const state = clusterOf(setup).getState();
     expect(nextQuestion(state)).not.toBeNull();
     expect(suggestion(state)).toBeNull();
+  });
+
+  it('promises no election by zxid in the variant of the paper', () => {
+    const { getState } = clusterOf('servers: 3; config: {variant: paper}', 'crash S3; run leaderElected; run settled');
+    expect(suggestion(getState())).toBeNull();
   });
 
   it('is the return of the service for which a saga waits, or else that button is the main one', () => {

@@ -4,6 +4,7 @@ import { currentTrace } from '../../src/engine/runs/selectors';
 import { type ButtonId, buttonsOf } from '../../src/state/player/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { createPlayer } from '../../src/state/player/create-player';
+import { keepAlive } from '../../src/state/player/keep-alive';
 import type { Clock } from '../../src/state/player/playback';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
@@ -14,6 +15,7 @@ export function clusterOf(setup: string, commands = '', clock: Clock = stillCloc
   const player = createPlayer({ entries, scenarios: [sourceOf('cluster', text)] }, clock, { isWorkbench: false });
   const { problem, seekStep, scriptEnd } = player.getState();
   if (problem !== null) throw new Error(JSON.stringify(problem));
+  keepAlive(player, { isLive: true });
   seekStep(scriptEnd);
   return player;
 }

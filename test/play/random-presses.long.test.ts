@@ -5,7 +5,6 @@ import { last, toArray } from '../../src/engine/kernel/vector';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { buttonsOf, pressButton } from '../../src/state/player/buttons';
 import type { PlayerStore } from '../../src/state/player/contract';
-import { keepAlive } from '../../src/state/player/keep-alive';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { seedsOf } from '../share';
 import { clusterOf, effectOf } from './cluster';
@@ -40,9 +39,9 @@ it('tries every protocol', () => {
   expect(new Set(tried)).toEqual(new Set(entries.map(({ protocol }) => protocol.id)));
 });
 
-it.each(setups)('with %s, a request is served after random presses and Restore all', (setup) => {
+it.each(setups)('with %s, a request is served after random presses and Restore all', async (setup) => {
   for (const seed of seedsOf(5)) {
-    const { getState } = afterRandomPresses(setup, seed);
+    const { getState } = await afterRandomPresses(setup, seed);
     const where = (): string => [`seed ${seed}`, ...getState().commandLog.map(({ text }) => text)].join('; ');
     pressButton(getState(), 'restore');
     getState().toEnd();
@@ -58,11 +57,10 @@ it.each(setups)('with %s, a request is served after random presses and Restore a
 });
 
 /** Between two presses, the user watches for a while, or steps into the middle of what happens. */
-function afterRandomPresses(setup: string, seed: number): PlayerStore {
+async function afterRandomPresses(setup: string, seed: number): Promise<PlayerStore> {
   const clock = stillClock();
   const player = clusterOf(`${setup}; seed: ${seed}`, '', clock);
   const { getState } = player;
-  const stopLife = keepAlive(player);
   let random = seeded(seed, setup);
   const upTo = (most: number): number => {
     random = advance(random);
@@ -79,9 +77,10 @@ function afterRandomPresses(setup: string, seed: number): PlayerStore {
       for (let frames = upTo(25) ** 2; frames > 0; frames--) {
         wallMs += 100;
         clock.frame(wallMs);
+        // After its story, the cluster goes on in a microtask.
+        await Promise.resolve();
       }
   }
-  stopLife();
   const requests = toArray(currentTrace(getState()).interventions).filter(({ act }) => act.type === 'request');
   expect(requests, `seed ${seed}: only the user makes requests`).toHaveLength(writes);
   return player;

@@ -4,15 +4,17 @@ import { last } from '../../engine/kernel/vector';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
 import { type ButtonId, buttonsOf } from '../player/buttons';
+import { clusterStatus } from '../player/cluster-status';
 import type { PlayerState } from '../player/contract';
+import { currentScene } from '../player/told-run';
 import { nextQuestion, questionAtEnd } from './what-next';
 
 /** The question to suggest on a screen that has the buttons. It never does what one of them does. */
 export function suggestion(state: PlayerState): Claim['next'] {
   const next = nextQuestion(state);
-  if (buttonFor(next, state) === null) return next;
+  if (!repeatsButton(next, state)) return next;
   const other = questionAtEnd(state);
-  return buttonFor(other, state) === null ? other : null;
+  return repeatsButton(other, state) ? null : other;
 }
 
 /** What a speaker asks with a key or from the notes. These have no buttons, so they keep a question that the stage leaves out. */
@@ -23,23 +25,35 @@ export const speakersQuestion = (state: PlayerState, isPair: boolean): Claim['ne
 export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   const present = state.life ?? state;
   if (present.step < (last(currentTrace(present).interventions)?.step ?? -1)) return null;
-  const canWrite = buttonsOf(state).some(({ id, effect }) => id === 'write' && effect.type !== 'disabled');
-  const isWriteDue = state.entry.story.buttons?.awaitsFirstWrite?.(worldAtPlayhead(present));
-  if (canWrite && isWriteDue) return 'write';
-  return buttonFor(nextQuestion(state), state) === 'restore' ? 'restore' : null;
+  const isEnabled = (wanted: ButtonId): boolean =>
+    buttonsOf(state).some(({ id, effect }) => id === wanted && effect.type !== 'disabled');
+  const status = clusterStatus(state);
+  if (isEnabled('write')) {
+    const isFirst = state.entry.story.buttons?.awaitsFirstWrite?.(worldAtPlayhead(present));
+    if (isFirst || (status === 'idle' && !needsRepair(state))) return 'write';
+  }
+  return status !== null && isEnabled('restore') && (status === 'idle' || needsRepair(state)) ? 'restore' : null;
 });
 
-/** The button that does the same as a question. Requests are the same if only their values differ. */
-function buttonFor(next: Claim['next'], state: PlayerState): ButtonId | null {
-  if (next === null || !isWhatIf(next)) return null;
+/** Whether the story says that a process waits in vain, or asks for a repair. Another request would not help then. */
+function needsRepair(state: PlayerState): boolean {
+  const claim = currentScene(state)?.claim;
+  const next = claim?.next ?? state.entry.story.offer?.(worldAtPlayhead(state));
+  const commands = next && isWhatIf(next) ? next.commands : [];
+  const isRepair = commands.length > 0 && commands.every((command) => /^(heal|start|resume)\b/.test(command));
+  return isRepair || claim?.kind === 'waiting';
+}
+
+/** Whether a button does the same as a question. Requests are the same if only their values differ. */
+function repeatsButton(next: Claim['next'], state: PlayerState): boolean {
+  if (next === null || !isWhatIf(next)) return false;
   const trace = currentTrace(state);
   const withoutValues = (command: string): string => command.split(' ', 2).join(' ');
-  const same = buttonsOf(state).find(({ effect }) => {
+  return buttonsOf(state).some(({ effect }) => {
     if (effect.type === 'command') return next.commands.map(withoutValues).join() === withoutValues(effect.command);
     if (effect.type !== 'acts' || effect.acts.length !== next.commands.length) return false;
     return effect.acts.every((act) =>
       next.commands.includes('process' in act ? `${act.type} ${nameIn(trace, act.process)}` : act.type),
     );
   });
-  return same?.id ?? null;
 }

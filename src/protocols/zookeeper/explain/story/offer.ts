@@ -4,7 +4,7 @@ import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../.
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { placeOf } from '../ensemble';
-import { isFirst, overviewOf } from './overview';
+import { countsLog, isFirst, overviewOf } from './overview';
 import { say } from './say';
 import { write } from './write';
 
@@ -15,6 +15,7 @@ import { write } from './write';
 export function offer(world: World<ZooKeeper>): WhatIf | null {
   const { leader, config } = overviewOf(world);
   if (leader === null || isFirst(leader) || hasCutLink(world) || world.setup.rulesOff.length > 0) return null;
+  if (!countsLog(world)) return null;
   const running = config.voters.filter((id) => isRunning(processOf(world, id)));
   const hasWonById = running.every((id) => id <= leader.id);
   if (!running.every((id) => serves(world, id)) || !(leader.role.epoch === 2 || hasWonById)) return null;
