@@ -14,6 +14,7 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await openPage(page);
   await toEnd(page);
   await expect(page.getByTestId('next-question')).toHaveCount(0);
+  await expect(kill).toHaveClass(/primary/);
   await split.focus();
   await page.keyboard.press('Tab');
   await expect(restore).toBeDisabled();

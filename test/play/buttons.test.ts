@@ -6,7 +6,7 @@ import { nextQuestion } from '../../src/state/page/what-next';
 import { pressButton } from '../../src/state/player/buttons';
 import { toldRun } from '../../src/state/player/told-run';
 import { tryOut } from '../../src/state/player/try-out';
-import { writeVerb } from '../../src/ui/actions/menu/write-verb';
+import { writeVerb } from '../../src/state/player/write-verb';
 import { clusterOf, effectOf } from './cluster';
 
 const paxos = 'protocol: paxos; proposers: 2; acceptors: 3';
@@ -55,6 +55,7 @@ it.each(['servers: 3', 'protocol: raft'])('with %s, a new leader makes Write the
 
 it.each([
   [twoPhase, '', 'write'],
+  ['servers: 3', 'note "Your turn."', 'kill'],
   [twoPhase, 'crash C', 'restore'],
   [paxos, 'crash A2', 'write'],
   ['servers: 3', 'S1 create /a 1; run settled', 'write'],

@@ -3,6 +3,7 @@ import { type Claim, isWhatIf } from '../../engine/kernel/story';
 import { last } from '../../engine/kernel/vector';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
+import { isChanged } from '../player/branches';
 import { type ButtonId, buttonsOf } from '../player/buttons';
 import { clusterStatus } from '../player/cluster-status';
 import type { PlayerState } from '../player/contract';
@@ -12,9 +13,9 @@ import { nextQuestion, questionAtEnd } from './what-next';
 /** The question to suggest on a screen that has the buttons. It never does what one of them does. */
 export function suggestion(state: PlayerState): Claim['next'] {
   const next = nextQuestion(state);
-  if (!repeatsButton(next, state)) return next;
+  if (repeatedButton(next, state) === null) return next;
   const other = questionAtEnd(state);
-  return repeatsButton(other, state) ? null : other;
+  return repeatedButton(other, state) === null ? other : null;
 }
 
 /** What a speaker asks with a key or from the notes. These have no buttons, so they keep a question that the stage leaves out. */
@@ -28,6 +29,9 @@ export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   const isEnabled = (wanted: ButtonId): boolean =>
     buttonsOf(state).some(({ id, effect }) => id === wanted && effect.type !== 'disabled');
   const status = clusterStatus(state);
+  // A scenario that ends with a note hands over to the user, and its last question says how.
+  const handsOver = status !== null && state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);
+  if (handsOver && repeatedButton(nextQuestion(state), state) === 'kill') return 'kill';
   if (isEnabled('write')) {
     const isFirst = state.entry.story.buttons?.awaitsFirstWrite?.(worldAtPlayhead(present));
     if (isFirst || (status === 'idle' && !needsRepair(state))) return 'write';
@@ -35,25 +39,29 @@ export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   return status !== null && isEnabled('restore') && (status === 'idle' || needsRepair(state)) ? 'restore' : null;
 });
 
-/** Whether the story says that a process waits in vain, or asks for a repair. Another request would not help then. */
+/** Whether the story has ended without a leader, with a wait, or with a question about a repair. Another request would not help then. */
 function needsRepair(state: PlayerState): boolean {
+  const { buttons, offer } = state.entry.story;
+  const world = worldAtPlayhead(state);
+  if (buttons?.role(world) === 'leader' && buttons.leader(world) === null) return true;
   const claim = currentScene(state)?.claim;
-  const next = claim?.next ?? state.entry.story.offer?.(worldAtPlayhead(state));
+  const next = claim?.next ?? offer?.(world);
   const commands = next && isWhatIf(next) ? next.commands : [];
   const isRepair = commands.length > 0 && commands.every((command) => /^(heal|start|resume)\b/.test(command));
   return isRepair || claim?.kind === 'waiting';
 }
 
-/** Whether a button does the same as a question. Requests are the same if only their values differ. */
-function repeatsButton(next: Claim['next'], state: PlayerState): boolean {
-  if (next === null || !isWhatIf(next)) return false;
+/** The button that does the same as a question. Requests are the same if only their values differ. */
+function repeatedButton(next: Claim['next'], state: PlayerState): ButtonId | null {
+  if (next === null || !isWhatIf(next)) return null;
   const trace = currentTrace(state);
   const withoutValues = (command: string): string => command.split(' ', 2).join(' ');
-  return buttonsOf(state).some(({ effect }) => {
+  const same = buttonsOf(state).find(({ effect }) => {
     if (effect.type === 'command') return next.commands.map(withoutValues).join() === withoutValues(effect.command);
     if (effect.type !== 'acts' || effect.acts.length !== next.commands.length) return false;
     return effect.acts.every((act) =>
       next.commands.includes('process' in act ? `${act.type} ${nameIn(trace, act.process)}` : act.type),
     );
   });
+  return same?.id ?? null;
 }

@@ -1,9 +1,9 @@
-import type { ProcessId } from '../../../engine/kernel/ids';
-import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { OwnVerb, Story, VerbField } from '../../../engine/kernel/story';
-import { nameIn } from '../../../engine/kernel/world';
-import type { AnyWorld } from '../../../engine/runs/any-trace';
-import { tokenize } from '../../../engine/scenario/tokens';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { OwnVerb, Story, VerbField } from '../../engine/kernel/story';
+import { nameIn } from '../../engine/kernel/world';
+import type { AnyWorld } from '../../engine/runs/any-trace';
+import { tokenize } from '../../engine/scenario/tokens';
 
 /** A card's own Write. It asks for the values, and the defaults are those of the usual request. Null if nobody would take it. */
 export function writeVerb({ write, buttons }: Story<ProtocolTypes>, world: AnyWorld, id: ProcessId): OwnVerb | null {
