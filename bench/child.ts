@@ -5,6 +5,7 @@ import { measureEngine } from './cases/engine';
 import { measureExportSize } from './cases/export-size';
 import { measureGrowth } from './cases/growth';
 import { measureIdleHour } from './cases/idle-hour';
+import { measureJoining, measureTellingClients } from './cases/joining';
 import { measureOpenLink } from './cases/open-link';
 import { profileEngine } from './cases/profile';
 import { measureProtocol } from './cases/protocol';
@@ -14,6 +15,8 @@ import { measureSeek } from './cases/seek';
 const tasks = {
   engine: measureEngine,
   clients: measureClients,
+  joining: measureJoining,
+  tellingClients: measureTellingClients,
   class: measureClass,
   relay: serveRelay,
   count: measureCount,

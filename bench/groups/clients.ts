@@ -1,4 +1,5 @@
 import type { Load } from '../cases/clients';
+import type { Compared } from '../cases/joining';
 import { atMost, detail, type Figure } from '../figures';
 import type { Bench } from './context';
 
@@ -40,5 +41,29 @@ export async function clientFigures(bench: Bench): Promise<readonly Figure[]> {
     value: timeAt(2 * i + 1) / work / timeAt(2 * i),
     details: [detail('a large round', timeAt(2 * i + 1) / 1000, 'ms')],
   }));
-  return [...speeds, ...ratios];
+  return [...speeds, ...ratios, ...(await joiningFigures(bench))];
+}
+
+async function joiningFigures(bench: Bench): Promise<readonly Figure[]> {
+  const figure = (name: string, most: number, { ms, plainMs }: Compared): Figure => ({
+    group: 'clients: joining and telling',
+    name,
+    value: ms,
+    unit: 'ms',
+    goal: atMost(most),
+    details: [detail('compared with the run without clients', ms / plainMs, 'times')],
+  });
+  return [
+    figure('adding a client to the first run', 500, await bench.measure('joining', { scenario: 'main-job' })),
+    figure(
+      'telling a start of 25 servers with clients',
+      3000,
+      await bench.measure('tellingClients', { servers: 25, start: 'first' }),
+    ),
+    figure(
+      'the same with clients that join later',
+      3000,
+      await bench.measure('tellingClients', { servers: 25, start: 'later' }),
+    ),
+  ];
 }

@@ -61,6 +61,26 @@ export async function makeLinks(chosen: readonly Example[]): Promise<readonly Sa
   return links;
 }
 
+/** Two clients join a cluster with a dead leader and a cut. The ephemeral znode of the first one goes with its session. */
+async function withLateClients(): Promise<PlayerStore> {
+  const scenario = known.scenarios.find(({ id }) => id === 'main-job');
+  assert(scenario !== undefined, 'a released scenario stays');
+  const player = playerOf(scenario);
+  player.getState().toEnd();
+  perform(player, 'crash leader', 'run settled', 'partition S1 | S2 S3 S4 S5');
+  for (const call of ['C1 create -e /lock 锁', 'C2 get -w /lock']) {
+    assert((await player.getState().addClient()).ok, 'a client can join');
+    perform(player, call, 'run replied');
+  }
+  perform(player, 'C1 close', 'run watchFired');
+  return player;
+}
+
+export async function makeLateClientsLink(): Promise<Samples['links']> {
+  const player = await withLateClients();
+  return { name: 'zookeeper, late clients', link: await linkTo(player), shows: showsOf(player.getState()) };
+}
+
 export async function makeScenarioLinks(): Promise<readonly Samples['scenario-links'][]> {
   const links: Samples['scenario-links'][] = [];
   for (const scenario of known.scenarios) {

@@ -28,6 +28,7 @@ const histories: readonly string[] = [
   'A 0..1 write x 1\nB 2..3 cas x 1 2 failed',
   '# A has no answer.\nA 0.. append x a\nB 1..2 read x nil\nB 3..4 READ x A',
   'A 0..10 write x 1\nB 2..4 read x ?',
+  'recorded\ninitial x 5\nA 0..1 read x 5\nB 2..3 read y 0',
 ];
 
 async function historyCalls(folder: string): Promise<readonly Call[]> {

@@ -7,7 +7,7 @@ import { makeCalls, makeLogCalls, makeOutputCalls } from './make-calls';
 import { makeCourse } from './make-course';
 import { makeEmbeds } from './make-embeds';
 import { makeHomework, makeReachedGoal } from './make-homework';
-import { examples, makeFiles, makeLinks, makeScenarioLinks } from './make-runs';
+import { examples, makeFiles, makeLateClientsLink, makeLinks, makeScenarioLinks } from './make-runs';
 import { makeScreens } from './make-screens';
 import { makeFindings, makeSavedRuns, withJoinedPairs } from './make-stored';
 import { makeStudy } from './make-study';
@@ -41,7 +41,11 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     write('course', await makeCourse(visit, folder));
     write('screens', [...(await makeScreens(visit, folder)), ...(await makeToolScreens(visit, folder))]);
     write('saved-runs', [await makeSavedRuns(visit, links)]);
-    write('links', [...(await withJoinedPairs(visit, links)), ...(await makeFindings(visit))]);
+    write('links', [
+      ...(await withJoinedPairs(visit, links)),
+      ...(await makeFindings(visit)),
+      await makeLateClientsLink(),
+    ]);
   });
   write('rule-inputs', await makeRuleInputs());
   write('hosting', await makeHosting());

@@ -1,7 +1,7 @@
 import type { Answers } from './answers';
 import type { Portrait } from './describe';
 import type { Dialect } from './dialect';
-import type { Joining } from './joining';
+import type { BeforeJoins, Joining } from './joining';
 import type { Protocol, ProtocolTypes } from './protocol';
 import type { PuzzleMaker } from './puzzle';
 import type { Story } from './story';
@@ -16,9 +16,13 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly dialect: Dialect<P>;
   /** A scenario of that protocol runs with this entry if its front matter has the key. */
   readonly replaces?: { readonly protocol: string; readonly ifKey: string };
+  /** The entry of that protocol. */
+  readonly replaced?: ProtocolEntry;
   /** The protocol that continues its runs when a client joins. The entry of that one has `joining`. */
   readonly clients?: string;
   readonly joining?: () => Promise<Joining>;
+  /** Takes the clients out of a front matter that join only after this run. Null if there are none. */
+  beforeJoins?(fields: BeforeJoins<P>['fields'], trace: Trace<P>): BeforeJoins<P> | null;
   /** Loads the data of the view Znodes, if its servers have a tree. */
   readonly znodes?: () => Promise<Znodes<P>>;
   /** The view without which its runs make no sense. Every screen that names no view shows it below the cards. */

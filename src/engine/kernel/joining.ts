@@ -17,6 +17,21 @@ export interface Joining {
   request(old: ProtocolTypes['request']): ProtocolTypes['request'];
   /** Why the replayed run does not end as the old one does. Null if it does. */
   difference(old: Trace<ProtocolTypes>, replayed: Trace<ProtocolTypes>): Sentence | null;
+  /** Reads a line as the console of a client does. `server` is the one that the client must use. Null if it needs no client. */
+  readCall(line: string, world: World<ProtocolTypes>, server: ProcessId | null): TypedCall | null;
+  /** What that console prints for the newest request. Empty without an answer. */
+  lastOutput(world: World<ProtocolTypes>): string;
+}
+
+/** `request` follows the name of a client in a command. `client` is null if one must join first. */
+export type TypedCall =
+  | { readonly ok: true; readonly request: string; readonly client: ProcessId | null }
+  | { readonly ok: false; readonly found: string; readonly expected: Sentence };
+
+/** The front matter from before some clients were added, and the requests of a run for it. */
+export interface BeforeJoins<P extends ProtocolTypes> {
+  readonly fields: Fields;
+  request(own: P['request']): ProtocolTypes['request'];
 }
 
 export interface JoinPlan {

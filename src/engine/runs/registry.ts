@@ -1,4 +1,3 @@
-import type { LanguageTag } from '../i18n/languages';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { Parts } from '../scenario/parts';
 
@@ -7,7 +6,7 @@ export interface Registry {
   readonly entries: readonly ProtocolEntry[];
   readonly scenarios: readonly ScenarioSource[];
   /** Loads one more protocol with its texts, and returns the larger registry. Without this, no other protocol exists. */
-  readonly load?: (protocol: string, language: LanguageTag) => Promise<Registry>;
+  readonly load?: (protocol: string, language: 'en' | 'zh-CN') => Promise<Registry>;
 }
 
 /** A scenario, split into front matter and commands. */

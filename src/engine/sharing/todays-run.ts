@@ -1,9 +1,9 @@
 import { carryOver } from '../kernel/carry-over';
 import { onTodaysEngine } from '../kernel/revision';
 import { lowerBound } from '../kernel/vector';
+import { carriedRun } from '../runs/carried-run';
 import type { Branch, MadeRun } from '../runs/made-run';
 import { beforeFirst } from '../runs/timeline';
-import { carriedRun } from './carried-run';
 
 /** An old run on today's engine, and how many of its acts are not possible there. */
 export interface TodaysRun {

@@ -1,5 +1,7 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { zookeeperEntry } from '../zookeeper/entries';
 import { dialect } from './explain/dialect/dialect';
+import { beforeJoins } from './explain/joining/before-joins';
 import { portrait } from './explain/portrait';
 import { story } from './explain/story/story';
 import { service } from './model/protocol';
@@ -8,6 +10,8 @@ import type { Service } from './model/state';
 export const serviceEntry: ProtocolEntry<Service> = {
   ...{ protocol: service, portrait, story, dialect },
   replaces: { protocol: 'zookeeper', ifKey: 'clients' },
+  replaced: entryOf(zookeeperEntry),
+  beforeJoins,
   clients: service.id,
   joining: async () => (await import('./explain/joining/joining')).joining,
   answers: async () => (await import('./explain/answers')).answers,

@@ -1,6 +1,4 @@
-import { rewind } from '../../engine/kernel/run';
-import { currentTrace } from '../../engine/runs/selectors';
-import { beforeFirst, instantOf } from '../../engine/runs/timeline';
+import { asBegun } from '../../engine/runs/before-joins';
 import type { PlayerStore } from '../player/contract';
 import type { PageStore } from './contract';
 import { playOpened } from './open-and-play';
@@ -19,9 +17,5 @@ export function startOver(page: PageStore): void {
 
 /** The first branch always begins with the script. Performing the text again could give another run, if that is from an old link. */
 function restart(player: PlayerStore, end: number = player.getState().scriptEnd): void {
-  const { entry, scenario, notes, scriptEnd, branches, show } = player.getState();
-  const trace = rewind(currentTrace({ branches, branch: 0 }), end);
-  const main = { id: 0, name: '', trace, parent: null };
-  const playhead = instantOf(trace, beforeFirst);
-  show({ entry, scenario, notes, scriptEnd, branches: [main], branch: 0, playhead, step: beforeFirst }, {});
+  player.getState().show(asBegun(player.getState(), end), {});
 }

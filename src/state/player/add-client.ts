@@ -6,7 +6,7 @@ import type { MadeRun } from '../../engine/runs/made-run';
 import type { Registry } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import { instantOf, lastStep, stepAt } from '../../engine/runs/timeline';
-import { type Host, withClient } from '../../engine/sharing/with-client';
+import { type Host, withClient } from '../../engine/runs/with-client';
 import { acted } from './acting';
 import { withTrace } from './branches';
 import type { AddedClient, Player, PlayerState } from './contract';
@@ -18,16 +18,22 @@ const noClients: JoinRefusal = { ok: false, reason: { id: 'refused.noClients', v
 
 /** Loads the protocol that has clients, and starts one at the moment that the stage shows by then. */
 export async function addClient(store: Store, registry: Registry, server: ProcessId | null): Promise<AddedClient> {
+  const host = await loadHost(store, registry);
+  return 'reason' in host ? host : join(store, host, server);
+}
+
+/** The protocol with which the current run can have clients. */
+export async function loadHost(store: Store, registry: Registry): Promise<Host | JoinRefusal> {
   const { id } = store.get().scenario;
-  const host = await loadHost(store.get(), registry).catch(() => notLoaded);
+  const host = await hostFor(store.get(), registry).catch(() => notLoaded);
   if ('reason' in host) return host;
   const { scenario, entry } = store.get();
   // The user can have opened another run during the download.
   const isSameRun = scenario.id === id && entry.clients === host.entry.protocol.id;
-  return isSameRun ? join(store, host, server) : { ...noClients, offersCluster: false };
+  return isSameRun ? host : { ...noClients, offersCluster: false };
 }
 
-async function loadHost(
+async function hostFor(
   { entry: { clients }, language, know }: Player,
   registry: Registry,
 ): Promise<Host | JoinRefusal> {

@@ -61,6 +61,14 @@ export interface PlayerState extends MadeRun, View, Manner {
 
 export type AddedClient = { readonly ok: true; readonly client: ProcessId } | JoinRefusal;
 
+/** A typed line, and the part of it that can be the call of a client. */
+export interface ClientLine {
+  readonly line: string;
+  readonly call: string;
+  /** The server that the line names before the call. */
+  readonly server: ProcessId | null;
+}
+
 export type KeyAct = 'crash' | 'cutOff' | 'restart' | 'write' | 'byHand';
 
 export interface PlayerActions {
@@ -76,6 +84,8 @@ export interface PlayerActions {
    * The caller shows the reason of a refusal.
    */
   addClient(server?: ProcessId): Promise<AddedClient>;
+  /** Like `command`, but a call goes to a client, which joins if there is none. The playhead moves to the answer. */
+  callClient(line: ClientLine): Promise<boolean>;
   /** Does what a key means for the selected process, or else for the leader. */
   actByKey(key: KeyAct): void;
   /** Runs one command at the playhead. Returns whether it was possible. After an act the story plays on, unless it `waits`. */

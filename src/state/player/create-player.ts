@@ -83,6 +83,12 @@ function createActingAndOpening(store: Store, first: Registry) {
       const code = await import('./add-client').catch(() => null);
       return code === null ? notLoaded : code.addClient(store, registry, server ?? null);
     },
+    callClient: async (line) => {
+      const code = await import('./client-line').catch(() => null);
+      if (code !== null) return code.callClient(store, registry, line);
+      get().tell({ ...notLoaded.reason, kind: 'error' });
+      return false;
+    },
     know: (whole) => {
       registry = whole;
     },

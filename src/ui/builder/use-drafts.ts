@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { assert } from '../../engine/kernel/assert';
+import { asBegun } from '../../engine/runs/before-joins';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { DialogOptions } from '../../state/page/contract';
@@ -43,9 +44,10 @@ export function useDrafts(offers: readonly BuildOffer[], titles: Titles): Drafts
   const wish = usePage(({ where }) => where.dialog?.cluster);
   const [now, setNow] = useState((): Editing => {
     const left = unfinished.get(run.scenario);
-    const wished = wishedDraft(run, offers, wish);
+    const begun = { ...run, ...asBegun(run) };
+    const wished = wishedDraft(begun, offers, wish);
     if (left !== undefined && (wished === null || left.query === wish?.query)) return left;
-    const draft = wished ?? draftOfRun(run, offerOf(run.entry.protocol.id, offers), titles);
+    const draft = wished ?? draftOfRun(begun, offerOf(begun.entry.protocol.id, offers), titles);
     return { draft, note: null, typed: null, others: [], before: left ?? null, query: wish?.query ?? null };
   });
   const set = (changes: Partial<Editing>): void => {

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import type { Inquiry } from '../../../engine/findings/inquiry';
+import { firstCluster } from '../../../engine/runs/before-joins';
 import type { ScenarioSource } from '../../../engine/runs/registry';
 import { currentState } from '../../../state/page/current-run';
 import { factsOf } from '../../../state/page/routes';
@@ -14,8 +15,8 @@ let last: {
 } | null = null;
 
 /** The protocol with which a view of the checker opens: that of the view before it, or else that of the run. */
-export const chosenProtocol = ({ scenario, entry }: PlayerState): string =>
-  last?.scenario === scenario ? last.protocol : entry.protocol.id;
+export const chosenProtocol = (state: PlayerState): string =>
+  last?.scenario === state.scenario ? last.protocol : firstCluster(state).entry.protocol.id;
 
 /** Adds the variant that the user has chosen for the question before. */
 export const withChosenVariant = (inquiry: Inquiry): Inquiry =>

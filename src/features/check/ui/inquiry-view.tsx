@@ -7,6 +7,7 @@ import { inquiryAbout, modelsWith, planned, subjectOf, suitsRule, whyNot } from 
 import { ruleRows } from '../../../engine/findings/rule-rows';
 import { bugsText } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
+import { firstCluster } from '../../../engine/runs/before-joins';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { checkDialogs, checkRoute, goalDialog, openInquiry } from '../../../state/page/checking';
 import type { OverviewId } from '../../../state/page/contract';
@@ -162,7 +163,7 @@ function useKeptScroll(inquiry: Inquiry): void {
 function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerState): Inquiry {
   const bug = ruleRows(models).find(({ id }) => id === dialog);
   if (bug) return { protocol: bug.protocol, own: null, goal: null, rule: bug.rule };
-  const own = currentTrace(state).setup;
+  const own = firstCluster(state).setup;
   if (dialog === checkDialogs.rule) return { protocol: own.protocol, own, goal: null, rule: own.rulesOff[0] ?? null };
   const goal = models.flatMap(({ goals }) => goals).find(({ id }) => goalDialog(id) === dialog);
   const chosen = chosenProtocol(state);
@@ -174,4 +175,4 @@ function firstInquiry(dialog: OverviewId, { models }: Checker, state: PlayerStat
 
 /** Null in a run that the checker has opened. Its missing rule must not creep into the next question. Code is the user's own, so it stays. */
 const usersCluster = (state: PlayerState): Inquiry['own'] =>
-  state.scenario.id === foundId && !currentTrace(state).setup.code ? null : currentTrace(state).setup;
+  state.scenario.id === foundId && !currentTrace(state).setup.code ? null : firstCluster(state).setup;

@@ -6,6 +6,7 @@ import { stoppedAtStart } from '../../../engine/findings/reach-plan';
 import { protocolName } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
 import { reachId, type Wanted } from '../../../engine/kernel/reach';
+import { firstCluster } from '../../../engine/runs/before-joins';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { checkDialogs, openInquiry } from '../../../state/page/checking';
 import { usePage, usePageStore } from '../../../state/page/use-page';
@@ -21,11 +22,11 @@ export function ReachView({ checker }: { readonly checker: Checker }): JSX.Eleme
   const t = useWords();
   const page = usePageStore();
   const trace = usePlayer(currentTrace);
-  const entry = usePlayer((state) => state.entry);
+  const { entry, setup } = usePlayer(firstCluster);
   const inquiry = usePage(({ where: { route } }) =>
     route.screen === 'check' && route.inquiry?.sought ? route.inquiry : null,
   );
-  const own = inquiry?.own ?? trace.setup;
+  const own = inquiry?.own ?? setup;
   const subject = useMemo(() => subjectOf(checker, own.protocol), [checker, own]);
   const plan = useMemo(() => subject && inquiry && planned(subject, inquiry), [subject, inquiry]);
   const refusal = subject && whyRefused(subject.model, trace.head.world);

@@ -5,6 +5,7 @@ import { canBeDecided } from '../../../engine/findings/can-be-decided';
 import { foundId } from '../../../engine/findings/found-id';
 import { glance, patience, type StartJob } from '../../../engine/findings/job';
 import { useWords } from '../../../engine/i18n/use-words';
+import { firstCluster } from '../../../engine/runs/before-joins';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { checkDialogs, checkRoute, openCheck } from '../../../state/page/checking';
 import { isRunInFront } from '../../../state/page/current-run';
@@ -40,6 +41,7 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const isFound = usePlayer(({ scenario }) => scenario.id.startsWith(foundId));
   useClicker(isFound && isInFront && !isPresenting);
   const trace = usePlayer(currentTrace);
+  const cluster = usePlayer(firstCluster);
   const decided = useDecision();
   const isCheap =
     usePlayer(({ entry }) => !('leader' in entry.dialect.roles)) && trace.setup.processes.length <= mostProcesses;
@@ -60,7 +62,8 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   const [rule] = trace.setup.rulesOff;
   // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.
   const isOffered =
-    usePlayer((state) => state.entry.replaces === undefined && !state.isPlaying && hasEnded(state)) && !isAsking;
+    usePlayer((state) => firstCluster(state).entry.replaces === undefined && !state.isPlaying && hasEnded(state)) &&
+    !isAsking;
   if (!isShown || (rule === undefined && !isPast && !isOffered)) return null;
   const buttons = (
     <>
@@ -79,7 +82,7 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
         </Button>
       )}
       {rule !== undefined && (
-        <Button kind="quiet" data-testid="what-breaks" onClick={() => openCheck(page, trace.setup, rule)}>
+        <Button kind="quiet" data-testid="what-breaks" onClick={() => openCheck(page, cluster.setup, rule)}>
           <span className="run-line-note">{t('check.rulesOff', { count: trace.setup.rulesOff.length })}</span>{' '}
           {t('check.show.rule')} <span aria-hidden="true">›</span>
         </Button>

@@ -104,8 +104,8 @@ export function sheetOf(source: Source, step: AnyStep | null, wanted?: Line): Sh
 }
 
 /** Variants share lines, but not all of them take code. */
-export const writableIn = ({ protocol }: ProtocolEntry, { writable }: Line): string | undefined =>
-  protocol.writable?.rules.find((rule) => rule === writable);
+export const writableIn = ({ protocol, replaced }: ProtocolEntry, { writable }: Line): string | undefined =>
+  (replaced?.protocol ?? protocol).writable?.rules.find((rule) => rule === writable);
 
 export const ownLineId = ({ portrait }: ProtocolEntry, { rule }: Code): string =>
   `${portrait.catalogue}.own.${rule}.line`;

@@ -1,10 +1,11 @@
-import { type FormEvent, type JSX, type KeyboardEvent, useId, useMemo, useState } from 'react';
+import { type FormEvent, type JSX, type KeyboardEvent, useId, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import { asksForHelp, type Completion, commandNow, complete, completionsOf } from '../../../../state/player/completion';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { Button, verbatim } from '../../../../ui/controls';
 import { type Recall, recalled } from '../../../../ui/panels/recall';
+import { enterLine } from './enter-line';
 import './command-line.css';
 
 /** Tab completes a word. The up and down keys recall earlier lines. */
@@ -15,7 +16,8 @@ export function CommandLine(): JSX.Element {
   const [recall, setRecall] = useState<Recall>({ back: 0, draft: '' });
   const [isDismissed, setDismissed] = useState(false);
   const log = usePlayer((state) => state.commandLog);
-  const command = usePlayer((state) => state.command);
+  const player = usePlayerStore();
+  const isWaiting = useRef(false);
   const entry = usePlayer((state) => state.entry);
   const world = useCalmPlayer(worldAtPlayhead);
   const completions = useMemo(
@@ -31,8 +33,19 @@ export function CommandLine(): JSX.Element {
     event.preventDefault();
     // The list of commands is already open.
     if (asksForHelp(text)) return setDismissed(false);
-    if (!command(text)) return;
-    write('');
+    if (isWaiting.current) return;
+    const result = enterLine(player.getState(), text);
+    if (typeof result === 'boolean') return finish(result);
+    isWaiting.current = true;
+    void result.then(finish).finally(() => {
+      isWaiting.current = false;
+    });
+  };
+  const finish = (isDone: boolean): void => {
+    if (!isDone) return;
+    // The user can have typed on during a download.
+    setText((typed) => (typed === text ? '' : typed));
+    setDismissed(false);
     setRecall({ back: 0, draft: '' });
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {

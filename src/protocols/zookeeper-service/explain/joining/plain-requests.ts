@@ -39,6 +39,7 @@ export function plainRequest({ words }: ServiceRequest): ZooKeeperRequest | null
 export function plainCall(call: Call): ZooKeeperRequest | null {
   switch (call.type) {
     case 'create':
+      return { type: 'create', path: call.path, data: call.data ?? '' };
     case 'setData':
       return { ...call, data: call.data ?? '' };
     case 'delete':

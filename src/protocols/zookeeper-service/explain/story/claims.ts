@@ -39,7 +39,10 @@ import { waitingEventClaim } from './watch-claims';
 /** What is broken, and the latest event. */
 export function claims(past: Past<Service>): readonly Claim[] {
   if (isBeforeClients(past)) return ensembleClaims(past);
-  const values = { count: serverCount(past), clients: past.setup.config.clients.length };
+  const values = {
+    count: serverCount(past),
+    clients: past.setup.config.clients.filter(({ start }) => start !== 'later').length,
+  };
   const opening = claim('opening', say('claim.opening', values), news, {
     because: say('because.opening', values),
     chapter: say('chapter.opening'),

@@ -68,7 +68,9 @@ function connection(event: Event, { kind, server, timeout }: Facts): Claim | nul
   const because = kind === 'again' ? missedWhileAway(event) : null;
   if (because !== null) return told(event, 'connected.again', values, { because, isKey: true });
   if (kind !== 'new') return told(event, kind === 'again' ? 'connected.again' : 'connected.readOnly', values);
-  const clients = clientsIn(world).map(clientOf);
+  const clients = clientsIn(world)
+    .filter(({ incarnation }) => incarnation > 0)
+    .map(clientOf);
   const count = clients.filter((client) => client?.session != null).length;
   // Of many clients that start together, only the first and the last one get a sentence.
   if (past.interventions.length === 0 && clients.length > 2 && count > 1)

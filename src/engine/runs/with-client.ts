@@ -5,11 +5,10 @@ import type { ProcessId } from '../kernel/ids';
 import type { Joining, JoinRefusal } from '../kernel/joining';
 import { revisionOf } from '../kernel/revision';
 import { rewind } from '../kernel/run';
-import type { MadeRun } from '../runs/made-run';
-import { currentTrace } from '../runs/selectors';
 import { readParts } from '../scenario/script';
 import { carriedRun } from './carried-run';
-import { inRevision } from './reopen';
+import type { MadeRun } from './made-run';
+import { currentTrace } from './selectors';
 
 /** A protocol that has clients. */
 export interface Host {
@@ -26,7 +25,7 @@ export function withClient(old: MadeRun, { entry, joining }: Host, server: Proce
   if (!plan.ok) return plan;
   const scenario = { id: old.scenario.id, parts: { ...old.scenario.parts, fields: plan.fields } };
   // A saved run gets its setup in the same way.
-  const parts = { ...inRevision(scenario.parts, revisionOf(past.setup)), lines: [] };
+  const parts = { ...scenario.parts, lines: [], fields: { ...plan.fields, revision: String(revisionOf(past.setup)) } };
   const read = readParts({ file: scenario.id, parts }, [entry]);
   assert(read.ok, 'a plan has a valid setup');
   const { setup } = read.script;

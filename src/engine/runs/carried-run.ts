@@ -1,9 +1,9 @@
 import { assert } from '../kernel/assert';
 import { type StepIndex, stepIndex } from '../kernel/ids';
-import type { AnyTrace } from '../runs/any-trace';
-import type { Branch, MadeRun } from '../runs/made-run';
-import { beforeFirst, instantOf, stepAt } from '../runs/timeline';
-import { fingerprint } from './fingerprint';
+import { at, toArray } from '../kernel/vector';
+import type { AnyTrace } from './any-trace';
+import type { Branch, MadeRun } from './made-run';
+import { beforeFirst, instantOf, stepAt } from './timeline';
 
 /** Replays every branch with `carry`. Steps can get other numbers, so notes, forks and the playhead keep their instants. */
 export function carriedRun(old: MadeRun, carry: (trace: AnyTrace) => AnyTrace): MadeRun {
@@ -38,7 +38,9 @@ function traceOf(branches: readonly Branch[], id: number): AnyTrace {
 
 /** A saved branch begins with the steps of its parent, so these must really be the same. */
 function lastSharedStep(one: AnyTrace, other: AnyTrace, most: StepIndex): StepIndex {
-  let length = Math.min(most + 1, other.steps.length);
-  while (length > 0 && fingerprint(one.steps, length) !== fingerprint(other.steps, length)) length--;
-  return stepIndex(length - 1);
+  // Both have one setup, so only an act can part them.
+  const firstOwnAct = (own: AnyTrace, { interventions }: AnyTrace): number =>
+    toArray(own.interventions).find((done, i) => JSON.stringify(done) !== JSON.stringify(at(interventions, i)))?.step ??
+    own.steps.length;
+  return stepIndex(Math.min(most + 1, firstOwnAct(one, other), firstOwnAct(other, one)) - 1);
 }
