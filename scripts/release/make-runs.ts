@@ -67,7 +67,7 @@ async function withLateClients(): Promise<PlayerStore> {
   assert(scenario !== undefined, 'a released scenario stays');
   const player = playerOf(scenario);
   player.getState().toEnd();
-  perform(player, 'crash leader', 'run settled', 'partition S1 | S2 S3 S4 S5');
+  perform(player, 'crash leader', 'run settled', 'partition S1 / S2 S3 S4 S5');
   for (const call of ['C1 create -e /lock 锁', 'C2 get -w /lock']) {
     assert((await player.getState().addClient()).ok, 'a client can join');
     perform(player, call, 'run replied');

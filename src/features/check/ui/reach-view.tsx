@@ -34,7 +34,11 @@ export function ReachView({ checker }: { readonly checker: Checker }): JSX.Eleme
   const show = (next: Inquiry): void =>
     page.getState().navigate({ screen: 'check', id: checkDialogs.reach, inquiry: next });
   const seek = (wanted: readonly Wanted[]): void =>
-    show({ ...usual, goal: reachId, sought: { wanted, stopped: inquiry?.sought?.stopped ?? stoppedAtStart(trace) } });
+    show({
+      ...usual,
+      goal: reachId,
+      sought: { wanted, stopped: inquiry?.sought?.stopped ?? stoppedAtStart({ ...trace, setup }) },
+    });
   return (
     <>
       <div className="checker-head">

@@ -7,6 +7,7 @@ import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import type { ClaimKind as EnsembleKind } from '../../../zookeeper/explain/story/kinds';
 import { story as ensemble } from '../../../zookeeper/explain/story/story';
+import { isRead } from '../../../zookeeper/model/broadcast/requests';
 import { clientsIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { isStandalone } from '../../model/tree/members';
@@ -57,11 +58,21 @@ const aboutRequests: readonly ClaimKind[] = [
   'unknown',
   'lastAcks',
   'trial',
-  'broken',
 ] satisfies readonly EnsembleKind[];
 
-const borrowed = (past: Past<Service>): readonly Claim[] =>
-  hasOnlyLateClients(past) ? ensembleClaims(past).filter(({ kind }) => !aboutRequests.includes(kind)) : [];
+function borrowed(past: Past<Service>): readonly Claim[] {
+  if (!hasOnlyLateClients(past)) return [];
+  const hasWrites = isAfterDirectWrite(past);
+  return ensembleClaims(past).filter(({ kind }) => kind !== 'broken' && (hasWrites || !aboutRequests.includes(kind)));
+}
+
+/** Whether the last act is a write that went straight to a server. It is told as it was before the first client. */
+function isAfterDirectWrite({ head: { world }, interventions }: Past<Service>): boolean {
+  const act = last(interventions)?.act;
+  if (act?.type !== 'request' || processOf(world, act.process)?.kind === 'client') return false;
+  const request = plainRequest(act.request);
+  return request !== null && !isRead(request);
+}
 
 /** What the servers are doing now, such as voting. */
 export const borrowedSituation = (past: Past<Service>): readonly Claim[] =>
@@ -74,6 +85,9 @@ export const mayBorrow = (past: Past<Service>, { effects }: Step<Service>): bool
 /** These say in short what the borrowed claims tell step by step. */
 const summaries: readonly ClaimKind[] = ['leaderLost', 'quorumLost', 'agreement', 'rejoins'];
 
+/** The borrowed claim of the same step has a more exact reason. */
+const general: readonly ClaimKind[] = ['serving', 'act.start', 'act.crash'];
+
 /** The news of the last step of `past`: that of the servers, unless `own` tells what the step means for clients. */
 export function withBorrowedNews(past: Past<Service>, step: Step<Service>, own: Claim | null): Claim | null {
   if (!hasOnlyLateClients(past)) return own;
@@ -81,7 +95,8 @@ export function withBorrowedNews(past: Past<Service>, step: Step<Service>, own: 
   // An act on the network can concern clients, which the other story does not see.
   if (actorOf(step) === null) return own;
   if (own === null || summaries.includes(own.kind)) return news;
-  const saysLess = own.kind === 'serving' || own.kind === 'act.start' || own.kind === 'act.crash';
+  const saysLess =
+    general.includes(own.kind) || ((own.kind === 'act.request' || own.kind === 'direct') && isAfterDirectWrite(past));
   return saysLess ? (news ?? own) : own;
 }
 
