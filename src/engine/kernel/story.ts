@@ -290,7 +290,7 @@ export interface Token {
   readonly era: Era;
   /** Solid: the best vote once another server has adopted it, or a committed entry. */
   readonly final: boolean;
-  /** What the block of this entry will show in place of the label, where it has room: `x = 7`. */
+  /** What the block of this entry will show in place of the label, where it has room: `2 | x = 7`. */
   readonly called?: string;
   /** Tokens with the same wave fly as one broadcast. */
   readonly wave: string;

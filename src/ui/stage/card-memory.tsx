@@ -23,7 +23,7 @@ function BesideName(props: CardProps): JSX.Element {
   const room = box.x + box.width - left - Math.max(5, gap * 0.7);
   const font = Math.min(sizes.words, room / 4.3);
   const sign = signOf(props);
-  const withEra = titleWithEra(props, room - (sign === null ? 0 : font * 1.2), font);
+  const withEra = titleWithEra(props, room - (sign === null ? 0 : font * 0.85), font);
   const era = place.kept === null && face.era && withEra === null ? [face.era] : [];
   const height = memoryOf(props).bottom - row.top;
   const [marks, all] = [marksOf(props), linesOf(props)];
@@ -33,7 +33,10 @@ function BesideName(props: CardProps): JSX.Element {
   const hasVoteRow = hasNews && era.length === 0 && height >= sizes.words * 3.5;
   const count = 2 + era.length + Number(hasVoteRow);
   const pitch = Math.min(sizes.words * 1.38, (height - 6 * (count - 1)) / count);
-  const size = { font: Math.min(font * 0.93, pitch * 0.85), mark: Math.min(sizes.ballot, pitch) };
+  const size = {
+    font: Math.min(font * 0.93, pitch * 0.85, withEra?.font ?? font),
+    mark: Math.min(sizes.ballot, pitch),
+  };
   const bold = { ...size, font: Math.min(font, pitch * 0.85), isBold: true };
   const role = face.title === null ? [] : [face.title];
   const readable = { ...size, smallestFont: Math.min(13, size.font) };
@@ -71,12 +74,18 @@ function BesideName(props: CardProps): JSX.Element {
 
 /** The role, and its term in lighter letters. Null if the two have no room. */
 function titleWithEra(
-  { face: { title, era, hasEraInTitle }, words }: CardProps,
+  { face: { title, era, hasEraInTitle }, sizes, words }: CardProps,
   room: number,
   font: number,
 ): Line | null {
   if (!hasEraInTitle || title === null || era === undefined) return null;
-  const line = firstFitting([[title, era]], null, room, { font, mark: 0, isBold: true, smallestFont: 13 }, words);
+  const line = firstFitting(
+    [[title, era]],
+    null,
+    room,
+    { font, mark: 0, isBold: true, smallestFont: Math.max(13, sizes.words - 6) },
+    words,
+  );
   return line && { ...line, pieces: line.pieces.map((piece, i) => ({ ...piece, isLight: i > 0 })) };
 }
 
@@ -88,15 +97,13 @@ function withDetail(parts: Parts): readonly Parts[] {
   return [[...parts, full], [vote, full], [vote, { id: 'story.plain', values: { text: short } }], [vote]];
 }
 
-/** The same as one mark, for an upright card. */
-const shortMarks = (tokens: readonly Token[]): readonly Parts[] =>
-  tokens[0]?.detail === undefined
-    ? [tokens]
-    : [
-        tokens.map(asShortMark),
-        tokens.map((token) => ({ ...token, label: shortLabel(token).replaceAll(' ', '') })),
-        tokens,
-      ];
+/** The same as one mark, for an upright card. The detail matters more than the plate. */
+function shortMarks(tokens: readonly Token[]): readonly Parts[] {
+  const [vote] = tokens;
+  if (vote?.detail === undefined) return [tokens];
+  const text = shortLabel(vote).replaceAll(' ', '');
+  return [[asShortMark(vote)], [{ ...vote, label: text }], [{ id: 'story.plain', values: { text } }], tokens];
+}
 
 /** On a phone and in a large group: the role and a second row, or the one that matters more. */
 function BelowName(props: CardProps): JSX.Element {
@@ -122,7 +129,13 @@ function BelowName(props: CardProps): JSX.Element {
     title === null ? [] : [title],
   );
   const role = firstFitting(titles, null, room, { ...size, isBold: true }, words);
-  const mark = firstFitting(marks, null, room, role && hasTwoRows ? { ...size, mark: height * 0.585 } : size, words);
+  const mark = firstFitting(
+    marks,
+    null,
+    room,
+    role && hasTwoRows ? { ...size, mark: height * 0.585, smallestFont: 13 } : size,
+    words,
+  );
   const said = firstFitting(place.kept === null && face.era ? [[face.era]] : lines, null, room, size, words);
   // The padlock already tells the role. So a mark that is too wide stays, without its plate.
   const labels = marksOf(props).map(({ label }) => [{ id: 'story.plain', values: { text: label } }]);

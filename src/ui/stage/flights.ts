@@ -256,7 +256,7 @@ function sinkingIn(sky: Sky, now: number): readonly Flight[] {
     });
 }
 
-/** Chooses the messages with text for a whole run. Cuts move the cards later, but must not change this choice. */
+/** Chooses the messages with text for a whole run. Cuts move the cards later, but must not change this choice, except for ballots: their wide labels would cover each other. */
 export function textsOf(
   { telling }: ToldRun,
   seats: readonly Seat[],
@@ -272,6 +272,7 @@ export function textsOf(
   if (row.form === 'column') return () => small;
   const { message: height } = sizes[measures.kind];
   const wayOf = waysOver(row, measures);
+  const presentWayOf = seats.some(({ side }) => side !== 0) ? waysOver(rowOf(seats, measures, false), measures) : wayOf;
   const subjects = [...slice(telling.scenes)].map(({ claim }) =>
     claim.about.flatMap((subject) => (subject.type === 'message' ? subject.id : [])),
   );
@@ -294,7 +295,7 @@ export function textsOf(
     return { bare: widthOf(tokens, height), named: pillWidth(tokens, height), label: widthOf(tokens, labelHeight) };
   });
   return textsFor(candidates, ({ from, to, sentAt, at: end, tokens }, instant, isNamed, isSmall) => {
-    const way = wayOf(from, to);
+    const way = (tokens[0]?.detail ? presentWayOf : wayOf)(from, to);
     const width = widthsOf(tokens)[isSmall ? 'label' : isNamed ? 'named' : 'bare'];
     const [course, between] = [courseOn(way, measures), edgesFor(width, measures)];
     const { x, y } = placeOf({ sentAt, at: end, sunkAt: end, tokens, way, course, stopsAt: 1, between }, instant);

@@ -101,5 +101,5 @@ it('an open write keeps its name while nobody counts for it', () => {
   const player = playerOf(`---\nprotocol: raft\nservers: 3\n---\n${acts.join('\n')}`, stillClock(), raft);
   player.getState().toEnd();
   page = createPage(player);
-  expect(markupIn(page, <StoryStage />)).toMatch(/>1 · x.=.1</);
+  expect(markupIn(page, <StoryStage />)).toMatch(/>1 \| x.=.1</);
 });

@@ -92,3 +92,10 @@ describe('messages with text', () => {
     expect(textsFor([{ ...leaving, to: 2 }, other], areaWith)(leaving.id)).toEqual({ size: 'full', named: null });
   });
 });
+
+it('a vote that changes nothing has its label only while that covers no other', () => {
+  const tokens = [{ ...token, detail: { full: { id: 'story.plain', values: {} }, short: '1.2' } }];
+  const first: Candidate = { id: 0 as MessageId, from: 0, to: 3, sentAt: 0, at: 48, tokens, weight: 0 };
+  const votes = [first, { ...first, id: 1 as MessageId, from: 3, to: 0 }, { ...first, id: 2 as MessageId }];
+  expect(votes.map(({ id }) => textsFor(votes, areaAt)(id).named)).toEqual([[0, 48], [0, 20], null]);
+});

@@ -1,5 +1,6 @@
 import type { MessageId } from '../../engine/kernel/ids';
 import type { Token } from '../../engine/kernel/story';
+import { isVote } from '../../engine/story/ballot-text';
 
 /** A message that could have text. */
 export interface Candidate {
@@ -44,7 +45,8 @@ export const meant = 4;
 
 /** Readers can follow only a few texts that move. */
 const mostTexts = 5;
-const mostLabels = 8;
+/** The labels that one flight can meet. This bounds the work in a large election. */
+const mostLabels = 14;
 const samples = 24;
 
 /**
@@ -173,9 +175,9 @@ function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {
   return false;
 }
 
-/** A ballot has its detail at its very end, where even a small overlap would hide it. */
+/** A vote has its detail at its very end, where even a small overlap would hide it. */
 const areAlike = (a: Candidate, b: Candidate): boolean =>
-  a.tokens[0]?.detail === undefined && a.from === b.from && a.tokens[0]?.wave === b.tokens[0]?.wave;
+  !(isVote(a.tokens[0]) && a.tokens[0]?.detail) && a.from === b.from && a.tokens[0]?.wave === b.tokens[0]?.wave;
 
 /** The messages of a broadcast say the same, so they may overlap a little where they start. */
 export function areTouching(a: Area, b: Area, isLenient = false): boolean {

@@ -114,7 +114,7 @@ it('rings the entry that the sentence is about on every disk, and shows its valu
     width: 1280,
     height: 900,
   });
-  expect(markup.match(/class="token-text"[^>]*>1 · x = 1<\/text><\/g><rect class="card-outline"/g)).toHaveLength(3);
+  expect(markup.match(/class="token-text"[^>]*>1 \| x = 1<\/text><\/g><rect class="card-outline"/g)).toHaveLength(3);
 });
 
 it('does not number the entries if the sentence has no index', () => {
@@ -123,7 +123,7 @@ it('does not number the entries if the sentence has no index', () => {
 });
 
 it.each([
-  [1280, '1 · x = 7'],
+  [1280, '1 | x = 7'],
   [390, '1'],
 ])('shows an entry in flight like its block in a window that is %i wide', (width, label) => {
   const text = '---\nprotocol: raft\nservers: 3\n---\nrun settled\nleader set x 7\nrun 100us';

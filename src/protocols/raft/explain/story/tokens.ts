@@ -74,7 +74,7 @@ function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
 
 function called({ command, term }: Entry): Partial<Token> {
   const { kind, entry } = entryName(command, term);
-  return kind === 'set' ? { called: `${term} · ${entry}` } : {};
+  return kind === 'set' ? { called: `${term} | ${entry}` } : {};
 }
 
 /** The entry of this term that a heartbeat on its way tells its receiver to commit. */

@@ -240,7 +240,7 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
   }),
   'because.enoughVotes': inWorld((world, { name, need }) => need === majorityIn(world, named(world, name)?.id)),
   // The candidate votes for itself, if it has a vote.
-  'because.votes': inWorld((world, { others, missing, name, term }) => {
+  'because.votes': inWorld((world, { others, missing, have, name, term }) => {
     const own = named(world, name)?.id;
     const need = majorityIn(world, own) ?? Number.POSITIVE_INFINITY;
     const canStillVote = world.processes.filter((each) => {
@@ -250,6 +250,7 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     });
     return (
       canStillVote.length >= need &&
+      Number(have) + Number(missing) === need &&
       (others as readonly string[]).length + 1 + Number(hasVote(world, own)) + Number(missing) === need
     );
   }),
