@@ -20,7 +20,7 @@ export function returnToRun(page: PageStore, where: Whereabouts, clock: Clock): 
 }
 
 function bringBack(player: PlayerStore, left: PlayerState): void {
-  const { pause, language } = player.getState();
+  const { pause, language, isWorkbench } = player.getState();
   const { scenario, seen, life, commandLog, undoable, redoable } = left;
   pause();
   player.setState({
@@ -28,7 +28,7 @@ function bringBack(player: PlayerStore, left: PlayerState): void {
     ...runOf(left),
     ...headingIn(scenario, language),
     seen,
-    life,
+    life: isWorkbench ? null : life,
     commandLog,
     undoable,
     redoable,

@@ -1,5 +1,6 @@
 import { asBegun } from '../../engine/runs/before-joins';
 import type { PlayerStore } from '../player/contract';
+import { ownId } from '../player/start/prepared-start';
 import type { PageStore } from './contract';
 import { playOpened } from './open-and-play';
 import { originOf } from './way-back';
@@ -12,7 +13,11 @@ export function startOver(page: PageStore): void {
   restart(first, origin?.end);
   if (pair !== null) restart(pair.runs[1]);
   go({ origin: origin && { ...origin, scenario: first.getState().scenario }, pair: pair && { ...pair, offer: null } });
-  playOpened(first);
+  const { scenario, isLive, play, toStart } = first.getState();
+  if (scenario.id !== ownId || !isLive) return playOpened(first);
+  // An edited start waits, as after Done. Only playing computes its story.
+  play();
+  toStart();
 }
 
 /** The first branch always begins with the script. Performing the text again could give another run, if that is from an old link. */
