@@ -1,7 +1,6 @@
 import type { Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
 import type { ProtocolEntry } from '../kernel/entry';
-import { plainEra } from '../kernel/era';
 import type { ProcessId } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../kernel/run';
@@ -174,8 +173,7 @@ function withCommitsKept(rows: readonly Row[]): readonly Row[] {
   }));
 }
 
-export const keyOf = ({ slot, label, era, writes }: Cell): string =>
-  JSON.stringify([slot, label, plainEra(era), writes]);
+export const keyOf = ({ slot, label, era, writes }: Cell): string => JSON.stringify([slot, label, era, writes]);
 
 const missing: Sentence = { id: 'check.missing', values: {} };
 const cutOff: Sentence = { id: 'check.cutOff', values: {} };

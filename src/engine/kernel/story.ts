@@ -163,12 +163,20 @@ export interface Contest {
   }[];
 }
 
-/** An epoch, a term or a ballot. `vacant` means that nobody leads yet, `none` that the process has no epoch. The outcomes of a transaction have colours too. Compare it with a term through `plainEra`. */
+/** An epoch, a term or a ballot. `vacant` means that nobody leads yet, `none` that the process has no epoch. The outcomes of a transaction have colours too. */
 export type Era = number | 'vacant' | 'none' | 'commit' | 'abort';
 /** How many colours the page has for them. */
 export const eraColours = 5;
+/** Each epoch or term has the next colour, and after the last one the first. */
+export const usualColour = (era: number): number => ((era - 1) % eraColours) + 1;
 
-export interface Place {
+export interface Coloured {
+  readonly era: Era;
+  /** From 1 to `eraColours`. It replaces the usual colour of its era, if another era in the picture has that. */
+  readonly colour?: number | undefined;
+}
+
+export interface Place extends Coloured {
   /** A client `holds` a lock. A process is `stale` if it only believes that it leads, or that it holds one. */
   readonly role:
     | 'leads'
@@ -181,7 +189,6 @@ export interface Place {
     | 'stale'
     | 'locked'
     | 'plain';
-  readonly era: Era;
   /** Groups stand apart: clients, observers, proposers. */
   readonly group: string;
   /** `off` means that it has never started. `unknown`: no line of a real log says it. If it has an era, the place is inferred. */
@@ -236,10 +243,9 @@ export interface Footer {
 }
 
 /** An entry of a log. A slot that is skipped is a gap. */
-export interface Cell {
+export interface Cell extends Coloured {
   readonly slot: number;
   readonly label: string;
-  readonly era: Era;
   /** `missing`: no longer in the log, but the disk has not erased it yet. Another entry can have its slot already. */
   readonly where: 'memory' | 'disk' | 'missing';
   readonly committed: boolean;
@@ -270,7 +276,7 @@ export interface LogRow {
   readonly entries: readonly (LogEntry | null)[];
 }
 
-export interface LogEntry extends Pick<Cell, 'era' | 'where' | 'writes'> {
+export interface LogEntry extends Pick<Cell, 'era' | 'colour' | 'where' | 'writes'> {
   /** In full: `x = 2`. */
   readonly command: string;
   /** What the page shows in place of the command, if that has words to translate. */
@@ -284,10 +290,9 @@ export interface LogEntry extends Pick<Cell, 'era' | 'where' | 'writes'> {
 }
 
 /** A mark that a message carries and leaves on the card of its receiver. */
-export interface Token {
+export interface Token extends Coloured {
   readonly form: 'ballot' | 'entry' | 'yes' | 'no' | 'question' | 'notice' | 'request' | 'truncate' | 'snapshot';
   readonly label: string;
-  readonly era: Era;
   /** Solid: the best vote once another server has adopted it, or a committed entry. */
   readonly final: boolean;
   /** What the block of this entry will show in place of the label, where it has room: `2 | x = 7`. */
@@ -303,12 +308,11 @@ export interface Token {
 }
 
 /** What somebody counts, or nobody yet. */
-export interface Tally {
+export interface Tally extends Coloured {
   readonly of: Sentence;
   readonly by: ProcessId | 'nobody';
   readonly slot: number | null;
   readonly value: string | null;
-  readonly era: Era;
   readonly note: Sentence | null;
   /** Whether its quorums suffice together. */
   readonly enough: boolean;

@@ -7,6 +7,7 @@ import { lengthOf, secondAt } from '../../engine/story/reading';
 import type { Lane } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/told-run';
 import { chapterAt } from '../caption/chapters';
+import { newestPaint } from '../stage/era-colour';
 
 /** A chapter on the slider. */
 export interface Segment {
@@ -39,14 +40,14 @@ export function nameOf({ title, era }: Segment, position: number, t: Translate):
   return era === null ? t({ id: `${title.id}.ahead`, values: {}, defaultText: numbered }) : t(title);
 }
 
-/** The era of the newest leader. Without a leader, it is vacant as long as somebody looks for one. */
+/** The colour of the newest leader. Without a leader, it is vacant as long as somebody looks for one. */
 function eraAt(lanes: readonly Lane[], when: Instant): Era {
   const places = lanes
     .flatMap(({ spans }) => at(spans, Math.max(0, lowerBound(spans, (span) => span.at > when) - 1))?.place ?? [])
     .filter(({ life }) => life === 'up');
   const leaders = places.filter(({ role }) => role === 'leads');
-  const eras = (leaders.length > 0 ? leaders : places).map(({ era }) => era);
-  return eras.includes('vacant') ? 'vacant' : Math.max(0, ...eras.filter((era) => typeof era === 'number'));
+  const deciding = leaders.length > 0 ? leaders : places;
+  return deciding.some(({ era }) => era === 'vacant') ? 'vacant' : newestPaint(deciding);
 }
 
 /** The chapters from `first` up to `end`, without it. */

@@ -6,6 +6,7 @@ import { ringsIn } from '../../engine/story/rings';
 import { usePlayer } from '../../state/player/use-player';
 import { useShownView } from '../band/shown-view';
 import { useLayout } from '../layout/use-layout';
+import { paintOf } from '../stage/era-colour';
 import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';
 import { majorityOf } from './quorum-note';
 import { wordsOf } from './terms';
@@ -27,7 +28,7 @@ export function MarksKey({ tally, terms }: MarksKeyProps): JSX.Element {
   const world = usePlayer(worldAtPlayhead);
   const cell = world.processes.flatMap((each) => story.place(each, world).cells).at(-1);
   const marks = [
-    ...(cell ? keyMarks(cell.era) : []),
+    ...(cell ? keyMarks(paintOf(cell)) : []),
     ...(viewName === 'time' ? [{ ...writeMark, id: 'key.lane' }] : []),
   ];
   const sentences = [

@@ -3,7 +3,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import type { Era, Tally } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
-import { eraColour, eraInk } from '../stage/era-colour';
+import { eraColour, eraInk, paintOf } from '../stage/era-colour';
 import { placesOf, type Quorum, type QuorumPlace } from './places-of';
 import { canAnswer } from './quorum-note';
 
@@ -31,7 +31,7 @@ export function QuorumMarks({ quorum, tally, world, ...frame }: QuorumMarksProps
       x={left + Math.floor(index / size.rows) * size.pitch}
       y={(height - size.height) / 2 + ((index % size.rows) - (size.rows - 1) / 2) * size.pitch}
       size={size}
-      era={tally.era}
+      era={paintOf(tally)}
       type={place.type}
       name={'id' in place ? nameIn(world, place.id) : ''}
     />

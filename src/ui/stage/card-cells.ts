@@ -1,4 +1,3 @@
-import { plainEra } from '../../engine/kernel/era';
 import type { Cell, Place } from '../../engine/kernel/story';
 import { markWidth } from './mark';
 
@@ -68,7 +67,7 @@ function rowOf(cells: readonly RowCell[], earlier: number, height: number): Cell
 /** Whether the blocks show only their terms, as in Raft. Then only its place tells which entry a block is. */
 export const hasTermLabels = (places: readonly Place[]): boolean =>
   places.some(({ cells }) => cells.length > 0) &&
-  places.every(({ cells }) => cells.every(({ label, era }) => label === String(plainEra(era))));
+  places.every(({ cells }) => cells.every(({ label, era }) => label === String(era)));
 
 interface Log {
   readonly cells: readonly RowCell[];

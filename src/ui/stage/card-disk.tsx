@@ -1,9 +1,9 @@
 import type { JSX } from 'react';
-import { plainEra } from '../../engine/kernel/era';
 import { type Cell, isToken, type Token } from '../../engine/kernel/story';
 import { textWidth } from '../layout/text-width';
 import { type CellRow, cellsWithin, earlierMark, hasTermLabels, type RowCell } from './card-cells';
 import type { CardProps } from './card-props';
+import { paintOf } from './era-colour';
 import { emptyLine, firstFitting, type Line } from './line-of-parts';
 import { columnMark, eraClass, fitsColumn, Mark } from './mark';
 import { At, Pieces } from './pieces';
@@ -159,7 +159,7 @@ function newestEntryIn(room: number, { face, place, sizes, words }: CardProps): 
 const pointedBy =
   ({ pointed }: Pick<CardProps, 'pointed'>) =>
   ({ slot, era }: Cell): boolean =>
-    slot === pointed?.slot && plainEra(era) === plainEra(pointed.era ?? era);
+    slot === pointed?.slot && era === (pointed.era ?? era);
 
 /** The log, with the full names of the entries that the sentence is about. */
 export function namedCells(props: Pick<CardProps, 'place' | 'words' | 'pointed'>): readonly RowCell[] {
@@ -210,7 +210,7 @@ const Cells = ({ cells: { places, earlier, height }, x, y, isPointed }: CellsPro
       <At key={`${cell.slot} ${cell.where === 'missing'}`} x={x + middle} y={y}>
         {cell.where === 'memory' ? (
           <rect
-            className={`card-slot ${eraClass(cell.era)}`}
+            className={`card-slot ${eraClass(paintOf(cell))}`}
             x={-width / 2}
             y={-height / 2}
             width={width}
@@ -235,8 +235,18 @@ const Cells = ({ cells: { places, earlier, height }, x, y, isPointed }: CellsPro
   </>
 );
 
-export const entryOf = ({ label, era, committed, where }: Cell): Pick<Token, 'form' | 'label' | 'era' | 'final'> => ({
-  ...{ form: where === 'missing' ? 'truncate' : 'entry', label, era, final: committed },
+export const entryOf = ({
+  label,
+  era,
+  colour,
+  committed,
+  where,
+}: Cell): Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'> => ({
+  form: where === 'missing' ? 'truncate' : 'entry',
+  label,
+  era,
+  colour,
+  final: committed,
 });
 
 function ColumnEra({ box, row, place, words }: CardProps): JSX.Element | null {
@@ -265,7 +275,7 @@ function ColumnCells({ box, row, place }: CardProps): JSX.Element | null {
   const y = row.bottom - 20;
   return (
     <rect
-      className={`card-column-cell ${eraClass(open.era)}`}
+      className={`card-column-cell ${eraClass(paintOf(open))}`}
       {...{ x: middleOf(box) - width / 2, y, width, height: 12, rx: 5 }}
     />
   );

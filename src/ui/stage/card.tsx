@@ -9,6 +9,7 @@ import { Memory } from './card-memory';
 import type { CardProps } from './card-props';
 import { WrappedWords } from './card-wrapped';
 import { dialOf, memoryOf } from './dial';
+import { paintOf } from './era-colour';
 import { eraClass } from './mark';
 import { RingedName } from './ring';
 import type { Box, Row } from './row';
@@ -31,11 +32,11 @@ export function Card({ name, ring, now, ...props }: NamedProps): JSX.Element {
   const longName = face.footer && /^\D\D/.test(short) && textWidth(short, 13, true) > dial.radius * 1.45 ? name : '';
   const label = longName === '' ? short : name.replace(/^(.)\D+/u, '$1');
   return (
-    <g className={`${face.look ? `card-${face.look}` : cardClass(place)} ${eraClass(place.era)}`}>
+    <g className={`${face.look ? `card-${face.look}` : cardClass(place)} ${eraClass(paintOf(place))}`}>
       {place.kept !== null && <path className="card-disk" d={lowerHalf(box, row)} />}
       <rect className="card-memory" x={box.x} y={top} width={box.width} height={bottom - top} rx={cornerOf(box)} />
       {isStale && <path className="card-hatch" d={hatching(box, top, bottom)} />}
-      <RingedName name={label} dial={dial} ring={ring} era={place.era} now={now} />
+      <RingedName name={label} dial={dial} ring={ring} era={paintOf(place)} now={now} />
       <Contents {...props} longName={longName} />
       {face.footer && <CardFooter {...props} footer={face.footer} ring={ring} now={now} />}
     </g>

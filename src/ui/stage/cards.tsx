@@ -1,7 +1,6 @@
 import { type JSX, type KeyboardEvent, type MouseEvent, useRef } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
-import { plainEra } from '../../engine/kernel/era';
 import { duration, type ProcessId } from '../../engine/kernel/ids';
 import type { Face, Place } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
@@ -95,7 +94,7 @@ export function Cards({
       ...{ className: 'card', role: 'button', tabIndex: 0 },
       ...{ 'aria-pressed': id === chosen?.id, 'aria-label': ring ? withRing(text, ring, now, words) : text },
       ...{ onClick, onKeyDown: (event: KeyboardEvent) => chooseByKey(event, id) },
-      ...{ 'data-process': name, 'data-role': place.role, 'data-life': place.life, 'data-era': plainEra(place.era) },
+      ...{ 'data-process': name, 'data-role': place.role, 'data-life': place.life, 'data-era': place.era },
     };
   };
   return (

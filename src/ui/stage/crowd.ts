@@ -1,6 +1,7 @@
 import type { Token } from '../../engine/kernel/story';
 import { shortLabel } from '../../engine/story/ballot-text';
 import type { Measures } from '../layout/measures';
+import { paintOf } from './era-colour';
 import { type Flight, hasName, placeOf } from './flights';
 import { cross, eraClass, fontOf, isRound, markWidth, tick } from './mark';
 import { labelHeight } from './sizes';
@@ -23,7 +24,8 @@ interface CrowdMark extends Pick<Token, 'form' | 'label' | 'era' | 'final'> {
 
 /** How a message looks in the crowd. Votes that win nothing must not hide the others. */
 export function crowdMark({ size, named }: Flight, token: Token, look: CrowdLook, isLabelled = false): CrowdMark {
-  const { form, era, final } = token;
+  const { form, final } = token;
+  const era = paintOf(token);
   if (isLabelled) return { form, label: shortLabel(token), era, final, height: labelHeight, opacity: 0.85 };
   if (size === 'dot' || named !== null)
     return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };

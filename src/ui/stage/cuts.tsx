@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { sidesOf } from '../../engine/kernel/world';
 import { textWidth } from '../layout/text-width';
+import { paintOf } from './era-colour';
 import { type Sky, within } from './flights';
 import { type HeldMessage as HeldItem, heldScale } from './held';
 import { eraClass, Mark } from './mark';
@@ -70,7 +71,7 @@ function brokenWays({ world, wayOf, row: { boxes } }: Sky): readonly Way[] {
 function HeldMessage({ message, height }: { message: HeldItem; height: number }): JSX.Element {
   const { token, way, stopsAt } = message;
   return (
-    <g className={eraClass(token.era)} data-held>
+    <g className={eraClass(paintOf(token))} data-held>
       <path className="sky-tail is-thin" d={way.path(0, stopsAt)} />
       <path className="sky-beyond" d={way.path(stopsAt, 1)} />
       <g transform={translateTo(way.at(stopsAt))} data-type={message.type}>

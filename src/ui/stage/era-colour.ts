@@ -1,9 +1,8 @@
-import { colourOfEra } from '../../engine/kernel/era';
-import type { Era } from '../../engine/kernel/story';
+import { type Coloured, type Era, usualColour } from '../../engine/kernel/story';
 
 /** Epoch 0 has no colour, because nobody leads it. */
 export const eraName = (era: Era): string =>
-  typeof era === 'number' ? (era < 1 ? 'none' : String(colourOfEra(era))) : (outcomeColours[era] ?? era);
+  typeof era === 'number' ? (era < 1 ? 'none' : String(usualColour(era))) : (outcomeColours[era] ?? era);
 
 const outcomeColours: Partial<Record<Era, string>> = { commit: '2', abort: '3' };
 
@@ -16,3 +15,12 @@ export function eraColour(era: Era, shade: '' | '-soft' | '-mid' = ''): string {
 
 /** For lines and words. Amber would be too light. */
 export const eraInk = (era: Era): string => (era === 'vacant' ? 'var(--vote-ink)' : eraColour(era));
+
+/** The era in whose usual colour a part is painted. Only for colours, never to compare or print. */
+export const paintOf = (part: Coloured | undefined): Era => part?.colour ?? part?.era ?? 'none';
+
+/** The same for the newest epoch or term among these parts. Zero if none has one. */
+export function newestPaint(parts: readonly Coloured[]): number {
+  const newest = Math.max(0, ...parts.map(({ era }) => (typeof era === 'number' ? era : 0)));
+  return parts.find(({ era }) => era === newest)?.colour ?? newest;
+}

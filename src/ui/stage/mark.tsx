@@ -1,9 +1,9 @@
 import { type JSX, memo } from 'react';
 import type { Era, Token } from '../../engine/kernel/story';
 import { textWidth } from '../layout/text-width';
-import { eraName } from './era-colour';
+import { eraName, paintOf } from './era-colour';
 
-type MarkProps = Pick<Token, 'form' | 'label' | 'era' | 'final'> & {
+type MarkProps = Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'> & {
   readonly height: number;
   /** A message that waits at a cut. */
   readonly isMissing?: boolean;
@@ -32,7 +32,7 @@ export const markWidth = (token: Pick<Token, 'form' | 'label'>, height: number):
 
 /** What a message carries and what it leaves on a card look the same. The centre is at 0, 0. */
 export const Mark = memo(function Mark(props: MarkProps): JSX.Element {
-  const { form, label, era, final, height, isMissing = false } = props;
+  const { form, label, final, height, isMissing = false } = props;
   const width = markWidth(props, height);
   const isEntry = form === 'entry' || form === 'snapshot';
   const look =
@@ -47,7 +47,7 @@ export const Mark = memo(function Mark(props: MarkProps): JSX.Element {
   const plate = { width, height, rx: isPill ? height / 2 : 5 };
   const font = fontOf(props, height);
   return (
-    <g className={`${look} ${eraClass(era)}`}>
+    <g className={`${look} ${eraClass(paintOf(props))}`}>
       {form === 'snapshot' && <rect className="token-behind" {...plate} x={8 - width / 2} y={-8 - height / 2} />}
       {form === 'snapshot' && <rect className="token-behind" {...plate} x={4 - width / 2} y={-4 - height / 2} />}
       {isRound(props) ? (

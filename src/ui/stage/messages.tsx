@@ -1,5 +1,6 @@
 import { select } from 'd3-selection';
 import { type JSX, memo } from 'react';
+import { paintOf } from './era-colour';
 import { beatRadius, type Flight, type Flights, hasName, placeOf, shareOf, withTails } from './flights';
 import { eraClass } from './mark';
 import { Marks, Pill } from './pill';
@@ -69,7 +70,7 @@ export const IdleWays = ({ crowd }: Pick<Flights, 'crowd'>): JSX.Element[] =>
 /** Without a wire, only this line shows where a message goes. */
 const Ahead = memo(({ way }: { readonly way: Way }): JSX.Element => <path className="sky-ahead" d={way.path(0, 1)} />);
 
-const colourOf = ({ tokens }: Flight): string => eraClass(tokens[0]?.era ?? 'none');
+const colourOf = ({ tokens }: Flight): string => eraClass(paintOf(tokens[0]));
 const displayIf = (isShown: boolean): string => (isShown ? 'inline' : 'none');
 
 /** Nobody sees a smaller move, in design units. */

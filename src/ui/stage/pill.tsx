@@ -3,6 +3,7 @@ import type { Token } from '../../engine/kernel/story';
 import { asShortMark } from '../../engine/story/ballot-text';
 import { textWidth } from '../layout/text-width';
 import { BallotPill, ballotWidths, type Halves } from './ballot-pill';
+import { paintOf } from './era-colour';
 import { eraClass, Mark, markWidth } from './mark';
 
 /** A token in the sky. A ballot has its title and its detail in the reader's language, unless only its short form is shown. */
@@ -15,10 +16,17 @@ interface TokensProps {
   readonly height: number;
 }
 
-export const markOf = ({ form, label, era, final }: Token): Pick<Token, 'form' | 'label' | 'era' | 'final'> => ({
+export const markOf = ({
   form,
   label,
   era,
+  colour,
+  final,
+}: Token): Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'> => ({
+  form,
+  label,
+  era,
+  colour,
   final,
 });
 
@@ -54,7 +62,7 @@ export function Pill({ tokens, height }: TokensProps): JSX.Element {
   const look = tokens[0]?.form === 'no' ? 'token-open' : 'token-filled';
   return (
     <>
-      <g className={`${look} ${eraClass(tokens[0]?.era ?? 'none')}`}>
+      <g className={`${look} ${eraClass(paintOf(tokens[0]))}`}>
         <rect
           className="token-plate"
           x={left}

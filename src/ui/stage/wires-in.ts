@@ -2,6 +2,7 @@ import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { type Era, isDown, type Place, type Story } from '../../engine/kernel/story';
 import { isRunning, positionOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
+import { paintOf } from './era-colour';
 
 /** Who follows whom, as positions among the processes. */
 export interface Wire {
@@ -41,6 +42,6 @@ export function wiresIn(cluster: Cluster, story: Story<ProtocolTypes>, places: r
     if (isDown(own) && !isStillLeading) return [];
     const isCut = world.links[follower]?.[leader]?.cut || world.links[leader]?.[follower]?.cut;
     const fault = isCut ? 'cut' : isDown(other) ? 'leader' : isDown(own) ? 'follower' : null;
-    return { follower, leader, era: typeof own.era === 'number' ? own.era : other.era, fault };
+    return { follower, leader, era: paintOf(typeof own.era === 'number' ? own : other), fault };
   });
 }

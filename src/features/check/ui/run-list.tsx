@@ -8,6 +8,7 @@ import type { Cell, Place, StorySentence, Token } from '../../../engine/kernel/s
 import { cardClass } from '../../../ui/stage/card';
 import { entryOf } from '../../../ui/stage/card-disk';
 import { describeCard } from '../../../ui/stage/describe-card';
+import { paintOf } from '../../../ui/stage/era-colour';
 import { statusOf } from '../../../ui/stage/faces-in';
 import { eraClass, Mark, markWidth } from '../../../ui/stage/mark';
 import './run-list.css';
@@ -87,7 +88,7 @@ function SmallCard({ name, label, place }: CardProps): JSX.Element {
   const isSaving = place.logName !== undefined && has('memory');
   const status = word === null || place.life === 'off' ? rest : [word, ...rest];
   return (
-    <div role="img" aria-label={label} className={`${cardClass(place)} ${eraClass(place.era)}`}>
+    <div role="img" aria-label={label} className={`${cardClass(place)} ${eraClass(paintOf(place))}`}>
       <div>
         <b>{name}</b>
         <Parts parts={[...status, ...(isSaving ? [{ id: 'check.saving', values: {} }] : []), ...log('memory')]} />

@@ -8,6 +8,7 @@ import { useRun } from '../../../state/player/use-player';
 import { type KeyMark, keyMarks } from '../../../ui/caption/key-marks';
 import { KeyList } from '../../../ui/caption/marks-key';
 import { protocolNameIn } from '../../../ui/caption/protocol-name';
+import { paintOf } from '../../../ui/stage/era-colour';
 
 /** Narrow cards have no room to name their lower half. */
 const diskMark: KeyMark = {
@@ -36,6 +37,6 @@ export function RuleLine({ runs: [first, second] }: Pick<Pair, 'runs'>): JSX.Ele
 /** A plain swatch looks like a card of the same colour, and a numbered one like news about that entry. So the text says what it is. */
 function blockIn(cells: readonly Cell[], isCommitted: boolean): readonly KeyMark[] {
   const cell = cells.findLast(({ committed }) => committed === isCommitted);
-  const key = cell && keyMarks(cell.era)[Number(isCommitted)];
+  const key = cell && keyMarks(paintOf(cell))[Number(isCommitted)];
   return key ? [{ ...key, id: isCommitted ? 'key.filled' : 'key.hollow' }] : [];
 }

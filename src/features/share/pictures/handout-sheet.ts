@@ -12,6 +12,7 @@ import { shownTally } from '../../../ui/caption/places-of';
 import { protocolNameIn } from '../../../ui/caption/protocol-name';
 import { QuorumMarks } from '../../../ui/caption/quorum-marks';
 import { isLocal } from '../../../ui/files/is-local';
+import { paintOf } from '../../../ui/stage/era-colour';
 import type { Easel } from './easel';
 import { fontFace, narrowSans, type PrintLook, printer } from './printed';
 import type { StagePart } from './stage-svg';
@@ -48,7 +49,7 @@ export function sheetOf({ entry, trace, link, font, language, t, views }: Sheet,
   const keyOf = (world: AnyWorld): string => {
     const open = cellsIn(world).find(({ committed }) => !committed);
     if (open === undefined) return '';
-    const parts = keyMarks(open.era).map(
+    const parts = keyMarks(paintOf(open)).map(
       ({ id, mark }) => print(createElement('svg', { viewBox: markView }, mark)) + keyName(t, entry.portrait, id),
     );
     return `<p class="key">${parts.join(' ')}</p>\n`;

@@ -8,7 +8,7 @@ import { tell } from '../../../engine/story/telling';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { placesOf } from '../../../ui/caption/places-of';
 import { cardsAfter } from '../../../ui/stage/cards-fixture';
-import { eraName } from '../../../ui/stage/era-colour';
+import { eraName, paintOf } from '../../../ui/stage/era-colour';
 import { raftEntry } from '../entries';
 import { stateOf } from '../explain/cluster';
 
@@ -60,12 +60,15 @@ it('the reason says so if the tally lacks a vote that was given', () => {
 it.each(['1, 6, 11', '2, 3, 7, 12', '4, 8'])(
   'the terms %s and the next one differ in colour, on cards and in the logs',
   (log) => {
-    const { world } = traceOf(campaign(`servers: 3\ndisks: {S1: {log: [${log}]}}`, 'run settled')).head;
-    const { cells, era } = story.place(world.processes[0], world);
-    const colours = cells.map((cell) => eraName(cell.era));
+    const text = campaign(`servers: 3\ndisks: {S1: {log: [${log}]}}`, 'run settled');
+    const { world } = traceOf(text).head;
+    const leader = story.place(world.processes[0], world);
+    const colours = [...cardsAfter(text, { entry: raftEntry })[0].matchAll(/token-committed era-(\d)/g)].map(
+      ([, name]) => name,
+    );
     expect(new Set(colours).size).toBe(log.split(',').length + 1);
-    expect(colours.at(-1)).toBe(eraName(era));
-    expect(story.logs(world).rows[1].entries.map((entry) => eraName(entry.era))).toEqual(colours);
+    expect(colours.at(-1)).toBe(eraName(paintOf(leader)));
+    expect(story.logs(world).rows[1].entries.map((entry) => eraName(paintOf(entry)))).toEqual(colours);
   },
 );
 

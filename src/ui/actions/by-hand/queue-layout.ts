@@ -4,6 +4,7 @@ import type { Era, Token } from '../../../engine/kernel/story';
 import { nameIn, positionOf } from '../../../engine/kernel/world';
 import { ballotTitle, isVote, shortLabel } from '../../../engine/story/ballot-text';
 import { textWidth } from '../../layout/text-width';
+import { paintOf } from '../../stage/era-colour';
 import type { Sky } from '../../stage/flights';
 import { cargoOf } from '../../stage/pill';
 import { middleOf } from '../../stage/row';
@@ -94,7 +95,7 @@ function lookOf({ from, parcel: { message } }: Waiting, scene: QueueScene, isNar
     .join(' ');
   return {
     lines: isNarrow ? [`${sender}: ${cargo}`.trim(), name] : [`${sender}: ${name} ${cargo}`.trim()],
-    era: first?.era ?? 'none',
+    era: paintOf(first),
     isFilled: first !== undefined && first.form !== 'no',
   };
 }

@@ -4,7 +4,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { LogEntry, LogRow } from '../../../engine/kernel/story';
 import { cutTo, textWidth } from '../../layout/text-width';
-import { eraColour, eraInk } from '../../stage/era-colour';
+import { eraColour, eraInk, paintOf } from '../../stage/era-colour';
 import { cellText, commandOf, type Detail, inset, sizes } from './cell-text';
 import type { Column } from './columns';
 import { coveredIn, type Sheet } from './sheet';
@@ -15,7 +15,7 @@ export interface CellSize {
   readonly height: number;
 }
 
-type Look = Pick<LogEntry, 'era' | 'where' | 'committed'>;
+type Look = Pick<LogEntry, 'era' | 'colour' | 'where' | 'committed'>;
 
 interface EntryProps {
   readonly sheet: Sheet;
@@ -38,7 +38,7 @@ export function EntryCell({ sheet, entry, size, detail, isStacked, isRinged }: E
       <title>{[name, ...statesOf(entry, sheet, t), ...(isRinged ? [t('logs.marked')] : [])].join(', ')}</title>
       <Block look={entry} size={size} />
       {isRinged && <rect data-marked {...frameOf(size, 1.5)} fill="none" stroke="var(--ink)" strokeWidth={4} />}
-      <g fill={isMissing ? 'var(--ink-2)' : entry.committed ? 'var(--ink)' : eraInk(entry.era)} aria-hidden="true">
+      <g fill={isMissing ? 'var(--ink-2)' : entry.committed ? 'var(--ink)' : eraInk(paintOf(entry))} aria-hidden="true">
         <text
           x={isInLine ? inset : size.width / 2}
           y={command === '' || isInLine ? 6.5 : -2}
@@ -78,7 +78,7 @@ export function SnapshotCell({ sheet, snapshot, size }: SnapshotProps): JSX.Elem
       <Block look={snapshot} size={size} />
       <path
         d={`M3 ${-size.height / 2}v${size.height}m4 0v${-size.height}`}
-        stroke={eraInk(snapshot.era)}
+        stroke={eraInk(paintOf(snapshot))}
         strokeWidth={2}
       />
       <Remark size={size} text={texts.find((text) => textWidth(text, sizes.small) <= size.width - 2 * inset) ?? name} />
@@ -122,7 +122,8 @@ export function FoldCell({ row, column: { from, to }, size }: FoldProps): JSX.El
 const dashes = { disk: undefined, memory: '5 3', missing: '2 3' } as const;
 
 export function Block({ look, size }: { readonly look: Look; readonly size: CellSize }): JSX.Element {
-  const { era, where, committed } = look;
+  const { where, committed } = look;
+  const era = paintOf(look);
   const open = where === 'disk' ? 'var(--paper)' : 'var(--ground)';
   const line = committed && where === 'disk' ? eraColour(era, '-mid') : eraInk(era);
   return (

@@ -1,5 +1,4 @@
 import type { LogCell } from '../../../engine/kernel/answers';
-import { plainEra } from '../../../engine/kernel/era';
 import type { Claim } from '../../../engine/kernel/story';
 import { coveredIn, entryIn, isNamed, type Sheet } from './sheet';
 
@@ -15,7 +14,7 @@ export function ringsIn({ lines }: Sheet, claim: Claim | undefined, pointed: str
       return row.entries.flatMap((entry, i) => (entry && isNamed(entry, pointed) ? coveredIn(row) + i : []));
     return (claim?.entries?.filter(({ process }) => process === row.id) ?? inEveryLog).flatMap(({ slot, era }) => {
       const entry = entryIn(row, slot);
-      return entry && (era === undefined || era === plainEra(entry.era)) ? slot : [];
+      return entry && (era === undefined || era === entry.era) ? slot : [];
     });
   });
 }

@@ -2,6 +2,7 @@ import { type Arrow, type DrawnState, down } from '../../../engine/kernel/diagra
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Era } from '../../../engine/kernel/story';
 import { arrowFor } from '../../../engine/story/state-changes';
+import { newestPaint } from '../../stage/era-colour';
 import type { Point, Size } from './geometry';
 import type { Moment, Token } from './moment';
 import { seatingOf } from './seats';
@@ -13,7 +14,7 @@ export interface FigureNow extends Figure {
   readonly states: readonly StateNow[];
   readonly tokens: readonly SeatedToken[];
   readonly lit: readonly Hop[];
-  /** The newest epoch or term of a running process. */
+  /** The colour of the newest epoch or term of a running process. */
   readonly era: Era;
 }
 
@@ -78,9 +79,8 @@ export function figureNow(figure: Figure, moment: Moment, wording: Wording, sele
     const others = last === undefined ? null : { count: here.length - shown.length, at: last };
     return { state, nameY, tokens, others, isEntered: here.some(({ process }) => process === mover) };
   });
-  const eras = own.flatMap(({ era, state }) => (typeof era === 'number' && state !== down ? era : []));
   const tokens = states.flatMap((state) => state.tokens).sort((a, b) => a.process - b.process);
-  return { ...figure, states, tokens, lit: litOf(hops), era: Math.max(0, ...eras) };
+  return { ...figure, states, tokens, lit: litOf(hops), era: newestPaint(own.filter(({ state }) => state !== down)) };
 }
 
 /** The last step of each process. Arrows without a place of their own could cover each other, so only the last of them shows. */

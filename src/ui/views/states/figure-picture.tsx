@@ -1,6 +1,6 @@
 import type { JSX, SVGProps } from 'react';
 import { type DrawnState, down } from '../../../engine/kernel/diagram';
-import { eraColour, eraName } from '../../stage/era-colour';
+import { eraColour, eraName, paintOf } from '../../stage/era-colour';
 import type { Route } from './detour';
 import type { FigureNow, SeatedToken, StateNow } from './figure-now';
 import { around, arrowPaths, type Rect, rounded, written } from './geometry';
@@ -176,7 +176,9 @@ function TokenPicture({ token, font }: { readonly token: SeatedToken; readonly f
   );
 }
 
-function coloursOf({ state, era, leads, isUnsaved, shownIn }: SeatedToken): readonly [fill: string, ink: string] {
+function coloursOf(token: SeatedToken): readonly [fill: string, ink: string] {
+  const { state, leads, isUnsaved, shownIn } = token;
+  const era = paintOf(token);
   if (state === down) return ['var(--hair)', 'var(--ink)'];
   if (isUnsaved) return ['var(--paper)', 'var(--ink)'];
   if (era === 'vacant' || shownIn.tone === 'waiting') return ['var(--vote)', 'var(--on-vote)'];

@@ -24,6 +24,7 @@ export interface Token {
   /** The innermost state of its chart. */
   readonly state: string;
   readonly era: Era;
+  readonly colour?: number | undefined;
   readonly leads: boolean;
 }
 
@@ -47,6 +48,7 @@ export function momentOf(
         name: nameIn(world, process),
         state: stateAt(world, diagram, process),
         era: place?.era ?? 'none',
+        colour: place?.colour,
         leads: place?.role === 'leads',
       };
     }),

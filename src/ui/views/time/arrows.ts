@@ -5,7 +5,7 @@ import type { Story } from '../../../engine/kernel/story';
 import { slice } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import type { Flight, Lane, Scene, Telling } from '../../../engine/story/telling';
-import { eraInk } from '../../stage/era-colour';
+import { eraInk, paintOf } from '../../stage/era-colour';
 import { short } from './lanes';
 import { laneTop, type TimeLayout } from './time-layout';
 import { positionOf, type TimeScale } from './time-scale';
@@ -25,7 +25,7 @@ export function arrowsOn(lanes: readonly Lane[], scale: TimeScale, layout: TimeL
     const [a, b] = [laneOf.get(from) ?? 0, laneOf.get(to) ?? 0];
     const [start, end] = a < b ? [layout.bar, -1] : [0, layout.bar + 1];
     return {
-      colour: eraInk(tokens[0]?.era ?? 'none'),
+      colour: eraInk(paintOf(tokens[0])),
       from: [positionOf(scale, sentAt), laneTop(layout, a) + start],
       to: [positionOf(scale, at), laneTop(layout, b) + end],
     };

@@ -1,5 +1,5 @@
 import { isDown, isToken, type Place } from '../../../engine/kernel/story';
-import { eraColour, eraName } from '../../stage/era-colour';
+import { eraColour, eraName, paintOf } from '../../stage/era-colour';
 
 /** How a lane looks. The fill is null for a process that is down. */
 export interface Look {
@@ -16,7 +16,9 @@ export function lookOf(place: Place): Look {
   };
 }
 
-function fillOf({ role, era, stance, life }: Place): string {
+function fillOf(place: Place): string {
+  const { role, stance, life } = place;
+  const era = paintOf(place);
   if (role === 'locked') return 'var(--ink)';
   if ((role === 'stale' || life === 'unknown') && typeof era === 'number') return `url(#stale-time-${eraName(era)})`;
   if (life === 'unknown') return 'none';

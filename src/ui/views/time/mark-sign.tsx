@@ -1,5 +1,5 @@
 import { type JSX, memo } from 'react';
-import { eraColour, eraInk } from '../../stage/era-colour';
+import { eraColour, eraInk, paintOf } from '../../stage/era-colour';
 import { short } from './lanes';
 import type { PlacedMark } from './marks';
 import { laneTop, type TimeLayout } from './time-layout';
@@ -12,7 +12,8 @@ interface MarkSignProps {
 /** A vote is a circle, an entry a block. Filled: the best vote, or committed. */
 export const MarkSign = memo(function MarkSign({ mark, layout }: MarkSignProps): JSX.Element {
   const { lane, x, width, token } = mark;
-  const { form, label, era, final } = token;
+  const { form, label, final } = token;
+  const era = paintOf(token);
   const { bar, type } = layout;
   const isVote = form === 'ballot';
   const size = isVote ? type.mark * 0.78 : type.mark;

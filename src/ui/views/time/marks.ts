@@ -10,7 +10,7 @@ import { positionOf, type TimeScale } from './time-scale';
 /** A vote or a log entry at the instant when it changed. */
 export interface Mark {
   readonly at: Instant;
-  readonly token: Pick<Token, 'form' | 'label' | 'era' | 'final'>;
+  readonly token: Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'>;
 }
 export interface PlacedMark extends Mark {
   readonly lane: number;
@@ -105,4 +105,10 @@ function isNews({ slot, label, committed }: Cell, { cells, earlier }: Place): bo
   return same === undefined ? slot >= earlier : committed && !same.committed;
 }
 
-const tokenOf = ({ label, era, committed }: Cell): Mark['token'] => ({ form: 'entry', label, era, final: committed });
+const tokenOf = ({ label, era, colour, committed }: Cell): Mark['token'] => ({
+  form: 'entry',
+  label,
+  era,
+  colour,
+  final: committed,
+});

@@ -9,6 +9,7 @@ import type { Telling } from '../../../engine/story/telling';
 import { tellInParts } from '../../../engine/story/telling';
 import type { Language } from '../../../state/player/contract';
 import { readingAloud, saidIn } from '../../../state/player/told-run';
+import { paintOf } from '../../stage/era-colour';
 import { eraClass } from '../../stage/mark';
 
 /** A small picture of a run: a path for each colour. Lanes are lines, so that a path can contain many of them. */
@@ -75,5 +76,5 @@ function lookOf(place: Place): string | null {
   if (era === 'vacant') return 'is-vacant';
   if (era === 'none') return role === 'locked' ? 'is-locked' : 'is-plain';
   const kind = role === 'leads' || role === 'proposes' ? ' is-solid' : role === 'stale' ? ' is-stale' : '';
-  return `${eraClass(era)}${kind}`;
+  return `${eraClass(paintOf(place))}${kind}`;
 }

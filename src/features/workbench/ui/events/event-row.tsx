@@ -10,6 +10,7 @@ import { toldRun } from '../../../../state/player/told-run';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
 import { timeText } from '../../../../ui/panels/time-text';
 import { TokenSign } from '../../../../ui/panels/token-sign';
+import { paintOf } from '../../../../ui/stage/era-colour';
 import { eraClass } from '../../../../ui/stage/mark';
 import { messageOf } from './step-summary';
 import { stepDeed, stepPlace, stepTitle } from './step-words';
@@ -43,7 +44,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps): JSX.Elemen
   const fields = message === null ? [] : fieldsOfMessage(entry, message, setup);
   const classes = [
     'event',
-    token === undefined ? '' : eraClass(token.era),
+    token === undefined ? '' : eraClass(paintOf(token)),
     isNow ? 'is-now' : '',
     side > 0 ? 'is-ahead' : deed.isNews || flight?.changed === true ? 'is-news' : '',
   ];

@@ -13,6 +13,7 @@ import { Button, Tabs } from '../../../../ui/controls';
 import { ownName } from '../../../../ui/own-name';
 import { type LogSource, LogTable } from '../../../../ui/panels/log-table';
 import { chosenTab, type Overview, type ProtocolPanel } from '../../../../ui/panels/panel';
+import { paintOf } from '../../../../ui/stage/era-colour';
 import { eraClass } from '../../../../ui/stage/mark';
 import { fieldRows } from './figure-changes';
 import { inspectedProcess } from './inspected';
@@ -51,7 +52,7 @@ export const Inspector = memo(function Inspector({ panels, tools }: InspectorPro
   const phase = figure.phase === null ? [] : [ownName(t, portrait, `phase.${figure.phase}`)];
   const life = lifeOf(process);
   const state = life === 'up' ? figure.state : t(`story.stage.${life === 'down' ? 'dead' : life}`);
-  const era = eraClass(story.place(process, world).era);
+  const era = eraClass(paintOf(story.place(process, world)));
   return (
     <section className={`inspector ${era}`} aria-label={t('inspector.title')} data-testid="inspector">
       {tools === undefined ? null : (

@@ -1,6 +1,12 @@
-import { eraUnlike } from '../../../../engine/kernel/era';
 import { oncePer } from '../../../../engine/kernel/once-per';
-import { type Era, eraColours, type LogRow, type Place, type Story } from '../../../../engine/kernel/story';
+import {
+  type Coloured,
+  eraColours,
+  type LogRow,
+  type Place,
+  type Story,
+  usualColour,
+} from '../../../../engine/kernel/story';
 import { at, lowerBound } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import type { Log } from '../../model/log';
@@ -28,10 +34,6 @@ export function withTermColours(story: Story<Raft>): Story<Raft> {
       },
     }),
   };
-}
-
-interface Coloured {
-  readonly era: Era;
 }
 
 interface Palette {
@@ -70,12 +72,20 @@ const termsIn = oncePer(({ base, entries }: Log): readonly number[] => {
 });
 
 function paletteOf(terms: readonly number[]): Palette {
-  const eras: number[] = [];
-  const eraOf = (term: number): number => eraUnlike(term, eras.filter((era) => era < term).slice(1 - eraColours));
-  for (const term of terms) eras.push(eraOf(term));
+  const colours = new Map<number, number>();
+  const colourOf = (term: number): number => {
+    const taken = terms
+      .filter((each) => each < term)
+      .slice(1 - eraColours)
+      .map((each) => colours.get(each));
+    let colour = usualColour(term);
+    while (taken.includes(colour)) colour = usualColour(colour + 1);
+    return colour;
+  };
+  for (const term of terms) colours.set(term, colourOf(term));
   const part = <T extends Coloured>(plain: T): T =>
     typeof plain.era === 'number' && plain.era > eraColours
-      ? { ...plain, era: eras[terms.indexOf(plain.era)] ?? eraOf(plain.era) }
+      ? { ...plain, colour: colours.get(plain.era) ?? colourOf(plain.era) }
       : plain;
   return {
     part,
