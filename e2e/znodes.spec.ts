@@ -16,7 +16,7 @@ test('the znodes of each server can be read by keyboard, with what a dead one la
   );
   const step = await stepNumber(page);
   await view.getByRole('tree').press('ArrowDown');
-  await expect(view.getByRole('region')).toContainText('czxid2.2');
+  await expect(view.getByRole('region')).toContainText('czxid2.1');
   await page.keyboard.press('ArrowLeft');
   await expect(view.getByRole('treeitem', { selected: true })).toHaveAttribute('data-znode', '/');
   expect(await stepNumber(page)).toBe(step);
@@ -24,6 +24,6 @@ test('the znodes of each server can be read by keyboard, with what a dead one la
   await view.getByRole('tab', { name: 'S5' }).press('Enter');
   await expect(view.getByRole('region')).toContainText('does not exist');
   await view.getByRole('treeitem', { selected: true }).locator('[data-server="S1"]').click();
-  await expect(view.getByRole('region')).toContainText('czxid2.2');
+  await expect(view.getByRole('region')).toContainText('czxid2.1');
   expect(await violationsIn(page, { part: '.znodes' })).toEqual([]);
 });

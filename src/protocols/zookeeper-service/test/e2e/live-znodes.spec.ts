@@ -3,8 +3,9 @@ import { expect, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { openFile, openPage, server, showView } from '../../../../../e2e/ensemble-page';
 
+test.use({ actionTimeout: 30_000 });
+
 test('a newcomer changes the tree, lets a lock expire, and sends that as a link', async ({ page, browser }) => {
-  test.slow();
   const row = (path: string) => page.locator(`[data-znode="${path}"]`);
   const [answer, input] = [page.getByTestId('znode-answer'), page.getByTestId('console-prompt')];
   const output = page.getByTestId('console').getByRole('log');

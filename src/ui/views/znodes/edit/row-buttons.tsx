@@ -26,20 +26,24 @@ const around = 1.4;
 
 /**
  * The buttons stand before the cells, or else in a line of their own. The root always has one, which shows that the tree can be changed.
- * Hovering moves neither a row nor that button.
+ * Hovering must move neither a row nor that button, so it may cover cells instead.
  */
 export function RowButtons({ row, layout, isChosen, isHovered, begin }: RowButtonsProps): JSX.Element | null {
   const t = useWords();
   const { scale, pitch, cellsLeft } = layout;
   const size = Math.max(smallestText, 0.75 * fontSize * scale);
-  const fits = (some: readonly Verb[]): boolean =>
-    some.reduce((sum, verb) => sum + textWidth(t(`znodes.verb.${verb}`), size, true) + around * size, 0) <=
-    (cellsLeft - row.nameEnd) * scale;
+  const endOf = (some: readonly Verb[]): number =>
+    some.reduce(
+      (end, verb) => end + textWidth(t(`znodes.verb.${verb}`), size, true) + around * size,
+      row.nameEnd * scale,
+    );
+  const fits = (some: readonly Verb[]): boolean => endOf(some) <= cellsLeft * scale;
   const isRoot = row.parent === null;
   const all: readonly Verb[] = isRoot ? ['set', 'create'] : verbs;
-  const offered: readonly Verb[] = isChosen || (isHovered && fits(all)) ? all : isRoot ? ['create'] : [];
+  const offered: readonly Verb[] = isChosen || (isHovered && (!isRoot || fits(all))) ? all : isRoot ? ['create'] : [];
   if (offered.length === 0) return null;
-  const place = fits(offered) ? { width: cellsLeft * scale, height: pitch * scale } : undefined;
+  const width = Math.min(layout.width * scale, Math.max(cellsLeft * scale, endOf(offered)));
+  const place = fits(offered) || !(isChosen || isRoot) ? { width, height: pitch * scale } : undefined;
   return (
     <div className="znodes-buttons" data-inline={place && true} style={{ fontSize: size, ...place }}>
       {offered.map((verb) => (
