@@ -36,7 +36,13 @@ test('the page is readable from the back row at 1280 by 720', async ({ page }) =
   // The buttons of the speaker would cover the signs.
   await expect(page.getByTestId('presenter-next')).toHaveCSS('opacity', '0', { timeout: 1000 });
   await page.keyboard.press('End');
-  for (const selector of ['.story-claim', '.story-reason', '.band-bar button', '.card-name', '.card-words']) {
+  for (const selector of [
+    '.story-claim',
+    ':is(.story-reason, .story-summary)',
+    '.band-bar button',
+    '.card-name',
+    '.card-words',
+  ]) {
     const sizes = await typeSizes(page, `${selector}:visible`);
     expect(sizes.length, selector).toBeGreaterThan(0);
     expect(Math.min(...sizes), selector).toBeGreaterThanOrEqual(24);

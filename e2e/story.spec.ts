@@ -96,13 +96,15 @@ test('a run ends with the whole answer to its question, in place of the reason',
 
 test('a term explains itself on focus, and the explanation outlasts its sentence', async ({ page }) => {
   await page.goto('/#scenario=fle-3&step=0');
-  const [term, help] = [page.locator('.story-term', { hasText: 'zxid' }).first(), page.getByTestId('help')];
+  const [term, help] = [page.locator('.story-term', { hasText: 'epoch' }).first(), page.getByTestId('help')];
+  await page.locator('html[data-kept]').waitFor();
+  await page.getByTestId('nextScene').click();
   await term.focus();
-  await expect(help).toContainText('Larger is newer');
+  await expect(help).toContainText('a leader’s reign');
   const before = await claim(page).innerText();
   await page.keyboard.press('End');
   await expect(claim(page)).not.toHaveText(before);
-  await expect(help).toContainText('Larger is newer');
+  await expect(help).toContainText('a leader’s reign');
   await page.keyboard.press('Escape');
   await expect(help).toHaveCount(0);
 });

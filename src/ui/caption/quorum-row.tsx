@@ -38,7 +38,7 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
     <div className="story-row">
       <div className="story-count">
         {tally === null ? null : (
-          <section className="story-tally" data-testid="tally">
+          <section className="story-tally" data-crowded={isCrowded(tally) || undefined} data-testid="tally">
             <h2>{t(tally.of)}</h2>
             {tally.quorums.map((quorum, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: the quorums of a tally keep their order
@@ -52,9 +52,9 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
         )}
         {answer === '' ? (
           <div className="story-note">
+            <EndNote isOver={isOver} />
             {contest && <ContestLine contest={contest} />}
             {note !== '' && note !== reason && <span>{note}</span>}
-            <EndNote isOver={isOver} />
           </div>
         ) : (
           <p className="story-answer">{answer}</p>
@@ -65,3 +65,9 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
     </div>
   );
 }
+
+/** Up to this many places, several quorums leave room for a note in one line. */
+const mostInLine = 6;
+
+const isCrowded = ({ quorums }: Tally): boolean =>
+  quorums.length > 1 && quorums.reduce((sum, { need }) => sum + need, 0) > mostInLine;

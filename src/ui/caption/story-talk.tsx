@@ -1,4 +1,4 @@
-import { type ComponentType, type JSX, useMemo, useState } from 'react';
+import { type ComponentType, type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Question } from '../../engine/kernel/describe';
 import type { Tally, Term } from '../../engine/kernel/story';
@@ -54,6 +54,9 @@ function SceneTalk({ answer: Answer, talliesIn, scene }: StoryTalkProps & { read
   );
   const terms = useTerms(scene, tally);
   const [help, show] = useState<Help | null>(null);
+  const runId = usePlayer(({ scenario }) => scenario.id);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other terms
+  useEffect(() => () => show(null), [runId]);
   const hasUndo = useHasUndo() && asked === null;
   const told = <Told scene={scene} tally={tally} more={more} terms={terms} />;
   return (
