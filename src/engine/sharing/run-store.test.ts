@@ -2,29 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { browserLocks } from './run-locks';
 import { runKey, spareRuns } from './run-shelf';
 import { type RunStore, runStore, type StorePorts } from './run-store';
-import type { SavedBranch, SavedRun } from './saved-run';
+import type { SavedRun } from './saved-run';
+import { runOf, withBranch } from './saved-run-fixture';
 import { browserShelf, type Shelf } from './shelf';
 import { fakeStorage, limit } from './storage-fixture';
 import type { Stored } from './stored';
-
-const runOf = (steps: number): SavedRun => ({
-  format: 'ensemble-run',
-  version: 2,
-  revision: 2,
-  engine: '0.1.0',
-  protocol: 'zookeeper',
-  origin: { type: 'shipped', id: 'main-job', checksum: '12345678' },
-  branches: [{ id: 0, name: '', parent: null, fork: 0, acts: [[3, 0, 1, 2]], steps, fingerprint: '00000000' }],
-  branch: 0,
-  step: 1,
-  later: 0,
-  view: {},
-});
-
-const withBranch = (changes: Partial<SavedBranch>): SavedRun => ({
-  ...runOf(10),
-  branches: runOf(10).branches.map((branch) => ({ ...branch, ...changes })),
-});
 
 /** A browser with its storage and its locks. */
 function browser(hasLocks = true) {
