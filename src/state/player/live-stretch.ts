@@ -5,7 +5,7 @@ import { oncePer } from '../../engine/kernel/once-per';
 import { rewind, runTo } from '../../engine/kernel/run';
 import { at, slice } from '../../engine/kernel/vector';
 import type { AnyTrace } from '../../engine/runs/any-trace';
-import { endOf } from '../../engine/runs/timeline';
+import { endOf, stepBefore } from '../../engine/runs/timeline';
 import { type Interval, roundsOf } from '../../engine/story/pacing';
 import { usualLatency } from '../../engine/story/reading';
 import { type Pulse, tell } from '../../engine/story/telling';
@@ -59,10 +59,13 @@ function someRoundsLater(run: AnyTrace): AnyTrace {
     const longer = runTo(trace, trace.steps.length + stepsInPart);
     const violation = at(longer.violations, run.violations.length);
     if (violation !== undefined) return rewind(longer, violation.step);
-    if (longer === trace) break;
+    if (longer === trace) return trace;
     trace = longer;
   }
-  return trace;
+  // The last round can be incomplete, and the stage labels a message only if it knows its arrival.
+  const lastRound = roundsAfter(run, trace).at(mostRounds - 1);
+  const end = lastRound === undefined ? -1 : stepBefore(trace, lastRound.from);
+  return end >= run.steps.length ? rewind(trace, end) : trace;
 }
 
 /** Runs on towards a distant event, and stops shortly before it brings news. Null if none does, so that the stretch may loop. */
