@@ -4,11 +4,19 @@ import { clusterStatus, endNote } from '../../state/player/cluster-status';
 import { mostUnattendedSteps } from '../../state/player/life';
 import { usePlayer } from '../../state/player/use-player';
 
-/** Says that the run ends, or what a live cluster does after its story. A clock that rushes or pauses by itself always says why. */
+/** Says that the run ends, or what a live cluster does after its story. */
 export function EndNote({ isOver }: { readonly isOver: boolean }): JSX.Element | null {
   const t = useWords();
-  const status = usePlayer(clusterStatus);
+  const clockNote = useClockNote();
   const note = usePlayer(endNote);
-  if (note === null || !(isOver || status === 'long' || status === 'rushing')) return null;
-  return <span data-testid={isOver ? 'over' : 'clock-note'}>{t(note, { steps: mostUnattendedSteps })}</span>;
+  const text = clockNote ?? (isOver && note !== null ? t(note) : null);
+  return text === null ? null : <span data-testid={isOver ? 'over' : 'clock-note'}>{text}</span>;
+}
+
+/** Why the clock rushes or has paused by itself. The page says that even where it has little room. */
+export function useClockNote(): string | null {
+  const t = useWords();
+  const status = usePlayer(clusterStatus);
+  const isUnasked = status === 'long' || status === 'rushing';
+  return isUnasked ? t(`story.cluster.${status}`, { steps: mostUnattendedSteps }) : null;
 }

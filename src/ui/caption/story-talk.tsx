@@ -13,6 +13,7 @@ import { useScene, useStoryMeasures } from '../use-story';
 import { useAsked } from './asking';
 import { Caption } from './caption';
 import { shownContest } from './contest-line';
+import { useClockNote } from './end-note';
 import { type Help, HelpBox, HelpContext } from './help';
 import { MarksKey } from './marks-key';
 import { Onward, useOnwardWidth } from './onward';
@@ -111,7 +112,9 @@ function Told({ scene, tally, more, terms }: ToldProps): JSX.Element {
   const heading = useRunHeading();
   // The header names a single run, but a projector has none. The halves of a pair have their titles already.
   const isPair = usePair((pair) => pair !== null);
-  const { claim, reason } = useInvitation(scene);
+  const { claim, reason: because } = useInvitation(scene);
+  const clockNote = useClockNote();
+  const reason = hasQuorumLine ? because : (clockNote ?? because);
   const saying = sayingBeside(claim, reason, measures, {
     undo: useHasUndo() ? undoWidth * fonts.row : 0,
     suggestion: useOnwardWidth(isWide && !isSummed, isOver) * fonts.row,
