@@ -13,6 +13,8 @@ import type { Process, Running, Setup, World } from './world';
 export interface Story<P extends ProtocolTypes> {
   /** Everything that is true now and worth saying. */
   claims(past: Past<P>): readonly Claim[];
+  /** Who cannot go on until something is repaired. */
+  waiting?(past: Past<P>): Waiting | null;
   /** Return the same object while nothing changes, because the page calls this for every process and step. */
   place(process: Process<P>, world: World<P>): Place;
   /** Whom this process takes for its leader, coordinator or server, rightly or not. The page draws a wire between the two. */
@@ -106,6 +108,8 @@ export interface Claim<Kind extends string = string> {
   readonly chapter: Sentence | null;
   /** The step of the event that it tells. If the same happens again, it is news again. A situation has no step. */
   readonly step?: StepIndex;
+  /** It tells several acts, so it replaces the general sentences from this step on. */
+  readonly firstStep?: StepIndex;
   /** The page says the heaviest claim. Of equal ones it says the newest. */
   readonly weight: number;
   readonly tone: 'plain' | 'broken';
@@ -130,6 +134,19 @@ export interface Claim<Kind extends string = string> {
 export interface Term extends Sentence {
   /** It is true only as long as its claim is. */
   readonly isMomentary?: true;
+}
+
+/** The sentence that remains when a run rests and somebody is stuck. */
+export interface Waiting {
+  readonly who: readonly ProcessId[];
+  readonly claim: Claim;
+  /** The same in one line, for a step that has a claim of its own. */
+  readonly reason: StorySentence;
+  /** The kinds of claims that say who is stuck, but not for whom. They get the reason before the run rests. */
+  readonly explains: readonly string[];
+  /** The kinds of claims that stay as they are, because they say both or explain an error. */
+  readonly keeps: readonly string[];
+  isAtRest(): boolean;
 }
 
 export interface NamedEntry extends Pick<Cell, 'slot' | 'era'> {

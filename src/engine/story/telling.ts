@@ -13,10 +13,11 @@ import {
   type Token,
 } from '../kernel/story';
 import type { Step, Trace } from '../kernel/trace';
-import { at, emptyVector, last, push, slice, take, type Vector } from '../kernel/vector';
+import { at, emptyVector, last, lowerBound, push, slice, take, type Vector } from '../kernel/vector';
 import type { World } from '../kernel/world';
 import { choiceClaim } from './choice-claim';
 import { type Speech, silence, speak } from './speech';
+import { tellWaiting, type WaitStatus } from './waiting';
 
 /** What the page tells about a run: its sentences, and what the time line shows for each process. */
 export interface Telling {
@@ -77,6 +78,7 @@ interface Draft<P extends ProtocolTypes> {
   readonly world: World<P>;
   readonly telling: Telling;
   readonly speech: Speech;
+  readonly wait: WaitStatus;
   readonly tallies: string;
   readonly places: readonly (Place | undefined)[];
 }
@@ -133,6 +135,7 @@ function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): 
       beats: emptyVector(),
     },
     speech: silence,
+    wait: 'none',
     tallies: '',
     places: [],
   };
@@ -151,10 +154,15 @@ function tellStep<P extends ProtocolTypes>(
   const flown = flightOf(step, before.world, story);
   const isPulse = flown?.tokens.length === 0 && followsTimer(trace, step, 2);
   const pulses = isPulse ? push(before.telling.pulses, flown) : before.telling.pulses;
-  if (!isAfterAct && !isEventful(step, before.world, story))
-    return { ...before, world, telling: { ...before.telling, pulses } };
+  if (!isAfterAct && !isEventful(step, before.world, story)) {
+    const quiet = { ...before, world, telling: { ...before.telling, pulses } };
+    return before.wait === 'due' ? withWaiting(quiet, rewind(trace, step.index, { world, ghost: null }), story) : quiet;
+  }
   const past = rewind(trace, step.index, { world, ghost: null });
-  const draft = withMoment({ ...before, world }, past, story);
+  // The wait has replaced the last sentence, so an act with the same words is news again.
+  const speech =
+    before.wait === 'told' && step.occurrence.type === 'act' ? { ...before.speech, said: null } : before.speech;
+  const draft = withWaiting(withMoment({ ...before, world, speech }, past, story), past, story);
   const changed = draft.tallies !== before.tallies || draft.telling.lanes !== before.telling.lanes;
   // A protocol can close a connection that it does not need. Before any act, a cross for its messages would look like a fault.
   const isHarmless = step.occurrence.type === 'lost' && past.interventions.length === 0;
@@ -201,8 +209,24 @@ function withMoment<P extends ProtocolTypes>(before: Draft<P>, past: Past<P>, st
   const isNewPeriod = JSON.stringify(last(telling.periods)?.name) !== JSON.stringify(name);
   const periods = isNewPeriod ? push(telling.periods, { at: world.now, name }) : telling.periods;
   const tallies = story.tallies(world).map(countedIn).join();
-  return { world, telling: { ...telling, scenes, lanes, periods }, speech, tallies, places };
+  return { world, telling: { ...telling, scenes, lanes, periods }, speech, wait: 'none', tallies, places };
 }
+
+function withWaiting<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): Draft<P> {
+  const { telling, world } = draft;
+  const step = (past.steps.length - 1) as StepIndex;
+  const [waiting, headline] = [story.waiting?.(past), last(telling.scenes)];
+  const told = waiting && headline ? tellWaiting(waiting, headline, step) : 'none';
+  if (typeof told === 'string') return { ...draft, wait: told };
+  const scenes = push(scenesBefore(telling.scenes, step), { step, at: world.now, claim: told });
+  return { ...draft, wait: 'told', telling: { ...telling, scenes } };
+}
+
+const scenesBefore = (scenes: Telling['scenes'], first: StepIndex): Telling['scenes'] =>
+  take(
+    scenes,
+    lowerBound(scenes, ({ step }) => step >= first),
+  );
 
 /** Whether the second sentence is about everything that the first one is about. Only some sentences are about links. */
 function isAlike(a: Sentence, b: Sentence): boolean {
@@ -215,8 +239,13 @@ const isPart = (some: Facts[string], all: Facts[string]): boolean =>
   [some].flat().every((each) => [all].flat().includes(each));
 
 /** Several acts at once can say the same of one process, such as three slow links. Then only the last one counts. */
-function withoutRepeated(scenes: Telling['scenes'], { says }: Claim, now: Instant): Telling['scenes'] {
+function withoutRepeated(scenes: Telling['scenes'], { says, step, firstStep }: Claim, now: Instant): Telling['scenes'] {
   const before = last(scenes);
+  if (firstStep !== undefined && Number(before?.step) < Number(step)) {
+    const earlier = scenesBefore(scenes, firstStep);
+    const particular = [...slice(scenes, earlier.length)].filter(({ claim }) => !claim.says.isGeneral);
+    return particular.reduce((kept, scene) => push(kept, scene), earlier);
+  }
   const isRepeated = before && now - before.at < 2 && isAlike(before.claim.says, says);
   return isRepeated ? take(scenes, scenes.length - 1) : scenes;
 }

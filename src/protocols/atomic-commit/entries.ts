@@ -1,14 +1,16 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
 import { threePhaseDialect, twoPhaseDialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
+import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
 import { threePhaseCommit, twoPhaseCommit } from './model/protocol';
 import type { AtomicCommit } from './model/state';
 
-const teller = withOwnRules({ story, portrait }, ownRules);
+const teller = withOwnRules({ story: withFaults(story, twoPhaseDialect, faults), portrait }, ownRules);
 
 export const twoPhaseEntry: ProtocolEntry<AtomicCommit> = {
   protocol: twoPhaseCommit,

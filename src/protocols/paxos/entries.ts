@@ -1,4 +1,5 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
 import { dialect as commitDialect } from './explain/commit/dialect';
@@ -8,6 +9,7 @@ import { dialect } from './explain/dialect/dialect';
 import { dialect as fastDialect } from './explain/fast/dialect';
 import { portrait as fastPortrait } from './explain/fast/portrait';
 import { story as fastStory } from './explain/fast/story';
+import { basicFaults, commitFaults, fastFaults, multiFaults } from './explain/faults';
 import { dialect as multiDialect } from './explain/multi/dialect';
 import { portrait as multiPortrait } from './explain/multi/portrait';
 import { story as multiStory } from './explain/multi/story';
@@ -25,19 +27,28 @@ import type { Paxos } from './model/state';
 
 export const paxosEntry: ProtocolEntry<Paxos> = {
   protocol: paxos,
-  ...withOwnRules({ story, portrait }, ownRules),
+  ...withOwnRules({ story: withFaults(story, dialect, basicFaults), portrait }, ownRules),
   dialect: withCode(dialect, paxos),
   answers: async () => (await import('./explain/answers/basic')).answers,
 };
 export const multiPaxosEntry: ProtocolEntry<MultiPaxos> = {
-  ...{ protocol: multiPaxos, portrait: multiPortrait, story: multiStory, dialect: multiDialect },
+  protocol: multiPaxos,
+  portrait: multiPortrait,
+  story: withFaults(multiStory, multiDialect, multiFaults),
+  dialect: multiDialect,
   answers: async () => (await import('./explain/answers/multi')).answers,
 };
 export const fastPaxosEntry: ProtocolEntry<FastPaxos> = {
-  ...{ protocol: fastPaxos, portrait: fastPortrait, story: fastStory, dialect: fastDialect },
+  protocol: fastPaxos,
+  portrait: fastPortrait,
+  story: withFaults(fastStory, fastDialect, fastFaults),
+  dialect: fastDialect,
 };
 export const paxosCommitEntry: ProtocolEntry<PaxosCommit> = {
-  ...{ protocol: paxosCommit, portrait: commitPortrait, story: commitStory, dialect: commitDialect },
+  protocol: paxosCommit,
+  portrait: commitPortrait,
+  story: withFaults(commitStory, commitDialect, commitFaults),
+  dialect: commitDialect,
 };
 export const entries = [
   ...[entryOf(paxosEntry), entryOf(multiPaxosEntry), entryOf(fastPaxosEntry)],

@@ -1,10 +1,12 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
 import { dialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
 import { drawElection } from './explain/puzzles/draw-election';
 import { drawLogs } from './explain/puzzles/draw-logs';
+import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
 import { withTermColours } from './explain/story/term-colours';
@@ -13,7 +15,7 @@ import type { Raft } from './model/state';
 
 export const raftEntry: ProtocolEntry<Raft> = {
   protocol: raft,
-  ...withOwnRules({ story: withTermColours(story), portrait }, ownRules),
+  ...withOwnRules({ story: withFaults(withTermColours(story), dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, raft),
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
   answers: async () => (await import('./explain/answers')).answers,

@@ -1,9 +1,12 @@
 import { entryOf } from '../../engine/kernel/entry';
+import { withFaults } from '../shared/faults/with-faults';
 import { dialectOf } from './explain/dialect';
+import { faults } from './explain/faults';
 import { portrait } from './explain/portrait';
 import { story } from './explain/story';
 import { protocols } from './model/protocol';
 
-export const entries = Object.values(protocols).map((protocol) =>
-  entryOf({ protocol, portrait, story, dialect: dialectOf(protocol) }),
-);
+export const entries = Object.values(protocols).map((protocol) => {
+  const dialect = dialectOf(protocol);
+  return entryOf({ protocol, portrait, story: withFaults(story, dialect, faults), dialect });
+});

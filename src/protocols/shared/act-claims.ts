@@ -4,7 +4,7 @@ import type { MessageId, ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
 import type { Claim, Past } from '../../engine/kernel/story';
-import { last } from '../../engine/kernel/vector';
+import { last, toArray } from '../../engine/kernel/vector';
 import {
   hasCutLink,
   isRunning,
@@ -68,6 +68,10 @@ export function actClaims<P extends ProtocolTypes>(
     }),
   ];
 }
+
+/** Whether the user has stopped a process or cut a link. Other acts, such as a slow link, can only prepare a run. */
+export const hasFaultAct = <P extends ProtocolTypes>({ interventions }: Past<P>): boolean =>
+  toArray(interventions).some(({ act }) => act.type !== 'start' && act.type in chapters);
 
 /** Why a client waits for a process that does not run. */
 function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, act: Act<P>): Sentence | null {

@@ -1,14 +1,19 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
 import { zookeeperEntry } from '../zookeeper/entries';
+import { withFaults } from '../shared/faults/with-faults';
 import { dialect } from './explain/dialect/dialect';
 import { beforeJoins } from './explain/joining/before-joins';
 import { portrait } from './explain/portrait';
+import { faults } from './explain/story/faults';
 import { story } from './explain/story/story';
 import { service } from './model/protocol';
 import type { Service } from './model/state';
 
 export const serviceEntry: ProtocolEntry<Service> = {
-  ...{ protocol: service, portrait, story, dialect },
+  protocol: service,
+  portrait,
+  story: withFaults(story, dialect, faults),
+  dialect,
   replaces: { protocol: 'zookeeper', ifKey: 'clients' },
   replaced: entryOf(zookeeperEntry),
   beforeJoins,

@@ -1,8 +1,10 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
 import { dialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
+import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
 import { zookeeper } from './model/protocol';
@@ -10,7 +12,7 @@ import type { ZooKeeper } from './model/state';
 
 export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   protocol: zookeeper,
-  ...withOwnRules({ story, portrait }, ownRules),
+  ...withOwnRules({ story: withFaults(story, dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, zookeeper),
   clients: 'zookeeper-service',
   znodes: async () => (await import('./explain/znodes')).znodes,

@@ -10,7 +10,7 @@ import { claimOf, type Milestone, say } from './story/parts';
 
 // A proposer without a quorum tries forever. The story shows two attempts, says why they fail, and ends.
 
-type Variant = ProtocolTypes & {
+export type Variant = ProtocolTypes & {
   readonly config: { readonly quorums: Quorums; readonly acceptors: readonly ProcessId[] };
 };
 

@@ -1,3 +1,4 @@
+import type { Act } from '../../../engine/kernel/act';
 import type { Sentence } from '../../../engine/kernel/describe';
 import { processId, type StepIndex } from '../../../engine/kernel/ids';
 import { worldAt } from '../../../engine/kernel/run';
@@ -42,12 +43,19 @@ function claims(past: Past<Shop>): readonly Claim[] {
   const reached = last(past.milestones);
   const acted = last(past.interventions);
   if (acted === undefined) return [idleClaim(past)];
-  const newest =
-    reached !== undefined && reached.step >= acted.step
-      ? [milestoneClaim(past, reached)]
-      : actClaims(past, writeRequest);
-  return [...alarms(past), ...newest];
+  const result = reached !== undefined && reached.step >= acted.step ? milestoneClaim(past, reached) : null;
+  const { act, step } = acted;
+  // The answer to a request tells the request too. But a retry does not tell the restart that causes it.
+  if (result !== null && (reached?.step !== step || act.type === 'request')) return [...alarms(past), result];
+  const own = { ...orderClaim(past, act), ...(result && { because: result.says }), step };
+  return [...alarms(past), ...actClaims(past, writeRequest).map((each) => ({ ...each, ...own }))];
 }
+
+/** The request `order 2` has a quantity, which would read as the number of the order. */
+const orderClaim = (past: Past<Shop>, act: Act<Shop>): Partial<Claim> =>
+  act.type === 'request' && act.request.type === 'order'
+    ? { says: say('story.orders', { name: nameIn(past, act.process), count: act.request.amount }) }
+    : {};
 
 const idleClaim = ({ setup }: Past<Shop>): Claim =>
   claim('idle', say('story.idle'), news, {

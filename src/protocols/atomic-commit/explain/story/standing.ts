@@ -113,15 +113,14 @@ function isAsking(world: World<AtomicCommit>, process: CommitProcess): boolean {
   return attempts === 0 || (attempts === 1 && isAsked);
 }
 
-/** The page first says that a participant dies, a disk is erased or a process returns, and then who is blocked. */
-function isAboutAct({ steps, setup, head: { world } }: CommitPast): boolean {
+/** The page first says what the user has broken or repaired, and then who is blocked. */
+function isAboutAct({ steps, head: { world } }: CommitPast): boolean {
   for (let i = steps.length - 1; i >= 0; i--) {
     const step = at(steps, i);
     if (step === undefined || !isEventful(step, world, { tokens })) continue;
     if (step.occurrence.type !== 'act') return false;
     const { act } = step.occurrence;
-    const isCrash = act.type === 'crash' || act.type === 'die';
-    return act.type === 'start' || act.type === 'wipe' || (isCrash && act.process !== setup.config.coordinator);
+    return ['start', 'wipe', 'crash', 'die', 'pause', 'resume', 'partition', 'cut', 'heal'].includes(act.type);
   }
   return false;
 }

@@ -6,6 +6,7 @@ import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { Past, WhatIf } from '../../../../engine/kernel/story';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
+import { hasFaultAct } from '../../../shared/act-claims';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf, textOf } from '../../model/ballots';
 import type { FastPaxos } from '../../model/fast/state';
@@ -34,7 +35,7 @@ type PaxosPast = Past<Paxos>;
 
 export function claims(past: PaxosPast): readonly Claim[] {
   const latest =
-    past.head.world.requests.length === 0
+    past.head.world.requests.length === 0 && !hasFaultAct(past)
       ? null
       : latestClaim(
           past,
@@ -136,6 +137,7 @@ function tellAct(past: PaxosPast, act: Claim): Claim {
   }
   return chosenIn(past) === null &&
     done?.act.type === 'pause' &&
+    past.head.world.requests.length > 0 &&
     processOf(past.head.world, done.act.process)?.kind === 'proposer'
     ? { ...act, kind: 'waits', says: say('claim.waits', act.says.values), because: say('because.waits'), chapter: null }
     : act;

@@ -272,11 +272,14 @@ function disconnects({ world, actor }: Event, learner: ProcessId): Claim | null 
 /** The first server that finds out that its leader is down. If a client waits there, its request is more important. */
 function noticed({ step, world, actor }: Event, leader: ProcessId): Claim | null {
   const { config, electors } = overviewOf(world);
-  if (hasClient({ step }) || String(electors) !== String(actor) || isRunning(processOf(world, leader))) return null;
+  // A server that waits for its disk has noticed too, although it does not vote yet.
+  const aware = config.voters.filter((id) => electors.includes(id) || isLeaving(processOf(world, id)));
+  if (hasClient({ step }) || String(aware) !== String(actor) || isRunning(processOf(world, leader))) return null;
   // The page says that too few servers are up. That must remain the last sentence.
   if (!isQuorum(config, votersUp(world))) return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
   return claimOf('noticed', actor, values, {
+    ...(isLeaving(processOf(world, actor)) && { because: say('because.looksLater') }),
     about: about(actor, leader),
     chapter: seeking(world, actor, leader),
   });

@@ -1,6 +1,6 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { leaderKnownTo } from '../ensemble';
 import { canDiverge } from '../voter-lists';
@@ -22,6 +22,7 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const leader = leaderKnownTo(processOf(world, id));
   if (leader === null) return null;
   const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
+  if (!isRunning(processOf(world, leader))) return say('because.forwardsInVain', values);
   const { leads, candidate } = overviewOf(world);
   // A majority can already elect another server before it has promised a new epoch.
   const hasRival = candidate !== null && candidate !== leader && !canDiverge(world, candidate, leader);

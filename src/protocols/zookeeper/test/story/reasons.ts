@@ -124,7 +124,9 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
   },
   'zookeeper.story.because.emptyLog': (world, { name, epoch }) =>
     zxids(world, name).length === 0 && named(world, name)?.disk.stable.currentEpoch === epoch,
-  'zookeeper.story.because.forwards': (world, { name, leader }) => isOpen(world, name, leader),
+  'zookeeper.story.because.forwards': (world, { name, leader }) =>
+    isOpen(world, name, leader) && isRunning(named(world, leader)),
+  'zookeeper.story.because.forwardsInVain': (world, { leader }) => !isRunning(named(world, leader)),
   'zookeeper.story.because.held': (world, { name }) =>
     world.processes.every(({ id }) => nameIn(world, id) === name || !isOpen(world, name, nameIn(world, id))),
   'zookeeper.story.because.holds': (world, { name, leader }) => !isOpen(world, name, leader),

@@ -300,8 +300,7 @@ export const firstTruths: Readonly<Record<string, Truth>> = {
   'zookeeper.story.claim.silent': (world, { name }) => hasNoRole(world, name),
   'zookeeper.story.claim.disconnects': (world, { name, learner }) =>
     !Object.values(leadership(world, name)?.learners ?? {}).some(({ sid }) => sid === named(world, learner)?.id),
-  'zookeeper.story.claim.noticed': (world, { name, leader }) =>
-    phase(world, name).startsWith('looking') && isDown(world, leader),
+  'zookeeper.story.claim.noticed': (world, { name, leader }) => hasNoRole(world, name) && isDown(world, leader),
   'zookeeper.story.claim.follows': (world, { name, leader, log }) =>
     phase(world, name) === 'following broadcast' &&
     (log === 'same') === (String(onDisk(world, name)) === String(zxids(world, leader))) &&

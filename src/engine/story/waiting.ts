@@ -1,0 +1,24 @@
+import type { Sentence } from '../kernel/describe';
+import type { StepIndex } from '../kernel/ids';
+import type { Claim, Waiting } from '../kernel/story';
+
+/** `due`: somebody is stuck, and the page says so once the run rests. */
+export type WaitStatus = 'none' | 'due' | 'told';
+
+interface Headline {
+  readonly step: StepIndex;
+  readonly claim: Claim;
+}
+
+/** What to say at a step, if the headline does not tell the wait yet. A headline that begins in this step only changes its reason. */
+export function tellWaiting(waiting: Waiting, { step, claim }: Headline, now: StepIndex): Claim | WaitStatus {
+  if (claim.tone === 'broken' || waiting.keeps.includes(claim.kind)) return 'none';
+  if (isEqual(claim.because, waiting.reason) || isEqual(claim.says, waiting.claim.says)) return 'told';
+  const isNew = step === now;
+  const isExplained =
+    waiting.explains.includes(claim.kind) && (claim.actor === null || waiting.who.includes(claim.actor));
+  if (!(isNew && isExplained) && !waiting.isAtRest()) return 'due';
+  return isNew ? { ...claim, because: waiting.reason } : waiting.claim;
+}
+
+const isEqual = (a: Sentence | null, b: Sentence): boolean => a?.id === b.id && JSON.stringify(a) === JSON.stringify(b);

@@ -1,0 +1,50 @@
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { Process, World } from '../../../engine/kernel/world';
+import { commonWait, isInReach, quorumWait, type Wait } from '../../shared/faults/wait';
+import type { Faults } from '../../shared/faults/with-faults';
+import type { PaxosCommit } from '../model/commit/state';
+import type { FastPaxos } from '../model/fast/state';
+import type { MultiPaxos } from '../model/multi/state';
+import { needed } from '../model/quorums';
+import type { Paxos } from '../model/state';
+import { isInDoubt, isTrying } from './commit/group';
+import { contextOf } from './group';
+import { hopelessPhase, type Variant } from './in-vain';
+import { contextOf as serverOf } from './multi/cluster';
+
+const explains = ['inVain'];
+
+export const basicFaults: Faults<Paxos> = { waitIn: (world) => acceptorWait(world, isProposing), explains };
+export const fastFaults: Faults<FastPaxos> = { waitIn: (world) => acceptorWait(world, isProposing), explains };
+export const multiFaults: Faults<MultiPaxos> = {
+  waitIn: (world) => acceptorWait(world, (server) => serverOf(server)?.lead != null),
+  explains,
+};
+export const commitFaults: Faults<PaxosCommit> = {
+  waitIn: (world) => acceptorWait(world, isTrying) ?? leaderWait(world),
+  explains,
+  keeps: ['blocked', 'stillBlocked', 'readWaits'],
+};
+
+function isProposing(member: Process<Paxos> | Process<FastPaxos>): boolean {
+  const context = contextOf(member);
+  return context !== null && context.learned === null && context.proposer.wanted !== null;
+}
+
+/** The active proposers that reach too few acceptors. */
+function acceptorWait<P extends Variant>(world: World<P>, isActive: (member: Process<P>) => boolean): Wait | null {
+  const { quorums, acceptors } = world.setup.config;
+  const need = Math.max(needed(quorums, acceptors, 'promise'), needed(quorums, acceptors, 'accept'));
+  const stuck = world.processes.filter(
+    (each) => each.status === 'up' && isActive(each) && hopelessPhase(world, each.id),
+  );
+  return commonWait(stuck.map(({ id }) => quorumWait(world, id, acceptors, quorums.type === 'grid' ? null : need)));
+}
+
+/** The participants in doubt that reach nobody who could finish the transaction. */
+function leaderWait(world: World<PaxosCommit>): Wait | null {
+  const { leaders } = world.setup.config;
+  const isAlone = (id: ProcessId): boolean => !leaders.some((leader) => isInReach(world, id, leader));
+  const who = world.processes.filter((each) => each.status === 'up' && isInDoubt(each) && isAlone(each.id));
+  return { who: who.map(({ id }) => id), awaited: leaders, missing: null, wants: 'outcome' };
+}

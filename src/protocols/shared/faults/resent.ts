@@ -1,0 +1,78 @@
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { inFlight } from '../../../engine/kernel/intervene';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { actorOf, worldAt } from '../../../engine/kernel/run';
+import type { Claim, Past, Story } from '../../../engine/kernel/story';
+import type { Step } from '../../../engine/kernel/trace';
+import { at, last } from '../../../engine/kernel/vector';
+import { nameIn } from '../../../engine/kernel/world';
+import { about, claim, general, news } from '../story';
+import { isInReach } from './wait';
+
+interface Sent<P extends ProtocolTypes> {
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly message: P['message'];
+}
+
+/** After this many steps, the reader has forgotten a loss. */
+const longestGap = 300;
+
+/** Says that the last step repeats a message that the user has dropped, or a lost one whose type is in `repeats`. */
+export function resentClaims<P extends ProtocolTypes>(
+  past: Past<P>,
+  { tokens }: Story<P>,
+  repeats: readonly string[],
+): readonly Claim[] {
+  const step = last(past.steps);
+  const from = step && actorOf(step);
+  if (step === undefined || from == null || step.occurrence.type === 'act') return [];
+  const { world } = past.head;
+  const looksOf = (message: P['message']): string => JSON.stringify(tokens(message, world));
+  const hasDrop = hasRecentDrop(past);
+  for (const effect of step.effects) {
+    if (effect.type !== 'send') continue;
+    const { to, message } = effect;
+    const isRepeated = repeats.includes(message.type);
+    if (!(hasDrop || isRepeated) || !isInReach(world, from, to) || tokens(message, world).length === 0) continue;
+    const lost = lostBefore(past, { from, to, message }, isRepeated);
+    if (lost === null || looksOf(lost) !== looksOf(message)) continue;
+    if (isRepeated && JSON.stringify(lost) !== JSON.stringify(message)) continue;
+    const says = general('story.resent', { name: nameIn(world, from), what: message.type });
+    const because = general('story.resent.because', {});
+    return [claim('resent', says, news, { actor: from, because, step: step.index, about: about(from, to) })];
+  }
+  return [];
+}
+
+function hasRecentDrop<P extends ProtocolTypes>({ interventions, steps }: Past<P>): boolean {
+  for (let i = interventions.length - 1; ; i--) {
+    const done = at(interventions, i);
+    if (done === undefined || done.step < steps.length - longestGap) return false;
+    if (done.act.type === 'drop') return true;
+  }
+}
+
+/** The previous message of this type on this link, if it was dropped. With `isAnyLoss`, a cut or a dead receiver counts too. */
+function lostBefore<P extends ProtocolTypes>(past: Past<P>, sent: Sent<P>, isAnyLoss: boolean): P['message'] | null {
+  const isAlike = (from: ProcessId | null, to: ProcessId, { type }: P['message']): boolean =>
+    from === sent.from && to === sent.to && type === sent.message.type;
+  for (let i = past.steps.length - 2; i >= past.steps.length - longestGap; i--) {
+    const step = at(past.steps, i);
+    if (step === undefined) break;
+    if (step.effects.some((each) => each.type === 'send' && isAlike(actorOf(step), each.to, each.message))) break;
+    const lost = isAnyLoss || step.occurrence.type === 'act' ? lossIn(past, step) : null;
+    if (lost !== null && isAlike(lost.from, lost.to, lost.message)) return lost.message;
+  }
+  return null;
+}
+
+function lossIn<P extends ProtocolTypes>(past: Past<P>, { occurrence, index }: Step<P>): Sent<P> | null {
+  if (occurrence.type === 'lost') return { from: occurrence.from, to: occurrence.process, message: occurrence.content };
+  if (occurrence.type !== 'act' || occurrence.act.type !== 'drop') return null;
+  const dropped = occurrence.act.message;
+  const packet = inFlight(worldAt(past, index - 1)).find(({ id }) => id === dropped);
+  return packet?.parcel.type === 'message'
+    ? { from: packet.from, to: packet.to, message: packet.parcel.message }
+    : null;
+}

@@ -1,0 +1,69 @@
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Waiting } from '../../../engine/kernel/story';
+import { positionOf, processOf, type World } from '../../../engine/kernel/world';
+import { about, claim, general, news } from '../story';
+import { nameList } from './name-list';
+
+export interface Wait {
+  readonly who: readonly ProcessId[];
+  /** None of them is in reach. */
+  readonly awaited: readonly ProcessId[];
+  /** How many of them must answer. Null if that depends on which ones do. */
+  readonly missing: number | null;
+  readonly wants: 'answer' | 'ack' | 'outcome' | 'quorum';
+  /** The size of the quorum, if one number says it. */
+  readonly quorum?: { readonly need: number; readonly of: number };
+}
+
+export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wait): Pick<Waiting, 'claim' | 'reason'> {
+  const { who, awaited, missing, wants, quorum } = wait;
+  const causes = new Set(awaited.map((id) => processOf(world, id)?.status));
+  const values = {
+    ...nameList(world, 'who', who, 2),
+    ...nameList(world, 'whom', awaited, 4),
+    share: missing === awaited.length || awaited.length === 1 ? 'all' : missing === null ? 'some' : 'count',
+    missing,
+    cause: causes.size > 1 ? 'mixed' : causes.has('up') ? 'cut' : causes.has('paused') ? 'paused' : 'down',
+    wants: quorum === undefined ? wants : 'count',
+    ...quorum,
+  };
+  return {
+    claim: claim('waiting', general('story.waits', values), news, {
+      actor: who.length === 1 ? (who[0] ?? null) : null,
+      because: general('story.waits.because', values),
+      about: about(...who, ...awaited),
+    }),
+    reason: general('story.waits.reason', values),
+  };
+}
+
+/** Whether both processes are up, and messages pass in both directions. */
+export function isInReach<P extends ProtocolTypes>(world: World<P>, a: ProcessId, b: ProcessId): boolean {
+  const [i, j] = [positionOf(world, a), positionOf(world, b)];
+  if (world.processes[i]?.status !== 'up' || world.processes[j]?.status !== 'up') return false;
+  return i === j || !(world.links[i]?.[j]?.cut || world.links[j]?.[i]?.cut);
+}
+
+/** The wait of a process that reaches no quorum. `need` is null if quorums are not a matter of counting. */
+export function quorumWait<P extends ProtocolTypes>(
+  world: World<P>,
+  id: ProcessId,
+  voters: readonly ProcessId[],
+  need: number | null,
+): Wait {
+  const awaited = voters.filter((voter) => !isInReach(world, id, voter));
+  const wait: Wait = { who: [id], awaited, missing: null, wants: 'quorum' };
+  const of = voters.length;
+  return need === null ? wait : { ...wait, missing: need - (of - awaited.length), quorum: { need, of } };
+}
+
+/** The wait that misses the fewest processes, with everybody who waits for the same ones. */
+export function commonWait(waits: readonly Wait[]): Wait | null {
+  const [first] = waits.toSorted((a, b) => a.awaited.length - b.awaited.length);
+  if (first === undefined) return null;
+  const alike = waits.filter(
+    ({ awaited, missing }) => missing === first.missing && awaited.join() === first.awaited.join(),
+  );
+  return { ...first, who: alike.flatMap(({ who }) => who) };
+}

@@ -1,0 +1,39 @@
+import { isShipped } from '../../../engine/kernel/code';
+import type { Dialect } from '../../../engine/kernel/dialect';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Story } from '../../../engine/kernel/story';
+import { hasCutLink, type World } from '../../../engine/kernel/world';
+import { resentClaims } from './resent';
+import { withRestored } from './restored';
+import { type Wait, waitSentences } from './wait';
+
+/** What only a protocol knows about the effects of faults. */
+export interface Faults<P extends ProtocolTypes> {
+  /** Who is stuck. It can assume that all rules hold. */
+  waitIn(world: World<P>): Wait | null;
+  /** The kinds of claims that say who is stuck, but not for whom. */
+  readonly explains?: readonly string[];
+  /** The kinds of claims that stay as they are, because they say both or explain an error. */
+  readonly keeps?: readonly string[];
+  /** The messages that a process repeats until they arrive, if no claim tells that. */
+  readonly repeats?: readonly P['message']['type'][];
+}
+
+/** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, and a lost message that is sent again. */
+export const withFaults = <P extends ProtocolTypes>(
+  story: Story<P>,
+  { isSettled }: Pick<Dialect<P>, 'isSettled'>,
+  { waitIn, explains = [], keeps = [], repeats = [] }: Faults<P>,
+): Story<P> => ({
+  ...story,
+  claims: (past) => [...withRestored(past, story.claims(past)), ...resentClaims(past, story, repeats)],
+  waiting(past) {
+    const { world } = past.head;
+    const wait = isShipped(past.setup) && hasFault(world) ? waitIn(world) : null;
+    if (wait === null || wait.who.length === 0 || wait.awaited.length === 0) return null;
+    return { ...waitSentences(world, wait), who: wait.who, explains, keeps, isAtRest: () => isSettled(past) };
+  },
+});
+
+const hasFault = <P extends ProtocolTypes>(world: World<P>): boolean =>
+  world.processes.some(({ status, incarnation }) => status !== 'up' && incarnation > 0) || hasCutLink(world);
