@@ -2,7 +2,7 @@ import type { ChartMove } from './chart-moves';
 import type { Sentence } from './describe';
 import type { Instant, ProcessId } from './ids';
 import type { Effect, ProcessEvent, Protocol, ProtocolTypes, RuleId } from './protocol';
-import type { Claim } from './story';
+import type { Claim, Past } from './story';
 import type { Setup } from './world';
 
 /** A protocol as pseudo-code. It decides nothing: each line only reads from a step whether it has run, and with which values. */
@@ -22,8 +22,22 @@ export interface Algorithm<P extends ProtocolTypes = ProtocolTypes> {
   readonly obstaclesOfClaims?: Readonly<Record<string, readonly string[]>>;
   /** False if a step is about another slot, ballot or server than the claim. One write can hold several steps that run the same line. */
   fitsClaim?(claim: Claim, step: Handling<P>): boolean;
+  /** The program to show for the last step of a run, if no handler has that step. */
+  programAt?(past: Past<P>): Program | null;
   /** What a process knows, by the names of the paper. */
   variables(state: P['state'], setup: Setup<P>): Readonly<Record<string, Value>>;
+}
+
+/** A text that a process runs line by line, such as a recipe. A user can have written it. */
+export interface Program {
+  readonly process: ProcessId;
+  readonly title: Sentence;
+  readonly lines: readonly string[];
+  /** The position of the current line. */
+  readonly at: number;
+  /** What the process does there. */
+  readonly status: Sentence;
+  readonly variables: readonly { readonly name: string; readonly value: string; readonly isUsed: boolean }[];
 }
 
 export type Value = string | number | Sentence;

@@ -1,14 +1,17 @@
 import { algorithmOf } from '../../../engine/kernel/algorithm';
+import type { Past } from '../../../engine/kernel/story';
 import { did, fired, namesOf } from '../../shared/algorithm';
 import { byRule } from '../../shared/line-values';
 import { zab } from '../../zookeeper/algorithm';
 import { request } from '../../zookeeper/algorithm/broadcast';
 import type { ServerHandler } from '../../zookeeper/algorithm/reading';
 import type { ZooKeeper } from '../../zookeeper/model/state';
+import type { Service } from '../model/state';
+import { recipeAt } from './recipe';
 
 export { texts } from '../../zookeeper/algorithm';
 
-// The servers run the handlers of ZooKeeper. Sessions, watches and the client library are not part of that algorithm.
+// The servers run the handlers of ZooKeeper, and a client runs its recipe. Sessions, watches and the client library have no lines.
 
 const isServer = ({ context }: ZooKeeper['state']): boolean => 'role' in context;
 
@@ -58,6 +61,7 @@ export const algorithms = {
   'zookeeper-service': algorithmOf<ZooKeeper>({
     catalogue: zab.catalogue,
     leavesOut: 'outside',
+    programAt: (past) => recipeAt(past as unknown as Past<Service>),
     variables: (state, setup) => (isServer(state) ? zab.variables(state, setup) : {}),
     handlers: [...zab.handlers.filter((handler) => handler !== request), appointed, call].map(onServers),
   }),

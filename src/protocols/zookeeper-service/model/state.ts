@@ -56,6 +56,8 @@ export interface ClientOptions {
   readonly readOnly: boolean;
   /** Whether it skips the checks of the Java client, and sends whatever it is told to. */
   readonly raw: boolean;
+  /** It stands for the storage that a lock protects. Only the story reads this. */
+  readonly role?: 'store';
   /** How long each call of a watcher takes. */
   readonly callbacks: number;
   /** The library that sets a watch again after it has fired. */

@@ -134,8 +134,8 @@ function Code({
         </svg>
         {rows.map(({ place, ...row }) =>
           place === null ? (
-            <p key={row.top} className="visually-hidden">
-              {joined(row.pieces)}
+            <p key={row.top} className="visually-hidden" aria-current={row.look === 'lit' || undefined}>
+              {row.look === 'lit' ? spokenRow(row, t) : joined(row.pieces)}
             </p>
           ) : (
             <button

@@ -109,7 +109,7 @@ function placeRows(
   });
 }
 
-export const isCode = ({ place, look }: SheetRow): boolean => place !== null || look === 'own';
+export const isCode = ({ look }: SheetRow): boolean => look !== 'heading' && look !== 'note';
 
 export const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
 

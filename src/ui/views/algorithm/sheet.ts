@@ -1,8 +1,8 @@
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Algorithm, Handling, Line, Outcome, Value } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Handling, Line, Outcome, Program, Value } from '../../../engine/kernel/algorithm';
 import { type Call, type Code, callsIn } from '../../../engine/kernel/code';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import { actorOf } from '../../../engine/kernel/run';
+import { actorOf, rewind } from '../../../engine/kernel/run';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { valueText } from '../../../engine/story/call-text';
@@ -59,8 +59,10 @@ export function sheetOf(source: Source, step: AnyStep | null, wanted?: Line): Sh
   const { algorithm, trace, t } = source;
   const [read] = step === null ? [] : handlingsFrom(trace, step.index);
   const handling = read?.[1];
+  const listings = handling ? listingsOf(algorithm, handling) : [];
+  const program = step !== null && listings.length === 0 && algorithm.programAt?.(rewind(trace, step.index));
+  if (program) return programSheet(source, program, handling?.self === program.process ? handling : null);
   if (!handling) return withoutCode(source, step);
-  const listings = listingsOf(algorithm, handling);
   const { code } = trace.setup;
   const calls = callsIn(handling);
   const call = calls.find(({ differs }) => differs) ?? calls.at(-1);
@@ -149,6 +151,28 @@ const prose = (look: 'heading' | 'note' | 'own', text: string): SheetRow => ({
   value: '',
   place: null,
 });
+
+/** A program with its current line. It has an event only if the step is one of its own process. */
+function programSheet(source: Source, program: Program, handling: Handling | null): Sheet {
+  const { trace, t } = source;
+  const event = handling === null ? { title: '', fields: [] } : eventOf(source, handling);
+  return {
+    title: t(program.title),
+    source: t('algorithm.line', { line: program.at + 1, count: program.lines.length }),
+    event: { title: event.title, fields: event.fields.map((field) => ({ ...field, isLit: false })) },
+    process: {
+      title: nameIn(trace, program.process),
+      fields: program.variables.map(({ name, value, isUsed }) => ({ name, value, isLit: isUsed })),
+    },
+    rows: program.lines.map((line, i) => ({
+      look: i === program.at ? 'lit' : 'ran',
+      pieces: [{ text: line.trim(), isStruck: false }],
+      depth: Math.min(deepestIndent, Math.max(0, line.search(/\S/)) / 2),
+      value: i === program.at ? t(program.status) : '',
+      place: null,
+    })),
+  };
+}
 
 function withoutCode({ entry, trace, t }: Source, step: AnyStep | null): Sheet {
   const empty = { title: '', fields: [] };

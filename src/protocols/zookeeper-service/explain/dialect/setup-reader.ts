@@ -166,7 +166,7 @@ function readClients(field: Field, members: readonly ProcessId[], all: readonly 
   if (named.length > mostClients) refuse(field, `scenario.numberIn 0..${mostClients}`);
   return named.map(([name, given], i) => {
     const own = given.value === '' ? { ...given, value: undefined } : given;
-    checkKeys(own, ['servers', ...Object.keys(clientDefaults), 'start']);
+    checkKeys(own, ['servers', ...Object.keys(clientDefaults), 'start', 'role']);
     const list = fieldOf(own, 'servers');
     const servers = list.value === undefined ? members : readServers({ ...list, value: [list.value].flat() });
     if (servers.length === 0 || servers.some((id) => !all.includes(id)))
@@ -188,6 +188,7 @@ function readClients(field: Field, members: readonly ProcessId[], all: readonly 
       certificate: textIn(fieldOf(own, 'certificate'), (text) => /^\w+=./.test(text), 'zookeeper.scenario.subject'),
       listeners: oneOf(fieldOf(own, 'listeners'), ['none', 'zkclient', 'curator'], 'none'),
       ...(oneOf(fieldOf(own, 'start'), ['first', 'later'], 'first') === 'later' && { start: 'later' as const }),
+      ...(oneOf(fieldOf(own, 'role'), ['client', 'store'], 'client') === 'store' && { role: 'store' as const }),
     };
   });
 }

@@ -1,4 +1,4 @@
-import type { RequestId } from '../../../../engine/kernel/ids';
+import { type RequestId, requestId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
@@ -18,6 +18,7 @@ import { operationsIn } from '../history/operations';
 import { canCommit, clipped, isServed, type Milestone, shortPath, withoutZeros } from '../overview';
 import { inVainClaim, linesUpWithOthers, startedTogether } from './crowds';
 import { clientIn, type Event, lastBefore, reaches, told } from './event';
+import { fenceClaim } from './fencing';
 import type { Claim } from './kinds';
 import { blockedLineClaim, freeLockClaim, robbedHolder } from './lock-claims';
 import { failure, recipeIn, say } from './say';
@@ -52,7 +53,8 @@ export function requestClaim(event: Event, words: readonly string[]): Claim | nu
     return told(event, 'calls', { kind: 'several', way: 'several', ...listed(together) }, { chapter, terms });
   }
   const values = { ...withData(asked), verb: clipped(verb, 13), server: serverIn(event).server };
-  return told(event, 'calls', { ...values, way: wayOf(event, asked) }, { chapter });
+  const fence = fenceClaim(event, requestId(event.world.requests.length - 1));
+  return fence ?? told(event, 'calls', { ...values, way: wayOf(event, asked) }, { chapter });
 }
 
 /** Most answers to a four-letter word are many lines. A sentence has room only for a short word. */
@@ -124,6 +126,8 @@ export function replyClaim(event: Event, facts: Facts): Claim | null {
   const { by, error = null, zxid = null, value } = facts;
   const call = String(facts.call).replace(/^create.+/, 'create');
   const request = by === 'user' ? at(event.world.requests, facts.request as RequestId) : undefined;
+  const fence = request && fenceClaim(event, facts.request as RequestId);
+  if (fence) return fence;
   const asked = request && askedBy(request.request.words);
   const { server, role } = serverIn(event);
   const values = {

@@ -5,6 +5,7 @@ import { nameIn, type Process, type World } from '../../../../engine/kernel/worl
 import { clientOf, clientsIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { type Session, sessionOf } from '../overview';
+import { isStore, storeFace } from './fencing';
 import { latestOf } from './latest';
 import { place } from './place';
 import { say } from './say';
@@ -24,7 +25,7 @@ export function clientFace(
   if (own.stance.length > 0 && !isRechecking(client))
     return { title, lines: [own.stance, ...inOneWord(client, own)], footer };
   const lines = latestOf(milestones, client.id).map((text) => [{ id: 'story.plain', values: { text } }]);
-  return { title, lines, footer };
+  return { title, lines, footer, ...(isStore(world, client.id) && storeFace(client.id, world, milestones)) };
 }
 
 /** A waiter that has woken up still names the znode that it waited for, until its next calls have their answers. */

@@ -37,6 +37,7 @@ export const claimKinds = [
   'created',
   'done',
   'failed',
+  'fences',
   'unknown',
   'reads',
   'notified',

@@ -44,7 +44,9 @@ function standing(process: Process<Service>, world: World<Service>, isOver: bool
   if (client === null || !isRunning(process)) return {};
   const { program, server, state } = client;
   const called = isConnected(client)
-    ? say('called.on', { server: nameIn(world, server ?? process.id) })
+    ? say(client.options.role === 'store' ? 'called.store' : 'called.on', {
+        server: nameIn(world, server ?? process.id),
+      })
     : say(`called.${state}`);
   const shows = program?.shows && !hasEnded(client) ? shown(program.shows) : null;
   const stance = program?.holds

@@ -7,6 +7,7 @@ import { serversIn } from '../../model/servers-only';
 import type { Service, ServiceMessage } from '../../model/state';
 import { answerText, verbOf } from '../call-text';
 import { clipped, serves, shortPath, withoutZeros } from '../overview';
+import { checkedBy } from './fencing';
 
 /** What a message carries. Those of the agreement look as they do without clients. */
 export function tokens(message: ServiceMessage, world: World<Service>): readonly Token[] {
@@ -56,6 +57,8 @@ export function tokens(message: ServiceMessage, world: World<Service>): readonly
 }
 
 function labelOf(call: Call): string {
+  const checked = checkedBy(call);
+  if (checked !== null) return `multi check ${shortPath(checked)}`;
   const path = pathOf(call);
   return [verbOf(call.type), ...(path === null ? [] : [shortPath(path)])].join(' ');
 }
