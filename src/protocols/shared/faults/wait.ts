@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Waiting } from '../../../engine/kernel/story';
-import { positionOf, processOf, type World } from '../../../engine/kernel/world';
+import type { Waiting, WhatIf } from '../../../engine/kernel/story';
+import { nameIn, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { about, claim, general, news } from '../story';
 import { nameList } from './name-list';
 
@@ -33,9 +33,19 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
       actor: who.length === 1 ? (who[0] ?? null) : null,
       because: general('story.waits.because', values),
       about: about(...who, ...awaited),
+      next: causes.has('up')
+        ? { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] }
+        : ifReturns(world, awaited),
     }),
     reason: general('story.waits.reason', values),
   };
+}
+
+function ifReturns<P extends ProtocolTypes>(world: World<P>, awaited: readonly ProcessId[]): WhatIf | null {
+  const [id] = awaited;
+  if (id === undefined) return null;
+  const [name, verb] = [nameIn(world, id), processOf(world, id)?.status === 'paused' ? 'resume' : 'start'];
+  return { asks: { id: 'story.ask.starts', values: { name } }, commands: [`${verb} ${name}`] };
 }
 
 /** Whether both processes are up, and messages pass in both directions. */

@@ -31,7 +31,15 @@ export const withFaults = <P extends ProtocolTypes>(
     const { world } = past.head;
     const wait = isShipped(past.setup) && hasFault(world) ? waitIn(world) : null;
     if (wait === null || wait.who.length === 0 || wait.awaited.length === 0) return null;
-    return { ...waitSentences(world, wait), who: wait.who, explains, keeps, isAtRest: () => isSettled(past) };
+    // Only the protocol's own reason can say what such a quorum is, for example a row of a grid.
+    const isUncounted = wait.wants === 'quorum' && wait.quorum === undefined;
+    return {
+      ...waitSentences(world, wait),
+      who: wait.who,
+      explains: isUncounted ? [] : explains,
+      keeps,
+      isAtRest: () => isSettled(past),
+    };
   },
 });
 

@@ -8,9 +8,9 @@ import { isTwoPhase } from '../../model/commit/participant';
 import type { Value } from '../../model/commit/state';
 import { doMeet, needed } from '../../model/quorums';
 import { inVain } from '../in-vain';
-import { whyAgain } from '../story/claims';
 import type { Claim } from '../story/kinds';
 import { brokenClaims, claimOf, delaysOf, latestClaim, type Milestone, say } from '../story/parts';
+import { whyAgain } from '../story/why-again';
 import { acceptorsLeft, type CommitPast, isInDoubt, isTrying, outcomeIn, stableOf } from './group';
 import { writeRequest } from './request-words';
 

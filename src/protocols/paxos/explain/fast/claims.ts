@@ -10,7 +10,7 @@ import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';
 import { chosenIn, contextOf } from '../group';
 import { inVain } from '../in-vain';
-import { answeredAtOnce, goesBack, opening, refusals, whyAgain } from '../story/claims';
+import { answeredAtOnce, goesBack, opening, refusals } from '../story/claims';
 import type { Claim } from '../story/kinds';
 import {
   brokenClaims,
@@ -25,6 +25,7 @@ import {
   tornIn,
   wrongOrChosen,
 } from '../story/parts';
+import { whyAgain } from '../story/why-again';
 
 type FastPast = Past<FastPaxos>;
 

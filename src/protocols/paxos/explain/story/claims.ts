@@ -1,7 +1,7 @@
 import { isShipped } from '../../../../engine/kernel/code';
 import type { Sentence, Subject } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { Past, WhatIf } from '../../../../engine/kernel/story';
 import { at, last, slice } from '../../../../engine/kernel/vector';
@@ -30,6 +30,7 @@ import {
   tornIn,
   wrongOrChosen,
 } from './parts';
+import { whyAgain } from './why-again';
 
 type PaxosPast = Past<Paxos>;
 
@@ -322,28 +323,6 @@ const newerPromise = (past: PaxosPast, { facts, step }: Milestone): Milestone | 
   [...slice(past.milestones)].find(
     (each) => each.milestone === 'promised' && each.step < step && Number(each.facts.ballot) > Number(facts.ballot),
   ) ?? null;
-
-/** What ended the last attempt of a proposer. */
-export function whyAgain<P extends ProtocolTypes>(
-  past: Past<P>,
-  { process, step }: Milestone,
-): 'refused' | 'restarted' | 'silent' {
-  const before = [...slice(past.milestones)].findLast(
-    (each) => each.milestone === 'prepared' && each.process === process && each.step < step,
-  );
-  const since = before?.step ?? -1;
-  const hasRestarted = [...slice(past.interventions)].some(
-    ({ act, step: when }) => act.type === 'start' && act.process === process && when > since && when < step,
-  );
-  if (hasRestarted) return 'restarted';
-  const isRefused = [...slice(past.steps, since, step + 1)].some(({ effects }) =>
-    effects.some(
-      (effect) =>
-        effect.type === 'because' && effect.rule === 'tries-again' && effect.facts.ballot === before?.facts.ballot,
-    ),
-  );
-  return isRefused ? 'refused' : 'silent';
-}
 
 /**
  * The two proposers that have tried in turn because acceptors refused them, the latest first. Empty if there is no duel. If one of

@@ -63,8 +63,8 @@ export function problemsIn<P extends ProtocolTypes>(run: Trace<P>, told: Told<P>
   return problems;
 }
 
-function unchecked<P extends ProtocolTypes>({ kind }: Claim, { lasting, first }: Told<P>): readonly string[] {
-  const isChecked = [lasting, first, sharedTruths].some((truths) => `claim.${kind}` in truths);
+function unchecked<P extends ProtocolTypes>({ kind, says }: Claim, { lasting, first }: Told<P>): readonly string[] {
+  const isChecked = [lasting, first, sharedTruths].some((truths) => `claim.${kind}` in truths || says.id in truths);
   return isChecked || kind === 'broken' || kind.startsWith('act.') ? [] : [`nothing checks the kind ${kind}`];
 }
 

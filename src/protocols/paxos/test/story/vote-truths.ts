@@ -38,6 +38,14 @@ const acceptsBelowPromise =
 
 /** What several variants can say. */
 export const sharedTruths: Told<Paxos>['lasting'] = {
+  'story.restored': ({ head: { world } }) =>
+    world.processes.every(({ status }) => status === 'up') && world.links.flat().every(({ cut }) => !cut),
+  'story.resent': ({ interventions, steps }, { what }) => {
+    const dropped = toArray(interventions).find(({ act }) => act.type === 'drop')?.step ?? steps.length;
+    return toArray(steps)
+      .slice(dropped)
+      .some(({ effects }) => effects.some((each) => each.type === 'send' && each.message.type === what));
+  },
   'claim.inVain': isOutOfReach,
   'claim.breaksPromise': acceptsBelowPromise('keeps-promise'),
   'claim.forgotPromise': acceptsBelowPromise('promise-on-disk'),
