@@ -27,7 +27,7 @@ export function recipeAt(past: Past<Service>): Program | null {
 function* clientsOf({ head: { world }, milestones }: Past<Service>, step: Step<Service>): Generator<ProcessId | null> {
   const actor = actorOf(step);
   yield actor;
-  const reached = step.effects.flatMap((effect) => (effect.type === 'reach' ? effect.facts : []));
+  const reached = step.effects.flatMap((effect) => (effect.type === 'reach' ? [effect.facts] : []));
   for (const client of world.processes) {
     const own = lastKnown(client)?.session;
     if (own != null && reached.some(({ session }) => session === own)) yield client.id;

@@ -14,7 +14,7 @@ const shipped = readFileSync(new URL('scenarios/lock-fencing.txt', zookeeperServ
 const text = shipped.replace(/\bD\b/g, 'DB').replace(/\bA\b/g, 'X');
 const trace = runOf(text);
 const scenes = toArray(tell(trace, story).scenes);
-const fences = scenes.filter(({ claim }) => claim.kind === 'fences');
+const fences = scenes.filter(({ claim }) => ['fences', 'fenced'].includes(claim.kind));
 
 function shownAt(past): string {
   const { title, lines, at, status } = recipeAt(past);
@@ -24,7 +24,7 @@ function shownAt(past): string {
 describe('a recipe in the view Algorithm', () => {
   it('has the line of the client that a sentence is about', () => {
     const shown = (kind: string): string =>
-      shownAt(rewind(trace, scenes.find(({ claim }) => claim.kind === kind).step));
+      shownAt(rewind(trace, scenes.find(({ claim }) => claim.kind.startsWith(kind)).step));
     expect(['recipe', 'holds', 'silent', 'fences'].map(shown)).toEqual([
       'X: own = create -p -e -s $path/n- $self (answer)',
       'X: hold lock $path $time (release)',

@@ -58,7 +58,12 @@ export function fenceClaim(event: Event, id: RequestId): Claim | null {
   const fence = asked && fenceIn(event.world, event.past.milestones, asked);
   if (!fence) return null;
   const tell = (kind: string): Claim =>
-    told(event, 'fences', { ...fence.values, kind }, { chapter: 'calls', isKey: kind === 'refuses' });
+    told(
+      event,
+      kind === 'checks' ? 'fences' : 'fenced',
+      { ...fence.values, kind },
+      { chapter: 'calls', isKey: kind === 'refuses' },
+    );
   if (asked.step === event.step.index) return asked.outcome === null ? tell('checks') : null;
   const reply = arrivalIn(event.step)?.message;
   const kind = reply?.type === 'REPLY' ? verdictOf(reply.answer) : null;

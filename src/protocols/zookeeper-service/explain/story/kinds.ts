@@ -38,6 +38,7 @@ export const claimKinds = [
   'done',
   'failed',
   'fences',
+  'fenced',
   'unknown',
   'reads',
   'notified',
