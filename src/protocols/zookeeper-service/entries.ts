@@ -1,6 +1,6 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
-import { zookeeperEntry } from '../zookeeper/entries';
 import { withFaults } from '../shared/faults/with-faults';
+import { zookeeperEntry } from '../zookeeper/entries';
 import { dialect } from './explain/dialect/dialect';
 import { beforeJoins } from './explain/joining/before-joins';
 import { portrait } from './explain/portrait';

@@ -39,7 +39,7 @@ it('a run goes on after the network heals, if a server with a newer term will re
 });
 
 const t = createTranslator('en');
-const vain = 'raft.story.because.vain';
+const waits = 'story.waits.reason';
 
 it.each([
   ['off', 'crash S3', ['act.crash', 'claim.tooFew']],
@@ -54,18 +54,21 @@ it.each([
   });
   const last = claims.at(-1);
   if (last?.says.id === 'raft.story.claim.campaigns')
-    expect(last).toMatchObject({ because: { id: vain, values: { who: 'nobody' } }, next: { commands: ['start S1'] } });
+    expect(last).toMatchObject({
+      because: { id: waits, values: { missing: 1, cause: 'down' } },
+      next: { commands: ['start S1'] },
+    });
 });
 
 it.each([
   ['off', ['S1 asks for votes in term 2.', 'S1 tries again in term 3.']],
   // A pre-vote needs no new term.
-  ['on', ['S1 asks whether the others would vote for it.']],
+  ['on', ['S1 asks whether the others would vote for it.', 'S1 waits for two of S2, S3, S4 and S5.']],
 ])('a run goes on until a server that is cut off has asked for votes (pre-vote: %s)', (preVote, told) => {
   const setup = `---\nprotocol: raft\nconfig: {preVote: ${preVote}}\n---\nrun settled\nleader set x 1\nrun settled`;
   const claims = claimsAfter(`${setup}\nisolate S1`);
   expect(claims.slice(-told.length).map(({ says }) => t(says.id, says.values))).toEqual(told);
-  const isAsked = claims.at(-1)?.because?.id === 'raft.story.because.asksInVain';
+  const isAsked = claims.at(-2)?.because?.id === 'raft.story.because.asksInVain';
   expect(isAsked).toBe(preVote === 'on');
 });
 
@@ -81,7 +84,10 @@ it('says that a candidate tries again, also if another one has tried since', () 
 it('says why the election of a server that is cut off fails', () => {
   const claims = claimsAfter('---\nprotocol: raft\n---\nrun settled\nisolate S1\nrun until campaigned S1');
   const asks = claims.findLast(({ says }) => says.id === 'raft.story.claim.campaigns');
-  expect(asks).toMatchObject({ says: { values: { name: 'S1' } }, because: { id: vain, values: { who: 'it' } } });
+  expect(asks).toMatchObject({
+    says: { values: { name: 'S1' } },
+    because: { id: waits, values: { missing: 2, cause: 'cut' } },
+  });
 });
 
 function claimsAfter(text: string) {

@@ -128,6 +128,8 @@ export const kindTruths: Readonly<Record<(typeof claimKinds)[number], Truth>> = 
   done: succeeds(/./),
   reads: reaches('replied', ({ error }, values) => error === values.error),
   unknown: reaches('replied', ({ error }) => error === 'CONNECTIONLOSS'),
+  fences: follows('request'),
+  fenced: reaches('replied', ({ error }, { kind }) => error === (kind === 'accepts' ? null : 'NONODE')),
   failed: (values, moment) =>
     reaches('replied', ({ error }) => error !== null)(values, moment) ||
     effectsOf(moment).some((each) => each.type === 'reply' && each.result.error !== null),
