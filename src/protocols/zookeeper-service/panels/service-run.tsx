@@ -106,7 +106,7 @@ export const needingClients = (name: string, Tool: ComponentType, lines: readonl
           <>
             <p role="status">{t(reason)}</p>
             <Button kind="primary" disabled={isAdding} onClick={add}>
-              {t('zookeeper.service.join.add')}
+              {t(lines.length > 0 ? 'zookeeper.service.join.addAndWrite' : 'zookeeper.service.join.add')}
             </Button>
           </>
         )}
