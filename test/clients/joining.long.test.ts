@@ -127,6 +127,17 @@ describe('a client that joins', () => {
     expect([get().branches[1].parent, serversOfClients(get)]).toEqual([{ branch: 0, step }, [1]]);
   });
 
+  it('moves notes and forks past the step that the service adds each minute', async () => {
+    const text = `${cluster('servers: 3')}run 61s\nS1 create /a x\nnote "Late."\nrun settled`;
+    const get = atEnd(text, { isWorkbench: true });
+    const [note] = get().notes;
+    get().seekStep(note.step);
+    await perform(get, 'crash S2', '+');
+    expect([get().notes[0].step, get().branches[1].parent.step]).toEqual([note.step + 1, note.step + 1]);
+    const { link } = await linkOf(savedRunOf(get(), registryOf(text)), 'https://example.org/');
+    expect(stepsOf((await openLink(new URL(link), registryOf(text))).run)).toBe(stepsOf(get()));
+  });
+
   it('keeps the epoch of a single server, up to the limit', async () => {
     await perform(atEnd(cluster('servers: 1')), '+', 'C1 create /a x', 'expect epoch 1', 'expect request 1 ok');
     const get = atEnd(cluster('servers: 1\nclients: 19'), { isWorkbench: true });

@@ -18,6 +18,7 @@ export function clientFace(
 ): Face {
   const own = place(client, world);
   const footer = sessionFooter(sessionOf(world, client));
+  if (own.life === 'off') return { title: { id: 'story.stage.off', values: {} }, lines: [], footer };
   if (isDown(own)) return { title: say('stage.down'), lines: [], footer };
   const title = own.life === 'paused' ? say('stage.silent') : own.called;
   const callers = callersOf(client, world);

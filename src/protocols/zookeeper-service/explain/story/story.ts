@@ -38,7 +38,7 @@ export const story: Story<Service> = {
   face: (process, world, milestones) =>
     (process.kind === 'client' ? clientFace : serverFace)(process, world, milestones),
   stoppedFace: (process, world, milestones) =>
-    process.kind === 'client' && process.incarnation > 0 ? clientFace(process, world, milestones) : null,
+    process.kind === 'client' ? clientFace(process, world, milestones) : null,
   follows(process, world) {
     if (process.kind !== 'client')
       return ensemble.follows?.(process as unknown as Running<ZooKeeper>, serversIn(world)) ?? null;
