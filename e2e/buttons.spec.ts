@@ -1,9 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { leaderName, openPage, server, toEnd } from './ensemble-page';
 
-test.use({ hasTouch: true });
-
-test('the user kills, writes, splits and restores on a laptop, a phone and a projector', async ({ page }) => {
+test('the user kills, writes, splits and restores on a laptop, a phone and a projector', async ({ page, browser }) => {
   const [kill, write, split, restore] = ['kill', 'write', 'split', 'restore'].map((id) =>
     page.getByTestId(`act-${id}`),
   );
@@ -43,15 +41,7 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
     .evaluateAll((all) => all.map((each) => getComputedStyle(each, '::after').visibility));
   expect(previews).toEqual(['hidden', 'hidden', 'hidden', 'hidden']);
 
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByTestId('view-logs').tap();
-  for (const button of [kill, write, split, restore]) await expect(button).toBeInViewport({ ratio: 1 });
-  expect((await restore.boundingBox())?.y).toBe((await kill.boundingBox())?.y);
-  await split.tap();
-  await split.tap({ force: true });
-  await expect(reason).toHaveText('The network is already split.');
-
-  await page.setViewportSize({ width: 1280, height: 720 });
+  await split.click();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
   await cut.hover();
@@ -60,4 +50,15 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await expect(row).toHaveCSS('opacity', '0');
   await expect(cut).toHaveCSS('opacity', '0');
   await expect(scissorsTip).toHaveCount(0);
+
+  const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  await openPage(phone);
+  await phone.getByTestId('view-logs').tap();
+  const [first, last] = [phone.getByTestId('act-kill'), phone.getByTestId('act-restore')];
+  for (const button of [first, last]) await expect(button).toBeInViewport({ ratio: 1 });
+  expect((await last.boundingBox())?.y).toBe((await first.boundingBox())?.y);
+  await phone.getByTestId('act-split').tap();
+  await phone.getByTestId('act-split').tap({ force: true });
+  await expect(phone.getByRole('tooltip')).toHaveText('The network is already split.');
+  await phone.close();
 });

@@ -1,11 +1,12 @@
 import type { Buttons } from '../../../../engine/kernel/buttons';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { last } from '../../../../engine/kernel/vector';
-import { processOf, type World } from '../../../../engine/kernel/world';
+import type { World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, requestTo } from '../../../shared/buttons';
+import { triesToLead } from '../../model/multi/server';
 import type { MultiPaxos } from '../../model/multi/state';
 import { say } from '../story/parts';
-import { contextOf, leaderOf, reachesQuorum, type Server } from './cluster';
+import { contextOf, leaderOf, reachesQuorum, type Server, stableOf } from './cluster';
 
 export const buttons: Buttons<MultiPaxos> = {
   role: (world) => (hasLeaders(world) ? 'leader' : 'proposer'),
@@ -13,10 +14,15 @@ export const buttons: Buttons<MultiPaxos> = {
   minority: ({ setup }, leader) => largestMinority(setup.config.acceptors, leader),
   requestName: say('verb.propose'),
   request(world) {
-    const running = world.setup.config.proposers.filter((id) => processOf(world, id)?.status === 'up');
     const leader = leaderOf(world) ?? activeProposer(world);
-    const target = running.find((id) => id === leader) ?? running[0];
-    if (target === undefined) return impossible(say('button.noProposer'));
+    const able = world.processes.filter((server) => {
+      const context = contextOf(server);
+      return server.status === 'up' && context !== null && (server.state.value === 'leading' || triesToLead(context));
+    });
+    // A proposer that has missed a newer ballot would be refused, and send its client away.
+    const [newest] = able.toSorted((a, b) => stableOf(b).promised - stableOf(a).promised);
+    const target = (able.find(({ id }) => id === leader) ?? newest)?.id;
+    if (target === undefined) return impossible(say(hasLeaders(world) ? 'button.noLeader' : 'button.noProposer'));
     return requestTo(world, target, `propose v${world.requests.length + 1}`);
   },
   requestFields: [{ label: buttonText('value'), word: 2 }],
