@@ -1,4 +1,3 @@
-import '../../src/cli/provide-texts';
 import { known } from '../../scripts/release/shows';
 import { openScenario } from '../../src/engine/runs/opening';
 import { tell } from '../../src/engine/story/telling';
