@@ -13,7 +13,8 @@ const boldness = 1.06;
 /** Computes the width without the browser, so that the first picture is the same everywhere. */
 export function textWidth(text: string, size: number, isBold = false): number {
   let width = 0;
-  for (const character of text)
+  // A middle dot is as narrow as a full stop.
+  for (const character of text.replaceAll('·', '.'))
     width += widths[character.charCodeAt(0) - 32] ?? (character < '\u2e80' && !/[…←-⇿]/.test(character) ? 55 : 100);
   return (width / 100) * size * (isBold ? boldness : 1);
 }

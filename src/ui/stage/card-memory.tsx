@@ -11,6 +11,9 @@ import { middleOf } from './row';
 
 type Parts = Place['stance'];
 
+/** In a lower card, the letters of a vote between two other rows would be too small. */
+const threeRowHeight = 88;
+
 /** The words in the upper half of a card: the role, and what the process does or waits for. */
 export const Memory = (props: CardProps): JSX.Element =>
   isUpright(props) ? <BelowName {...props} /> : <BesideName {...props} />;
@@ -30,7 +33,7 @@ function BesideName(props: CardProps): JSX.Element {
   const hasDetail = marks[0]?.detail !== undefined;
   // Above other news, a vote keeps its own row if the card is high enough.
   const hasNews = hasDetail && !all.find(({ length }) => length > 0)?.some(isToken);
-  const hasVoteRow = hasNews && era.length === 0 && height >= sizes.words * 3.5;
+  const hasVoteRow = hasNews && era.length === 0 && height >= threeRowHeight;
   const count = 2 + era.length + Number(hasVoteRow);
   const pitch = Math.min(sizes.words * 1.38, (height - 6 * (count - 1)) / count);
   const size = {

@@ -4,11 +4,12 @@ import type { Measures } from '../layout/measures';
 import { paintOf } from './era-colour';
 import { type Flight, hasName, placeOf } from './flights';
 import { cross, eraClass, fontOf, isRound, markWidth, tick } from './mark';
-import { labelHeight } from './sizes';
 
 /** How the small messages look: with a label, or only as a shape. */
 export interface CrowdLook {
   readonly height: number;
+  /** The height of a ballot with its detail. */
+  readonly labelHeight: number;
   /** Longer labels are left out. */
   readonly mostLetters: number;
 }
@@ -23,12 +24,11 @@ interface CrowdMark extends Pick<Token, 'form' | 'label' | 'era' | 'final'> {
 }
 
 /** How a message looks in the crowd. Votes that win nothing must not hide the others. */
-export function crowdMark({ size, named }: Flight, token: Token, look: CrowdLook, isLabelled = false): CrowdMark {
+export function crowdMark({ size }: Flight, token: Token, look: CrowdLook, isLabelled = false): CrowdMark {
   const { form, final } = token;
   const era = paintOf(token);
-  if (isLabelled) return { form, label: shortLabel(token), era, final, height: labelHeight, opacity: 0.85 };
-  if (size === 'dot' || named !== null)
-    return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };
+  if (isLabelled) return { form, label: shortLabel(token), era, final, height: look.labelHeight, opacity: 0.85 };
+  if (size === 'dot') return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };
   const opacity = form === 'ballot' && !final ? 0.42 : 0.8;
   return { form, label: crowdLabel(token, look), era, final, height: look.height, opacity };
 }

@@ -35,6 +35,13 @@ export function Cuts({ held, losses, sky }: CutsProps): JSX.Element {
   return (
     <>
       <path className="sky-broken" d={broken.map((way) => way.path(0, 0.5)).join('')} />
+      {held.map(({ id, token, way, stopsAt }) => (
+        <g key={id} className={eraClass(paintOf(token))} data-held>
+          <path className="sky-tail is-thin" d={way.path(0, stopsAt)} />
+          <path className="sky-beyond" d={way.path(stopsAt, 1)} />
+        </g>
+      ))}
+      {/* After all ways, so that none strikes out a label. */}
       {held.map((message) => (
         <HeldMessage key={message.id} message={message} height={sizes.message * heldScale} />
       ))}
@@ -71,9 +78,7 @@ function brokenWays({ world, wayOf, row: { boxes } }: Sky): readonly Way[] {
 function HeldMessage({ message, height }: { message: HeldItem; height: number }): JSX.Element {
   const { token, way, stopsAt } = message;
   return (
-    <g className={eraClass(paintOf(token))} data-held>
-      <path className="sky-tail is-thin" d={way.path(0, stopsAt)} />
-      <path className="sky-beyond" d={way.path(stopsAt, 1)} />
+    <g data-held>
       <g transform={translateTo(way.at(stopsAt))} data-type={message.type}>
         <Mark {...markOf(token)} height={height} isMissing />
       </g>

@@ -17,7 +17,7 @@ import type { ToldRun } from '../../state/player/told-run';
 import type { Measures } from '../layout/measures';
 import { pillWidth, type ShownToken, widthOf } from './pill';
 import { type Row, rowOf, type Seat } from './row';
-import { labelHeight, sizes } from './sizes';
+import { sizes } from './sizes';
 import {
   type Area,
   areTouching,
@@ -159,7 +159,7 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
         ? edgesFor(shownWidth(tokens, size, text.named !== null), measures)
         : text.named === null
           ? [0, measures.width]
-          : edgesFor(widthOf(tokens, labelHeight), measures),
+          : edgesFor(widthOf(tokens, sizes[measures.kind].faint.labelHeight), measures),
     isOnWire: wire !== undefined,
   };
 }
@@ -212,7 +212,7 @@ export const areaOf = (flight: Flight, now: number, height: number): Area => ({
 function widthAt(flight: Flight, now: number, height: number): number {
   const { size, tokens } = flight;
   if (size === 'full') return shownWidth(tokens, height, hasName(flight, now));
-  if (hasName(flight, now)) return widthOf(tokens, labelHeight);
+  if (hasName(flight, now)) return widthOf(tokens, height);
   return size === 'dot' || tokens[0]?.detail ? height : widthOf(tokens, height);
 }
 
@@ -270,7 +270,8 @@ export function textsOf(
     false,
   );
   if (row.form === 'column') return () => small;
-  const { message: height } = sizes[measures.kind];
+  const { message: height, faint } = sizes[measures.kind];
+  const { labelHeight } = faint;
   const wayOf = waysOver(row, measures);
   const presentWayOf = seats.some(({ side }) => side !== 0) ? waysOver(rowOf(seats, measures, false), measures) : wayOf;
   const subjects = [...slice(telling.scenes)].map(({ claim }) =>

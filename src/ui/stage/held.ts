@@ -26,26 +26,26 @@ export const heldScale = 0.85;
  */
 export function heldIn({ world, row, entry: { story }, wayOf, size }: Sky): readonly HeldMessage[] {
   const waiting: HeldMessage[] = [];
+  const candidates = new Set<string>();
   for (const [from, links] of world.links.entries())
     for (const [to, { held }] of links.entries()) {
       const shown = held
         .flatMap(({ id, parcel }) =>
           parcel.type === 'message' && isExpected(world, to, parcel.connection)
-            ? story
-                .tokens(parcel.message, world)
-                .map((token) => ({ id, type: parcel.message.type, token: asShortMark(token) }))
+            ? story.tokens(parcel.message, world).map((token) => ({ id, type: parcel.message.type, token }))
             : [],
         )
         .at(-1);
       if (shown === undefined) continue;
       const way = wayOf(from, to);
       // Every server that looks for a leader writes to all others. So many votes would hide what happens on the other side.
-      if (
-        shown.token.form === 'ballot' &&
-        waiting.some(({ token }) => token.form === 'ballot' && token.label === shown.token.label)
-      )
-        continue;
-      waiting.push({ ...shown, way, ...stopOn(way, row, markWidth(shown.token, size)) });
+      if (shown.token.form === 'ballot' && candidates.has(shown.token.label)) continue;
+      const stopOf = (token: Token): number => stopOn(way, row, markWidth(token, size)).stopsAt;
+      // Next to the cut, a vote with its detail would stop before it has left its card. On a phone, it would cover the votes that fly.
+      const long = row.form === 'stacked' ? shown.token : asShortMark(shown.token);
+      const token = way.at(stopOf(long)).y <= row.top - (size * heldScale) / 2 ? long : shown.token;
+      if (token.form === 'ballot') candidates.add(shown.token.label);
+      waiting.push({ ...shown, token, way, stopsAt: stopOf(token) });
     }
   return withoutOverlaps(waiting, size * heldScale);
 }
@@ -68,7 +68,9 @@ function withoutOverlaps(messages: readonly HeldMessage[], height: number): read
     // If its place is taken, it waits a little earlier on its way. Otherwise it would seem that its receiver gets nothing.
     const back = Math.sign(way.at(0).x - x) * (width + 3);
     const places = [0, 1, 2, 3].map((k) => ({ ...message, stopsAt: way.shareAt(x + k * back) }));
-    const free = places.find((place) => !shown.some((other) => areTouching(areaAt(other), areaAt(place))));
+    const free = places
+      .filter(({ token, stopsAt }, i) => i === 0 || stopsAt > 0 || !token.detail)
+      .find((place) => !shown.some((other) => areTouching(areaAt(other), areaAt(place))));
     if (free !== undefined) shown.push(free);
   }
   return shown;

@@ -58,9 +58,9 @@ export const Messages = ({ large, crowd, heartbeats, size, now, isStill = false 
 );
 
 /** The ways of the votes that have a label but no tail. They never move, and lie below the labels. */
-export const IdleWays = ({ crowd }: Pick<Flights, 'crowd'>): JSX.Element[] =>
+export const LabelledWays = ({ crowd }: Pick<Flights, 'crowd'>): JSX.Element[] =>
   crowd
-    .filter(({ size, named, isOnWire }) => size === 'dot' && named !== null && !isOnWire)
+    .filter(({ named, isOnWire }) => named !== null && !isOnWire)
     .map((flight) => (
       <g key={flight.id} className={`sky-arc ${colourOf(flight)}`}>
         <Ahead way={flight.way} />

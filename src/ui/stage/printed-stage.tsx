@@ -25,7 +25,7 @@ import { Cuts } from './cuts';
 import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from './flights';
 import { heldIn } from './held';
 import { Mark } from './mark';
-import { IdleWays, Messages } from './messages';
+import { LabelledWays, Messages } from './messages';
 import { placesIn } from './places-in';
 import { RulesOffBanner, useBannerInSky } from './rules-off';
 import { sizes as allSizes } from './sizes';
@@ -131,7 +131,7 @@ export function PrintedStage({
       )}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
-      <IdleWays crowd={crowd} />
+      <LabelledWays crowd={crowd} />
       <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />
       <Messages {...{ large, crowd, heartbeats, now }} isStill size={sizes.message} />
       <Queues slots={slots} />

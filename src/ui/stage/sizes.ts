@@ -19,8 +19,8 @@ export interface Sizes {
 }
 
 const crowdLooks = (height: number, mostLetters = 99): Pick<Sizes, 'faint' | 'shape'> => ({
-  faint: { height, mostLetters },
-  shape: { height: 14, mostLetters: 0 },
+  faint: { height, labelHeight: height + 6.5, mostLetters },
+  shape: { height: 14, labelHeight: height + 6.5, mostLetters: 0 },
 });
 
 export const sizes: Readonly<Record<Kind, Sizes>> = {
@@ -29,6 +29,3 @@ export const sizes: Readonly<Record<Kind, Sizes>> = {
   compact: { name: 22, words: 17, kept: 17, cell: 27, ballot: 25, message: 24, ...crowdLooks(17), pad: 10 },
   phone: { name: 22, words: 16, kept: 15, cell: 28, ballot: 32, message: 21, ...crowdLooks(14, 4), pad: 7 },
 };
-
-/** The height of a small ballot with its detail. */
-export const labelHeight = 22;

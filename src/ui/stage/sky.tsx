@@ -11,7 +11,7 @@ import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
 import { useReducedMotion } from '../reduced-motion';
 import { flightsIn, isSwarm, textsOf } from './flights';
-import { IdleWays, Messages } from './messages';
+import { LabelledWays, Messages } from './messages';
 import type { Row, Seat } from './row';
 import type { Sizes } from './sizes';
 import { shownInstant, useFlight } from './use-flight';
@@ -56,7 +56,7 @@ export function Sky({ world, run, row, seats, places, chosen, sizes, measures, i
     <>
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <Wires {...sky} />
-        <IdleWays crowd={crowd} />
+        <LabelledWays crowd={crowd} />
       </svg>
       <canvas ref={canvas} className="story-stage" />
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">

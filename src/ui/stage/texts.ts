@@ -33,7 +33,7 @@ export const isDuring = (interval: Interval | null, now: number): boolean =>
 /** How much of a message the sky shows. */
 export interface Text {
   readonly size: 'dot' | 'small' | 'full';
-  /** When it has room for its name. A small ballot has its label then, and is a dot otherwise. */
+  /** When it has room for its name. The dot of a ballot becomes a small label then. */
   readonly named: Interval | null;
 }
 export const dot: Text = { size: 'dot', named: null };
@@ -115,7 +115,7 @@ function labelBallots(
     const others = rivalsOf(one, labelled);
     const named =
       others.length >= mostLabels ? null : freePart(one, [...rivalsOf(one, chosen), ...others], texts, areaAt);
-    texts.set(one.id, { size: named === null || one.weight === 0 ? 'dot' : 'small', named });
+    texts.set(one.id, { size: 'dot', named });
     if (named !== null) labelled.push(one);
   }
 }

@@ -38,7 +38,7 @@ function linesOf(server: Server, { role, stance }: Place, world: World<Raft>): r
     const voters = votersFor(world, server.id);
     const votes = voters?.arrived.length ?? Object.values(context.role.votes).filter(Boolean).length;
     const coming = voters?.coming.length ?? 0;
-    if (coming === 0) return [[say('face.votes', { votes })]];
+    if (coming === 0) return [[say('face.votes', { votes })], [say('face.votes.short', { votes })]];
     return [[say('face.coming', { votes, coming })], [say('face.coming.short', { votes, coming })]];
   }
   const { leader } = context;
