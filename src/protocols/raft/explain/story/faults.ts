@@ -6,7 +6,7 @@ import { majority } from '../../../shared/quorum';
 import { isJoint, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { leaders, membersOf, stateOf } from '../cluster';
-import { canCommit, isUp } from './overview';
+import { canCommit, isDeaf, isUp } from './overview';
 
 export const faults: Faults<Raft> = { waitIn, explains: ['tooFew', 'noSide', 'campaigns', 'again'] };
 
@@ -16,7 +16,8 @@ function waitIn(world: World<Raft>): Wait | null {
   const alone = leading.find((id) => !canCommit(world, id));
   if (alone !== undefined) return waitOf(world, alone);
   const voters = world.processes.filter((each) => isUp(each) && isVoter(membersOf(world, each.id), each.id));
-  const stuck = voters.filter(({ id }) => !canCommit(world, id));
+  // If only the answers are cut, the story has a better reason.
+  const stuck = voters.filter(({ id }) => !canCommit(world, id) && !isDeaf(world, id));
   const isUnaware = stuck.length < voters.length && stuck.every((each) => stateOf(each) === 'follower');
   return isUnaware ? null : commonWait(stuck.map(({ id }) => waitOf(world, id)));
 }
