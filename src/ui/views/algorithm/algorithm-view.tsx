@@ -124,8 +124,11 @@ function Code({
     const scroller = element.current;
     if (scroller) scroller.scrollTop = (scrollOf(layout) * scroller.clientWidth) / layout.window.width;
   }, [layout]);
+  const scrolls = size.height > window.height + 1;
+  // A recipe has no buttons, and the keyboard must still reach its lines.
+  const tabIndex = scrolls && rows.every(({ place }) => place === null) ? 0 : undefined;
   return (
-    <div ref={element} className="algorithm-lines" data-scrolls={size.height > window.height + 1 || undefined}>
+    <div ref={element} className="algorithm-lines" data-scrolls={scrolls || undefined} tabIndex={tabIndex}>
       <div>
         <svg viewBox={`0 0 ${size.width} ${size.height}`} aria-hidden="true">
           {rows.map((row) => (
