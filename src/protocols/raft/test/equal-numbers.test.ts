@@ -70,7 +70,8 @@ run 40ms
 S5 set y 9
 run 40ms
 expect leader S5`);
-    const last = toArray(tell(trace, raftEntry.story).scenes).at(-1);
+    const [last, ending] = toArray(tell(trace, raftEntry.story).scenes).slice(-2);
+    expect(ending?.claim.kind).toBe('waiting');
     expect(last?.claim.says).toMatchObject({ id: 'raft.story.claim.committed', values: { entry: 'y = 9' } });
   });
 

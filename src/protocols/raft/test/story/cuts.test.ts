@@ -51,7 +51,9 @@ describe('the story of Raft', () => {
     ['servers: 3', 'crash S1\ncut S2 -> S3', 'vacant'],
   ])('tells attempts that change nothing only a few times: %j, %j', (setup, fault, last) => {
     const [soon, late] = ['2s', '4s'].map((time) => toldAfter(setup, `${fault}\nrun ${time}`).claims);
-    expect([late?.length, late?.at(-1)?.kind]).toEqual([soon?.length, last]);
+    // A server without a majority then says for whom it waits.
+    const news = late?.at(late.at(-1)?.kind === 'waiting' ? -2 : -1);
+    expect([late?.length, news?.kind]).toEqual([soon?.length, last]);
   });
 
   it.each([

@@ -67,5 +67,8 @@ it('says that a candidate has found its leader, and not that the leader has won 
 
 it('ends a split with the two servers that think they lead', () => {
   const { claims } = told(...elected, 'isolate S1', 'timer S2 electionTimeout in 0ms', 'run 100ms');
-  expect(claims.at(-1)).toMatchObject({ says: { values: { name: 'S2' } }, because: { values: { old: 'S1' } } });
+  expect(claims.slice(-2)).toMatchObject([
+    { says: { values: { name: 'S2' } }, because: { values: { old: 'S1' } } },
+    { kind: 'waiting', actor: 1 },
+  ]);
 });
