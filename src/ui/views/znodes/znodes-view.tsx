@@ -19,7 +19,7 @@ export function ZnodesView({ box, isEditable = false }: ViewProps): JSX.Element 
   const isWide = box.width > narrow;
   return (
     <div className="znodes-panes" data-wide={isWide || undefined}>
-      <ZnodeBrowser isWide={isWide && box.width > 2.8 * box.height} isEditable />
+      <ZnodeBrowser isWide={false} isEditable />
       <ConsolePane isWide={isWide} />
     </div>
   );
