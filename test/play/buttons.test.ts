@@ -29,12 +29,6 @@ it.each([
   [withClients, 'crash A', 'write', 'B create -s /note- x'],
   ['protocol: raft', 'crash leader', 'write', 'noLeader'],
   ['protocol: multi-paxos', 'crash leader', 'write', 'noLeader'],
-  [
-    'protocol: multi-paxos; config: {prepares: always}; seed: 6',
-    'isolate S2; S2 propose v1; run 5s; crash S2; heal; start S2; run settled',
-    'write',
-    'S2 propose v2',
-  ],
   [paxos, '', 'kill', 'noLeader'],
   [paxos, 'P2 propose x; run 0.1ms', 'kill', 'crash P2'],
   [paxos, 'crash P1', 'write', 'P2 propose x'],

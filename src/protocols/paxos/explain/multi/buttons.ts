@@ -6,7 +6,7 @@ import { buttonText, impossible, largestMinority, requestTo } from '../../../sha
 import { triesToLead } from '../../model/multi/server';
 import type { MultiPaxos } from '../../model/multi/state';
 import { say } from '../story/parts';
-import { contextOf, leaderOf, reachesQuorum, type Server, stableOf } from './cluster';
+import { contextOf, leaderOf, reachesQuorum, type Server } from './cluster';
 
 export const buttons: Buttons<MultiPaxos> = {
   role: (world) => (hasLeaders(world) ? 'leader' : 'proposer'),
@@ -19,9 +19,7 @@ export const buttons: Buttons<MultiPaxos> = {
       const context = contextOf(server);
       return server.status === 'up' && context !== null && (server.state.value === 'leading' || triesToLead(context));
     });
-    // A proposer that has missed a newer ballot would be refused, and send its client away.
-    const [newest] = able.toSorted((a, b) => stableOf(b).promised - stableOf(a).promised);
-    const target = (able.find(({ id }) => id === leader) ?? newest)?.id;
+    const target = (able.find(({ id }) => id === leader) ?? able[0])?.id;
     if (target === undefined) return impossible(say(hasLeaders(world) ? 'button.noLeader' : 'button.noProposer'));
     return requestTo(world, target, `propose v${world.requests.length + 1}`);
   },
