@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Manner, PlayerStore } from '../player/contract';
+import { keepNews } from '../player/keep-alive';
 import type { Page, PageStore, Whereabouts } from './contract';
 import { currentRun, runsOf } from './current-run';
 import { createLeftRuns } from './left-runs';
@@ -52,7 +53,10 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
         if (hasRun(get().where.route) && !hasRun(route)) currentRun(get()).getState().pause();
         go({ route, back: wayBackFrom(route, get().where), dialog: null, ...changes });
       },
-      openDialog: (id, options) => go({ dialog: id && { ...options, id } }),
+      openDialog: (id, options) => {
+        keepNews(first);
+        go({ dialog: id && { ...options, id } });
+      },
       closeDialog: () => go({ dialog: null }),
       go,
       moveOn: (arrive, route = playRoute) => {

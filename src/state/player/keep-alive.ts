@@ -2,6 +2,7 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { isBroken } from './advance';
 import { clusterStatus } from './cluster-status';
 import type { PlayerState, PlayerStore } from './contract';
+import { isMoving } from './shown';
 import { hasEnded } from './transport';
 import { newsOf } from './watched';
 
@@ -35,6 +36,15 @@ export function keepAlive(player: PlayerStore, { isLive = false, isCalm = false 
     if (news !== null) player.getState().seek(news.playhead);
     player.setState({ life: null, isLive: false });
   };
+}
+
+/** Makes the news that the user has watched part of the run, so that a link or an export has the moment on the screen. */
+export function keepNews(player: PlayerStore): void {
+  const state = player.getState();
+  const news = newsOf(state.life);
+  if (news === null) return;
+  state.seek(news.playhead);
+  if (isMoving(state)) state.play();
 }
 
 const loops = ({ life }: PlayerState): boolean => life !== null && life.stretch.again !== null;

@@ -3,6 +3,7 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import { replay } from '../../../engine/kernel/run';
 import { at, last } from '../../../engine/kernel/vector';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
+import { createPage } from '../../../state/page/create-page';
 import { clusterStatus, isIdle } from '../../../state/player/cluster-status';
 import type { Player } from '../../../state/player/contract';
 import { mostUnattendedSteps } from '../../../state/player/life';
@@ -50,6 +51,17 @@ it.each(['stepForward', 'nextScene', 'toEnd', 'leave'] as const)('%s loses no te
   ({ ...get(), leave })[move]();
   expect(get().life).toBeNull();
   expect(termOf(get())).toBeGreaterThanOrEqual(term);
+});
+
+it('an export has the term on the screen, and the cluster goes on afterwards', async () => {
+  const { get, watch, player } = await withoutMajority();
+  const page = createPage(player);
+  await watch(40);
+  const [{ step }, term] = [watched(get()), termOf(get())];
+  page.getState().openDialog('export');
+  expect(get().step).toBe(step);
+  await watch(60);
+  expect(termOf(get())).toBeGreaterThan(term);
 });
 
 it('pauses after many steps and says why. Play keeps them, and goes on', async () => {
