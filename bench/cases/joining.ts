@@ -1,11 +1,14 @@
-import { known } from '../../scripts/release/shows';
 import { openScenario } from '../../src/engine/runs/opening';
 import { tell } from '../../src/engine/story/telling';
+import { entries } from '../../src/protocols/zookeeper-service/entries';
+import { registryOf } from '../shared-run';
 import '../../src/state/player/add-client';
 import { createPlayer } from '../../src/state/player/create-player';
-import { stillClock } from '../../src/state/player/player-fixture';
+import { entry, stillClock } from '../../src/state/player/player-fixture';
 import { toldRun } from '../../src/state/player/told-run';
 import { stopwatch } from '../stopwatch';
+
+const both = [entry, ...entries];
 
 /** A time, and that of the same run without clients. */
 export interface Compared {
@@ -14,10 +17,11 @@ export interface Compared {
 }
 
 /** From the click to the told run. The code of the service is loaded, but has never run. */
-export async function measureJoining({ scenario }: { readonly scenario: string }): Promise<Compared> {
-  await Promise.all(known.entries.map((entry) => entry.joining?.()));
+export async function measureJoining({ root }: { readonly root: string }): Promise<Compared> {
+  const known = { ...registryOf(root), entries: both };
+  await Promise.all(both.map((each) => each.joining?.()));
   const opening = stopwatch();
-  const { getState } = createPlayer(known, stillClock(), { scenario, isWorkbench: false });
+  const { getState } = createPlayer(known, stillClock(), { isWorkbench: false });
   getState().toEnd();
   toldRun(getState());
   const plainMs = opening().ownMs;
@@ -35,7 +39,7 @@ interface StartInput {
 export function measureTellingClients({ servers, start }: StartInput): Compared {
   const timeOf = (more: object): number => {
     const parts = { fields: { servers: String(servers), ...more }, firstLine: 1, lines: ['run settled'] };
-    const opened = openScenario({ id: 'start', parts }, known);
+    const opened = openScenario({ id: 'start', parts }, { entries: both, scenarios: [] });
     if (!opened.ok || opened.problem !== null) throw new Error('the cluster settles');
     const lap = stopwatch();
     tell(opened.trace, opened.entry.story);

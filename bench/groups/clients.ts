@@ -54,7 +54,7 @@ async function joiningFigures(bench: Bench): Promise<readonly Figure[]> {
     details: [detail('compared with the run without clients', ms / plainMs, 'times')],
   });
   return [
-    figure('adding a client to the first run', 500, await bench.measure('joining', { scenario: 'main-job' })),
+    figure('adding a client to the first run', 500, await bench.measure('joining', { root: bench.root })),
     figure(
       'telling a start of 25 servers with clients',
       3000,
