@@ -52,28 +52,38 @@ it.each(setups)('with %s, a request is served after random presses and Restore a
     else expect(pressButton(getState(), 'write'), where()).toBe(true);
     expect(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
     getState().toEnd();
-    expect(errorOfLastRequest(getState()), where()).toBeNull();
+    expectServedOrExplained(getState, where());
   }
 });
 
 it.each([
-  ['protocol: multi-paxos', 26, 'LOST', 'lost'],
-  ['protocol: multi-paxos; config: {prepares: always}', 6, 'NOTLEADER', 'givesUp'],
-])(
-  'with %s, a leader with an old ballot says why a request fails, and the next is served',
-  async (setup, seed, error, kind) => {
-    const { getState } = await afterRandomPresses(setup, seed);
-    const errors = (['restore', 'write', 'write'] as const).map((id) => {
-      pressButton(getState(), id);
-      getState().toEnd();
-      return errorOfLastRequest(getState());
-    });
-    expect(errors.slice(1)).toEqual([error, null]);
-    const lost = toArray(currentTrace(getState()).head.world.requests).at(-2);
-    const told = toArray(toldRun(getState()).telling.scenes).filter(({ step }) => step > lost.step);
-    expect(told.map(({ claim }) => claim.kind)).toContain(kind);
-  },
-);
+  ['protocol: multi-paxos', 26, 'LOST'],
+  ['protocol: multi-paxos; config: {prepares: always}', 6, 'NOTLEADER'],
+])('with %s, a leader with an old ballot says why a request fails', async (setup, seed, error) => {
+  const { getState } = await afterRandomPresses(setup, seed);
+  for (const id of ['restore', 'write'] as const) {
+    pressButton(getState(), id);
+    getState().toEnd();
+  }
+  expect(errorOfLastRequest(getState())).toBe(error);
+  expectServedOrExplained(getState, setup);
+});
+
+/** A leader of Multi-Paxos can learn of a higher ballot only through a request. The story must say so, and the next one is served. */
+function expectServedOrExplained(getState: PlayerStore['getState'], where: string): void {
+  const kind = { LOST: 'lost', NOTLEADER: 'givesUp' }[errorOfLastRequest(getState())];
+  if (kind !== undefined) {
+    const asked = last(currentTrace(getState()).head.world.requests);
+    const told = toArray(toldRun(getState()).telling.scenes).filter(({ step }) => step > asked.step);
+    expect(
+      told.map(({ claim }) => claim.kind),
+      where,
+    ).toContain(kind);
+    pressButton(getState(), 'write');
+    getState().toEnd();
+  }
+  expect(errorOfLastRequest(getState()), where).toBeNull();
+}
 
 function errorOfLastRequest(state: PlayerState): string | null {
   const outcome = last(currentTrace(state).head.world.requests)?.outcome;
