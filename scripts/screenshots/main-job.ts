@@ -16,12 +16,9 @@ export async function filmMainJob(page: Page): Promise<Uint8Array> {
     for (let i = 0; i < count; i++) frames.push(await frameAfter(page, frameMs * speed));
   };
   await film(22);
-  await page.getByTestId('stage').locator('[data-process=S5]').click();
-  await film(4);
-  await page.locator('[data-verb=crash]').hover();
-  await film(4);
-  await page.locator('[data-verb=crash]').click();
-  await page.keyboard.press('Escape');
+  await page.getByTestId('act-kill').hover();
+  await film(6);
+  await page.getByTestId('act-kill').click();
   await page.mouse.move(0, 0);
   while (!(await page.getByTestId('claim').innerText()).includes('leads epoch 2')) {
     if (frames.length > mostFrames) throw new Error('No server leads epoch 2.');

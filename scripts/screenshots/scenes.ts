@@ -5,7 +5,7 @@ export type Scene = (page: Page) => Promise<void>;
 
 /** By the name of the file in `docs/images`. */
 export const scenes: Readonly<Record<string, Scene>> = {
-  kill: openLeaderMenu,
+  kill: (page) => openAtEnd(page, 'main-job'),
   election: showElection,
   async export(page) {
     await showElection(page);
@@ -139,12 +139,6 @@ async function openAtEnd(page: Page, scenario: string): Promise<void> {
   await page.goto(`/#scenario=${scenario}&view=states`, { waitUntil: 'networkidle' });
   await page.getByTestId('stage').waitFor();
   await page.keyboard.press('End');
-}
-
-async function openLeaderMenu(page: Page): Promise<void> {
-  await openAtEnd(page, 'main-job');
-  await page.getByTestId('stage').locator('[data-process=S5]').click();
-  await page.locator('[data-verb=crash]').waitFor();
 }
 
 async function showElection(page: Page): Promise<void> {
