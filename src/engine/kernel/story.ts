@@ -130,8 +130,10 @@ export interface Claim<Kind extends string = string> {
   readonly proof?: Proof;
 }
 
-/** An explanation. The text `ID.words` lists the words that it explains, with `|` between them. Without that, it is in the key. */
+/** The explanation of a word, or of something in the picture. */
 export interface Term extends Sentence {
+  /** The id of the list of the words that it explains, with `|` between them. Without it, the term is in the key. */
+  readonly wordsId?: string;
   /** It is true only as long as its claim is. */
   readonly isMomentary?: true;
 }

@@ -13,7 +13,7 @@ function keyAfter(setup: string, commands: string, view: ViewName = 'states'): s
   const player = playerOf(`---\n${setup}\n---\n${commands}\n`);
   player.getState().toEnd();
   const [tally = null] = player.getState().entry.story.tallies(worldAtPlayhead(player.getState()));
-  const terms = ['disk', 'zxid'].map((name) => ({ id: `zookeeper.story.term.${name}`, values: {} }));
+  const terms = [{ id: 'zookeeper.story.term.disk', values: {} }, ...(player.getState().entry.story.terms ?? [])];
   const layout = layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } });
   return markupIn(
     createPage(player),

@@ -9,7 +9,6 @@ import { useLayout } from '../layout/use-layout';
 import { paintOf } from '../stage/era-colour';
 import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';
 import { majorityOf } from './quorum-note';
-import { wordsOf } from './terms';
 import './marks-key.css';
 
 interface MarksKeyProps {
@@ -33,7 +32,7 @@ export function MarksKey({ tally, terms }: MarksKeyProps): JSX.Element {
   ];
   const sentences = [
     'story.key.card',
-    ...terms.filter((term) => term.isMomentary || wordsOf(term, t).length === 0),
+    ...terms.filter((term) => term.isMomentary || term.wordsId === undefined),
     ...ringsIn(world, story).map((ring) => ring?.meaning),
     tally && 'story.dashed',
     majorityOf(tally),

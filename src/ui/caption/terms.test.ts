@@ -2,12 +2,17 @@ import { expect, it } from 'vitest';
 import { createTranslator, provideTexts, withoutValues } from '../../engine/i18n/translator';
 import { instant, stepIndex } from '../../engine/kernel/ids';
 import type { Term } from '../../engine/kernel/story';
+import { wordTerm } from '../../engine/kernel/word-term';
 import type { Scene } from '../../engine/story/telling';
 import { claim } from '../../protocols/shared/story';
 import { findTerms, termsAt } from './terms';
 
 const term = (id: string): Term => ({ id, values: {} });
-const terms = ['zookeeper.story.term.zxid', 'raft.story.term.term', 'zookeeper.story.term.disk'].map(term);
+const terms = [
+  wordTerm(term('zookeeper.story.term.zxid')),
+  wordTerm(term('raft.story.term.term')),
+  term('zookeeper.story.term.disk'),
+];
 
 it.each([
   ['en', 'Terms determine a zxid, and no other zxid.', ['0 Terms', '18 zxid']],
@@ -39,5 +44,5 @@ it('keeps the terms of earlier scenes, unless they were true only then', () => {
       .map(({ id }) => id)
       .join(),
   );
-  expect(known).toEqual(['a,now,always', 'b,a,always']);
+  expect(known).toEqual(['always,a,now', 'always,b,a']);
 });

@@ -4,6 +4,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import type { Sentence } from '../../engine/kernel/describe';
 import type { Tally, Term } from '../../engine/kernel/story';
 import { toArray } from '../../engine/kernel/vector';
+import { wordTerm } from '../../engine/kernel/word-term';
 import { isNote } from '../../engine/story/notes';
 import type { Scene } from '../../engine/story/telling';
 import { usePlayer } from '../../state/player/use-player';
@@ -19,7 +20,7 @@ export function useTerms(scene: Scene, tally: Tally | null): readonly Term[] {
   const always = usePlayer(({ entry }) => entry.story.terms);
   const terms = useMemo(() => termsAt(toArray(scenes), scene, always ?? []), [scenes, scene, always]);
   const majority = majorityOf(tally);
-  return majority === null ? terms : [...terms, majority];
+  return majority === null ? terms : [...terms, wordTerm(majority)];
 }
 
 export type TermUses = Readonly<Record<'claim' | 'reason', readonly TermUse[]>>;

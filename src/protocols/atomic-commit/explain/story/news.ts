@@ -1,5 +1,6 @@
 import { processId, type StepIndex } from '../../../../engine/kernel/ids';
 import { at } from '../../../../engine/kernel/vector';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { participantOf } from '../../model/processes';
@@ -103,7 +104,11 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
   const why = rulesOff.includes('prepared-before-yes') ? 'yes.unforced' : 'yes.because';
   return isBook
     ? claimOf('yes.book', process, names, more)
-    : claimOf('yes', process, names, { ...more, why, terms: [say('term.prepared'), say('term.undoRedo')] });
+    : claimOf('yes', process, names, {
+        ...more,
+        why,
+        terms: [wordTerm(say('term.prepared')), wordTerm(say('term.undoRedo'))],
+      });
 }
 
 function precommit(past: CommitPast, { process }: Milestone, before: readonly Milestone[]): Claim | null {
@@ -125,7 +130,7 @@ function precommit(past: CommitPast, { process }: Milestone, before: readonly Mi
   const isBook = variant === 'book';
   const ofBook = decidesByTimer ? 'precommitted.book.because' : 'precommitted.asks';
   const why = isBook ? ofBook : ifAllSaidYes(past, 'precommitted.skeen.because');
-  const terms = [say('term.undoRedo')];
+  const terms = [wordTerm(say('term.undoRedo'))];
   return claimOf(isBook ? 'precommitted.book' : 'precommitted.skeen', process, names, {
     why,
     about: about(process, coordinator),

@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../../engine/kernel/vector';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
@@ -135,7 +136,7 @@ function takesOver(past: CommitPast, reached: Milestone, values: Facts): Claim |
   const { process, step } = reached;
   // It has finished already.
   if (!isTrying(processOf(past.head.world, process))) return null;
-  const terms = [say('term.ballot')];
+  const terms = [wordTerm(say('term.ballot'))];
   if (earlier(past, reached, (each) => each.milestone === 'prepared' && each.process === process))
     return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
   const because = say('because.takesOver', values);

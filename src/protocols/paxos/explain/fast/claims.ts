@@ -4,6 +4,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { newlyBroken } from '../../../../engine/kernel/run';
 import type { Past, WhatIf } from '../../../../engine/kernel/story';
 import { at, last, slice } from '../../../../engine/kernel/vector';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, ifDies } from '../../../shared/story';
 import type { FastPaxos } from '../../model/fast/state';
@@ -68,7 +69,10 @@ function tell(past: FastPast, reached: Milestone): Claim | null {
   const values = { ...facts, name: nameIn(past, process) };
   switch (milestone) {
     case 'opened':
-      return claimOf('opened', process, values, { chapter: say('chapter.fast'), terms: [say('term.ballot')] });
+      return claimOf('opened', process, values, {
+        chapter: say('chapter.fast'),
+        terms: [wordTerm(say('term.ballot'))],
+      });
     case 'prepared':
       return past.head.world.requests.length === 0
         ? preparesAhead(past, reached, values)

@@ -13,6 +13,7 @@ import {
   type Token,
 } from '../../../../engine/kernel/story';
 import { at, last, slice } from '../../../../engine/kernel/vector';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import { about, claim, ifDies, named, news, placeCache, plainPlace } from '../../../shared/story';
@@ -255,7 +256,7 @@ const opening = ({ setup }: MultiPast): Claim =>
   claim('multi', say('claim.multi', { count: setup.config.servers.length }), news, {
     ...{ because: say('because.multi'), about: about(...setup.config.servers) },
     chapter: say(setup.config.prepares === 'once' ? 'chapter.multi' : 'chapter.basic'),
-    terms: [say('term.ballot')],
+    terms: [wordTerm(say('term.ballot'))],
   });
 
 /** Only the leader takes requests. If too few servers can answer it, it never learns that they are chosen. */

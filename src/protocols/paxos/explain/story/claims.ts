@@ -5,6 +5,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { Past, WhatIf } from '../../../../engine/kernel/story';
 import { at, last, slice } from '../../../../engine/kernel/vector';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { hasFaultAct } from '../../../shared/act-claims';
 import { about, claim, news } from '../../../shared/story';
@@ -223,7 +224,7 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const duel = { ...values, rival: nameIn(past, rival) };
     return claimOf('duel', process, duel, { chapter: say('chapter.duel'), next: waits(past, rival) });
   }
-  const terms = [rolesIn(past.setup), say('term.ballot')];
+  const terms = [rolesIn(past.setup), wordTerm(say('term.ballot'))];
   const isGrid = quorums.type === 'grid';
   // With prepared disks, even the first attempt of a run can have a high ballot.
   const hasTried = [...slice(past.milestones)].some(

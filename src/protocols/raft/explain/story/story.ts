@@ -1,4 +1,5 @@
 import type { OwnVerb, Story } from '../../../../engine/kernel/story';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
@@ -21,7 +22,7 @@ export const story: Story<Raft> = {
   face,
   ring,
   ...{ claims, place, tokens, tallies: tallySheet, offer: aboutRemoved },
-  terms: [say('term.term'), say('term.roles'), say('term.commitIndex')],
+  terms: [say('term.term'), say('term.roles'), say('term.commitIndex')].map(wordTerm),
   fields,
   follows: ({ state }) => state.context.leader,
   logs,

@@ -1,5 +1,6 @@
 import type { Ring } from '../../../../engine/kernel/ring';
 import type { Story } from '../../../../engine/kernel/story';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { nameIn, type Process, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import { ring as ensembleRing } from '../../../zookeeper/explain/story/face';
@@ -34,7 +35,9 @@ export const story: Story<Service> = {
   fields,
   tallies: (world) => (hasOnlyLateClients(world) ? ensemble.tallies(ensembleWorld(world)) : []),
   contest: (world) => (hasOnlyLateClients(world) ? (ensemble.contest?.(ensembleWorld(world)) ?? null) : null),
-  terms: [say('term.session'), say('term.expiry'), say('term.watch'), say('term.zxid')],
+  terms: [say('term.session'), say('term.expiry'), say('term.watch'), say('term.zxid'), ...(ensemble.terms ?? [])].map(
+    wordTerm,
+  ),
   face: (process, world, milestones) =>
     (process.kind === 'client' ? clientFace : serverFace)(process, world, milestones),
   stoppedFace: (process, world, milestones) =>

@@ -3,6 +3,7 @@ import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { type Contest, lifeOf, type Past } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { lastZxidOf } from '../../model/data/database';
@@ -117,7 +118,7 @@ function establishing(past: Past<ZooKeeper>, lead: Lead): Claim | null {
     chapter: isFirst(lead) ? null : say('chapter.newEpoch'),
     about: about(lead.id),
     next: ifDies(past.head.world, lead.id),
-    terms: past.setup.config.groups === null ? [] : [say('term.groups')],
+    terms: past.setup.config.groups === null ? [] : [wordTerm(say('term.groups'))],
   });
 }
 

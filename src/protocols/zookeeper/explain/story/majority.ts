@@ -1,6 +1,7 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import type { Term } from '../../../../engine/kernel/story';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
@@ -28,7 +29,9 @@ export function whatMayFail(world: World<ZooKeeper>): readonly Term[] {
   return groups === null && spare > 0 && away <= spare
     ? [
         {
-          ...say('term.majority', { of: voters.length, spare, away, ...withoutObservers(world.setup.config) }),
+          ...wordTerm(
+            say('term.majority', { of: voters.length, spare, away, ...withoutObservers(world.setup.config) }),
+          ),
           isMomentary: true,
         },
       ]

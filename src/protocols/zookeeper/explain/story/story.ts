@@ -1,4 +1,5 @@
 import type { Story } from '../../../../engine/kernel/story';
+import { wordTerm } from '../../../../engine/kernel/word-term';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';
@@ -31,7 +32,7 @@ export const story: Story<ZooKeeper> = {
   tokens,
   tallies,
   contest,
-  terms: [say('term.epoch'), say('term.zxid')],
+  terms: [say('term.epoch'), say('term.zxid')].map(wordTerm),
   write,
   period(world) {
     const { leader } = overviewOf(world);
