@@ -97,7 +97,7 @@ test('a run ends with the whole answer to its question, in place of the reason',
 test('a term explains itself on focus, and the explanation outlasts its sentence', async ({ page }) => {
   await page.goto('/#scenario=fle-3&step=0');
   const [term, help] = [page.locator('.story-term', { hasText: 'epoch' }).first(), page.getByTestId('help')];
-  await page.locator('[data-step="0"]').first().waitFor();
+  await page.locator('html[data-kept]').waitFor();
   await page.getByTestId('nextScene').click();
   await term.focus();
   await expect(help).toContainText('a leader’s reign');
