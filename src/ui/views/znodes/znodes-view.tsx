@@ -1,4 +1,4 @@
-import { type JSX, use } from 'react';
+import { type CSSProperties, type JSX, use } from 'react';
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { Znodes } from '../../../engine/kernel/znodes';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
@@ -9,6 +9,7 @@ import { toldRun } from '../../../state/player/told-run';
 import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
 import type { ViewProps } from '../../band/box';
 import { lateData } from '../../late/late';
+import { textSizeIn } from '../text-size';
 import { ConsolePane } from './console/console-pane';
 import { LiveTree } from './live-tree';
 import { worldBeforeScene } from './world-before-scene';
@@ -17,8 +18,10 @@ import './znodes.css';
 export function ZnodesView({ box, isEditable = false }: ViewProps): JSX.Element {
   if (!isEditable) return <ZnodeBrowser isWide={box.width > 1.8 * box.height && box.width > narrow} />;
   const isWide = box.width > narrow;
+  // The text grows with the whole view, although each pane has only a part of it.
+  const style = { '--grown-text': textSizeIn(box, 0) } as CSSProperties;
   return (
-    <div className="znodes-panes" data-wide={isWide || undefined}>
+    <div className="znodes-panes" style={style} data-wide={isWide || undefined}>
       <ZnodeBrowser isWide={false} isEditable />
       <ConsolePane isWide={isWide} />
     </div>
