@@ -53,32 +53,12 @@ export function NoticeLine(): JSX.Element {
           </button>
         )}
         {shown !== null && 'offersReload' in shown && shown.offersReload ? <ReloadButton notice={shown} /> : null}
-        <ConsoleLink />
       </p>
       <button type="button" aria-label={t('app.close')} onClick={() => closeNotice(player.getState())}>
         ✕
       </button>
     </div>
   );
-}
-
-/** A refused command that names a path was probably meant for zkCli. */
-function ConsoleLink(): JSX.Element | null {
-  const t = useWords();
-  const page = usePageStore();
-  const isOffered = usePlayer(
-    ({ problem, entry, isWorkbench }) =>
-      isWorkbench && entry.clients !== undefined && problem?.place === null && /\s\/(?:\S|$)/.test(problem.line),
-  );
-  const open = (): void => {
-    currentState(page).dismissNotice();
-    page.getState().openDialog('overview-console');
-  };
-  return isOffered ? (
-    <button type="button" className="text-link" onClick={open}>
-      {t('znodes.console.open')}
-    </button>
-  ) : null;
 }
 
 function ReloadButton({ notice }: { readonly notice: Notice }): JSX.Element {

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { inWorkbench, openPage, stage, toEnd } from '../../../../../e2e/ensemble-page';
+import { inWorkbench, stage, toEnd } from '../../../../../e2e/ensemble-page';
 import { openExport, saved } from '../../../../../e2e/export-files';
 
 test.use(inWorkbench);
@@ -46,14 +46,6 @@ test('a command of the console is an act of the run @quick', async ({ page }) =>
   await expect(output).toContainText('Created /markup');
   await input.press('Escape');
   await expect(input).not.toBeFocused();
-});
-
-test('a line of zkCli in the command box leads to zkCli', async ({ page }) => {
-  await openPage(page);
-  await page.getByTestId('command-input').fill('ls /');
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Type it in zkCli' }).click();
-  await expect(page.getByTestId('console-prompt')).toBeFocused();
 });
 
 test.describe('on the story page', () => {
