@@ -15,7 +15,9 @@ it.each([
   ['paxos-commit', 'P1 transfer 1\nrun 6ms\nisolate P1', 'Only an acceptor that reaches a quorum'],
 ])('the story of %j ends after %j, and says why', (protocol, commands, end) => {
   const { said, trace } = told(`protocol: ${protocol}`, 'run settled', commands, 'run settled');
-  expect(said.slice(-2).join(' ')).toContain(end);
+  // Who waits for whom can follow the reason.
+  const ending = said.slice(said.at(-2).includes(' waits for ') ? -4 : -2);
+  expect(ending.join(' ')).toContain(end);
   expect(said.length).toBeLessThan(45);
   expect(trace.head.world.now).toBeLessThan(2_000_000);
 });
