@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { entries as protocols } from '../../cli/entries';
 import { currentTrace } from '../../engine/runs/selectors';
 import { checkDialogs, checkRoute, openInquiry } from '../../state/page/checking';
 import { beginLockStep } from '../../state/page/compare/lock-step';
@@ -11,6 +12,7 @@ import { showAlone } from '../../state/page/show-alone';
 import { startOver } from '../../state/page/start-over';
 import { leaveCover, openerOf } from '../../state/page/way-back';
 import type { PlayerStore } from '../../state/player/contract';
+import { createPlayer } from '../../state/player/create-player';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
 import { sourceOf } from '../../state/player/source-fixture';
 import { followHistory } from './browser-history';
@@ -265,5 +267,37 @@ describe('the Back button after a comparison', () => {
     tab.go(-1);
     expect(state().scenario.id).toBe('compared');
     expect(partner()).toBeUndefined();
+  });
+});
+
+describe('a run that clients join', () => {
+  const size = (): number => currentTrace(state()).setup.processes.length;
+  async function joinTwiceAndUndo(): Promise<void> {
+    await state().addClient();
+    await state().addClient();
+    state().undo();
+    expect(size()).toBe(4);
+  }
+  beforeEach(() => {
+    const scenarios = [sourceOf('own', '---\nservers: 3\n---\nrun settled\n')];
+    page = createPage(createPlayer({ entries: protocols, scenarios }, stillClock()));
+    tab = browser();
+    followHistory(page, tab.window);
+    state().toEnd();
+  });
+
+  it('is one place', async () => {
+    await joinTwiceAndUndo();
+    tab.go(-1);
+    expect(tab.hasLeft()).toBe(true);
+  });
+
+  it('keeps its clients at an entry from before they joined', async () => {
+    navigate('#table=costs');
+    navigate(playRoute);
+    await joinTwiceAndUndo();
+    startOver(page);
+    tab.go(-3);
+    expect([address(), size()]).toEqual(['', 4]);
   });
 });

@@ -1,3 +1,4 @@
+import { isSameRun } from '../../engine/runs/same-run';
 import type { PageStore, Whereabouts } from '../../state/page/contract';
 import { returnToRun } from '../../state/page/return-to-run';
 import { playRoute, type Route } from '../../state/page/route';
@@ -76,17 +77,17 @@ function linkTo(route: Route, { pathname, search, hash }: Location): string | un
 function isNewEntry(now: Whereabouts, before: Whereabouts): boolean {
   if (isSame(now, before) || now.isRedirect || factsOf(before.route).isPassing) return false;
   if (before.dialog === null) return true;
-  const isOnlyClosed = now.dialog === null && now.route === before.route && now.scenario === before.scenario;
+  const isOnlyClosed = now.dialog === null && now.route === before.route && isSameRun(now.scenario, before.scenario);
   return before.dialog.search !== undefined && !isOnlyClosed;
 }
 
 /** A pair is one place with its first run. */
 const isSame = (a: Whereabouts, b: Whereabouts): boolean =>
-  a.scenario === b.scenario && placeOf(a.route) === placeOf(b.route) && a.dialog?.id === b.dialog?.id;
+  isSameRun(a.scenario, b.scenario) && placeOf(a.route) === placeOf(b.route) && a.dialog?.id === b.dialog?.id;
 
 function restore(page: PageStore, wanted: Whereabouts, clock: Clock): void {
   const { where, navigate } = page.getState();
-  if (wanted.scenario === where.scenario) navigate(wanted.route, { back: wanted.back, dialog: wanted.dialog });
+  if (isSameRun(wanted.scenario, where.scenario)) navigate(wanted.route, { back: wanted.back, dialog: wanted.dialog });
   else returnToRun(page, wanted, clock);
 }
 

@@ -1,3 +1,4 @@
+import { isSameRun } from '../../engine/runs/same-run';
 import { isWork } from '../../engine/sharing/run-shelf';
 import { pairOf } from '../../state/page/compare/pair';
 import type { PageStore, Whereabouts } from '../../state/page/contract';
@@ -68,7 +69,7 @@ export function keepRun(
   const follow = (state: Player, before: Player): void => {
     if (state.undoable !== before.undoable) {
       // The user might have closed the warning. Each act that is not saved brings it back.
-      if (state.scenario === before.scenario) isWarned = false;
+      if (isSameRun(state.scenario, before.scenario)) isWarned = false;
       saveNow();
     } else if (isWorthKeeping(state, before)) saveSoon(state.isPlaying ? restWhilePlayingMs : restMs);
   };
@@ -76,9 +77,10 @@ export function keepRun(
   let stopSecond = pairOf(page)?.runs[1].subscribe(follow);
   page.subscribe(({ where: { scenario, pair } }, { where: before }) => {
     const isSamePair = pair?.runs === before.pair?.runs;
-    if (scenario === before.scenario && isSamePair) return;
+    const isSameFirst = isSameRun(scenario, before.scenario);
+    if (isSameFirst && isSamePair) return;
     // A pair that ends stays in the list, with the acts in both runs.
-    if (scenario !== before.scenario || before.pair !== null) changeRecord(page, before);
+    if (!isSameFirst || before.pair !== null) changeRecord(page, before);
     stopSecond?.();
     stopSecond = pair?.runs[1].subscribe(follow);
     saveNow();
@@ -101,7 +103,7 @@ const resumers = new WeakMap<LeftRun, () => void>();
 function changeRecord(page: PageStore, before: Whereabouts): void {
   const { leftRuns, where, first } = page.getState();
   const resume = runs.startAnother();
-  if (where.scenario === before.scenario) return;
+  if (isSameRun(where.scenario, before.scenario)) return;
   const [left, back] = [leftRuns.of(before.scenario), leftRuns.of(where.scenario)];
   if (left !== null) resumers.set(left, resume);
   // Undo can lead to an earlier state of that run, which must not replace the saved one.

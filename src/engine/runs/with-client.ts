@@ -8,6 +8,7 @@ import { rewind } from '../kernel/run';
 import { readParts } from '../scenario/script';
 import { carriedRun } from './carried-run';
 import type { MadeRun } from './made-run';
+import { withChangedFields } from './same-run';
 import { currentTrace } from './selectors';
 
 /** A protocol that has clients. */
@@ -23,7 +24,7 @@ export function withClient(old: MadeRun, { entry, joining }: Host, server: Proce
   const past = rewind(currentTrace(old), old.step);
   const plan = joining.plan(old.scenario.parts.fields, past.head.world, server);
   if (!plan.ok) return plan;
-  const scenario = { id: old.scenario.id, parts: { ...old.scenario.parts, fields: plan.fields } };
+  const scenario = withChangedFields(old.scenario, plan.fields);
   // A saved run gets its setup in the same way.
   const parts = { ...scenario.parts, lines: [], fields: { ...plan.fields, revision: String(revisionOf(past.setup)) } };
   const read = readParts({ file: scenario.id, parts }, [entry]);

@@ -67,7 +67,7 @@ export interface Whereabouts {
   readonly back: Route | null;
   /** The last change takes the place of the one before in the history. */
   readonly isRedirect: boolean;
-  /** The scenario of the first run. Each opened run has an object of its own. */
+  /** The scenario of the first run. Each opened run has an object of its own. A joining client changes it too: see `isSameRun`. */
   readonly scenario: ScenarioSource;
   readonly pair: Pair | null;
   readonly dialog: Dialog | null;

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { isSameRun } from '../../engine/runs/same-run';
 import type { Manner, PlayerStore } from '../player/contract';
 import { keepNews } from '../player/keep-alive';
 import type { Page, PageStore, Whereabouts } from './contract';
@@ -75,7 +76,7 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
     if (state.scenario === before.scenario) return;
     const { where, leftRuns, go } = page.getState();
     // One move can pass through runs that it never shows.
-    if (before.scenario === where.scenario) leftRuns.add(before, where);
+    if (before.scenario === where.scenario && !isSameRun(state.scenario, before.scenario)) leftRuns.add(before, where);
     if (!isMoving) go({});
   });
   // React uses this when it renders the page to text, and must get the current state.

@@ -1,4 +1,5 @@
 import type { ScenarioSource } from '../../engine/runs/registry';
+import { isSameRun } from '../../engine/runs/same-run';
 import type { PlayerState } from '../player/contract';
 import type { Whereabouts } from './contract';
 
@@ -29,11 +30,11 @@ export function createLeftRuns(): LeftRuns {
     newestFirst.find((run) => protocols.includes(protocolOf(run)) && wasShown(run.first)) ?? null;
   return {
     add: (first, where) => {
-      const others = newestFirst.filter((run) => run.first.scenario !== first.scenario);
+      const others = newestFirst.filter((run) => !isSameRun(run.first.scenario, first.scenario));
       const kept = others.filter((run, age) => age < mostRuns || run === lastOf([protocolOf(run)]));
       newestFirst = [{ where, first, second: where.pair?.runs[1].getState() ?? null }, ...kept];
     },
-    of: (scenario) => newestFirst.find(({ first }) => first.scenario === scenario) ?? null,
+    of: (scenario) => newestFirst.find(({ first }) => isSameRun(first.scenario, scenario)) ?? null,
     lastOf,
   };
 }

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { currentTrace } from '../../engine/runs/selectors';
 import { reopen } from '../../engine/sharing/reopen';
 import { savedRunOf } from '../../engine/sharing/save-run';
+import { canUndo } from '../player/history';
 import { entry, playerOf } from '../player/player-fixture';
 import { sourceOf } from '../player/source-fixture';
 import { ownId } from '../player/start/prepared-start';
@@ -22,6 +23,7 @@ it('waits at an edited start again, also if the run comes from a link', () => {
   state().show(run, view);
   expect(currentTrace(state()).interventions).toHaveLength(1);
   startOver(page);
+  expect(canUndo(state())).toBe(false);
   expect([state().step, state().isPlaying]).toEqual([step, false]);
   expect(currentTrace(state()).steps).toEqual(steps);
 });

@@ -5,7 +5,7 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { lastStep } from '../../engine/runs/timeline';
 import { longestName } from './branching';
 import type { PlayerStore } from './contract';
-import { longestHistory } from './history';
+import { canUndo, longestHistory } from './history';
 import { playerOf, type StillClock, stillClock } from './player-fixture';
 import { sourceOf } from './source-fixture';
 
@@ -110,7 +110,8 @@ describe('undo', () => {
     const before = currentTrace(state());
     state().open(state().scenario);
     expect(currentTrace(state())).not.toBe(before);
-    state().undo();
+    expect(canUndo(state())).toBe(false);
+    state().undo('anywhere');
     expect(currentTrace(state())).toBe(before);
     expect(state().step).toBe(lastStep(before));
   });
@@ -133,7 +134,8 @@ describe('a saved run', () => {
     state().show(made, {});
     expect(state().commandLog.map(({ text }) => text)).toEqual(['crash S3']);
     expect(state().step).toBe(step);
-    state().undo();
+    expect(canUndo(state())).toBe(false);
+    state().undo('anywhere');
     expect(lastStep(currentTrace(state()))).toBe(step);
   });
 });

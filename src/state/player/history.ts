@@ -1,5 +1,6 @@
 import type { Branch } from '../../engine/runs/made-run';
 import type { Notice } from '../../engine/runs/notice';
+import { isSameRun } from '../../engine/runs/same-run';
 import type { PlayerActions, PlayerState } from './contract';
 import type { Store } from './transport';
 import { newsOf } from './watched';
@@ -46,8 +47,7 @@ export function createHistory({ get, set }: Store): Pick<PlayerActions, 'undo' |
 }
 
 /** If undo returns to another run, its title says that. */
-const isOther = (state: PlayerState, { title, scenario }: Remembered): boolean =>
-  title !== state.title || scenario.id !== state.scenario.id;
+const isOther = (state: PlayerState, { scenario }: Remembered): boolean => !isSameRun(scenario, state.scenario);
 
 /** Whether the user has changed the present run. What opened it is for the back button of the browser. */
 export function canUndo(state: PlayerState): boolean {

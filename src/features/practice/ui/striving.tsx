@@ -12,6 +12,7 @@ import { lastStep } from '../../../engine/runs/timeline';
 import { openPlayer } from '../../../state/page/study-player';
 import { PageProvider, useDialogId } from '../../../state/page/use-page';
 import type { PlayerState } from '../../../state/player/contract';
+import { canUndo } from '../../../state/player/history';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
@@ -110,7 +111,7 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
     setHints({ way, shown: Math.min(shown + 1, way.length), attempt: currentTrace(player.getState()) });
   const startAgain = (): void => {
     player.getState().pause();
-    while (player.getState().undoable.length > 0) player.getState().undo();
+    while (canUndo(player.getState())) player.getState().undo();
     player.getState().seekStep(asked);
     player.getState().dismissNotice();
   };

@@ -71,6 +71,9 @@ test('a newcomer changes the tree, lets a lock expire, and sends that as a link'
     await expect(row('/lock')).toHaveAccessibleName(/session.*does not exist/);
   });
 
+  const keys = await page.evaluate(() => Object.keys(localStorage));
+  expect(keys.filter((key) => key.startsWith('ensemble.run:'))).toHaveLength(1);
+
   await page.getByTestId('open-share').click();
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const other = await browser.newPage({ reducedMotion: 'reduce' });
