@@ -62,6 +62,9 @@ interface Status {
 const promptOf = ({ server, state, count }: Status): string =>
   `[zk: localhost:${portsOf(server).client}(${state}) ${count}] `;
 
+/** The same prompt with another state. */
+export const promptWith = (prompt: string, state: string): string => prompt.replace(/\(\w+\)/, `(${state})`);
+
 function screen(trace: Trace<Service>, user: ProcessId): Screen {
   const { clients } = trace.setup.config;
   const statuses = new Map<ProcessId, Status>(

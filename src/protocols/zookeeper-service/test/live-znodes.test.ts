@@ -75,6 +75,18 @@ it('a new child can be given by its name or its path', () =>
     '/a/b',
   ]));
 
+it.each([
+  [[], true],
+  [['crash C1', 'start C1'], false],
+  [['crash C1', 'run 40s', 'start C1', 'run 2s'], false],
+  [['crash C1', 'start C1', 'run 2s', 'C1 ls /lock', 'run 1s'], true],
+])('the card of a client shows only an answer since its last start: %j', (lines, isShown) => {
+  const player = playerWith('clients: 1', ['run settled', 'C1 create /lock a', 'run 1s', ...lines]);
+  const { head, milestones } = currentTrace(player.getState());
+  const face = serviceEntry.story.face(head.world.processes[3], head.world, milestones);
+  expect(JSON.stringify(face.lines).includes('/lock')).toBe(isShown);
+});
+
 describe('the console beside the tree', () => {
   function consoleOn(player, load = async () => terminal) {
     const store = createConsole(player);
@@ -126,6 +138,38 @@ describe('the console beside the tree', () => {
     const { type, text } = consoleOn(playerWith());
     await type('ls /', 'pause C1', 'create /a', 'resume C1', 'get /a', '');
     expect(text()).toMatch(/create \/a\nresume C1.*Created \/a/s);
+  });
+
+  it('says CONNECTED only while its client is', async () => {
+    const { type, screen } = consoleOn(playerWith());
+    await type('ls /', '');
+    expect(screen().prompt).toContain('(CONNECTED)');
+    await type('crash C1');
+    expect(screen().prompt).toContain('(NOT_CONNECTED)');
+    await type('crash S1 S2 S3', 'start C1');
+    expect(screen().prompt).toContain('(CONNECTING)');
+  });
+
+  it('turns to a selected client, and back if the user only stops it', async () => {
+    const { player, ports, type, screen } = consoleOn(playerWith());
+    await type('ls /');
+    await start(ports, true);
+    const [first, second] = screen().users.keys();
+    player.getState().select({ type: 'process', id: first });
+    expect(screen().user).toBe(first);
+    player.getState().act({ type: 'crash', process: first });
+    expect(screen().user).toBe(second);
+    player.getState().select(null);
+    player.getState().select({ type: 'process', id: first });
+    expect(screen().user).toBe(second);
+  });
+
+  it('drops a complaint after an act elsewhere', async () => {
+    const { player, store, type } = consoleOn(playerWith());
+    await type('get');
+    expect(store.getState().aside).toMatchObject({ isError: true });
+    player.getState().command('S1 create /a x');
+    expect(store.getState().aside).toBeNull();
   });
 
   it('completes a path before there is a client', async () => {

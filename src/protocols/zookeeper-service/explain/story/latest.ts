@@ -1,6 +1,7 @@
-import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
+import type { Process } from '../../../../engine/kernel/world';
+import { clientOf } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { verbOf } from '../call-text';
 import { clipped, shortPath, withoutZeros } from '../overview';
@@ -9,11 +10,15 @@ import { clipped, shortPath, withoutZeros } from '../overview';
 const reach = 200;
 
 /** The last thing that a client has learnt, in the words of zkCli: a reply, or the event of a watch. Shorter forms follow. */
-export function latestOf(milestones: Trace<Service>['milestones'], client: ProcessId): readonly string[] {
+export function latestOf(milestones: Trace<Service>['milestones'], client: Process<Service>): readonly string[] {
+  // A restart has no milestone. What a restarted client knows begins with its new session.
+  const isRestarted = client.earlier !== null;
+  if (isRestarted && clientOf(client)?.session === null) return [];
   const end = milestones.length;
   for (let i = end - 1; i >= Math.max(0, end - reach); i--) {
     const { process, milestone, facts } = at(milestones, i) ?? {};
-    if (process !== client || facts === undefined) continue;
+    if (process !== client.id || facts === undefined) continue;
+    if (isRestarted && milestone === 'connected' && facts.kind !== 'again') return [];
     // What it had learnt before is no longer so.
     if (milestone === 'released' || milestone === 'expired') return [];
     const path = typeof facts.path === 'string' ? shortPath(facts.path) : '';

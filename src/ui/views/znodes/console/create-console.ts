@@ -5,6 +5,7 @@ import { joinedClients } from '../../../../engine/runs/joined-clients';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import type { PlayerState, PlayerStore } from '../../../../state/player/contract';
 import type { Terminal, TerminalState, TypedLine } from '../../../panels/terminal';
+import { followSelection } from './follow-selection';
 
 export interface ConsoleState extends TerminalState {
   /** Null until it has loaded. */
@@ -45,7 +46,9 @@ export function createConsole(player: PlayerStore): ConsoleStore {
     // Adding a client changes the scenario too.
     if (isOtherRun || (now.scenario !== before.scenario && !store.getState().isStarting)) store.setState(fresh);
     else if (now.undoable.length < before.undoable.length) store.setState({ aside: null, refusal: null, waiting: [] });
+    else if (now.undoable !== before.undoable) store.setState({ aside: null });
   });
+  followSelection(player, store);
   return store;
 }
 

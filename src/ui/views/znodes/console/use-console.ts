@@ -1,12 +1,10 @@
 import { use, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../../engine/i18n/use-words';
-import type { ProcessId } from '../../../../engine/kernel/ids';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import { lastNews } from '../../../../engine/runs/last-news';
 import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
 import { usePageStore } from '../../../../state/page/use-page';
-import type { PlayerState } from '../../../../state/player/contract';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { TerminalContext, type TerminalScreen } from '../../../panels/terminal';
 import {
@@ -35,10 +33,6 @@ export function useConsole(): ConsolePorts {
   useEffect(() => {
     if (hasTranscript) void loadedTerminal(ports);
   }, [hasTranscript, ports]);
-  const selected = usePlayer(selectedClient);
-  useEffect(() => {
-    if (selected !== undefined) store.setState({ user: selected });
-  }, [selected, store]);
   const next = useStore(store, ({ waiting, isStarting }) => (isStarting ? undefined : waiting[0]));
   const isBusy = usePlayer(({ running }) => running !== null);
   useEffect(() => {
@@ -48,12 +42,6 @@ export function useConsole(): ConsolePorts {
     return () => clearTimeout(timer);
   }, [next, isBusy, ports]);
   return ports;
-}
-
-function selectedClient(state: PlayerState): ProcessId | undefined {
-  const { selection } = state;
-  if (selection?.type !== 'process') return undefined;
-  return currentTrace(state).setup.processes.find(({ id, kind }) => id === selection.id && kind === 'client')?.id;
 }
 
 /** What the console has printed up to the moment on the stage. */
