@@ -3,6 +3,7 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import { worldAt } from '../../../engine/kernel/run';
 import { perform } from '../../../engine/scenario/play';
 import { readScript } from '../../../engine/scenario/read-script';
+import { placeButtons } from '../../../ui/views/znodes/edit/place-buttons';
 import { noWishes, withOpened } from '../../../ui/views/znodes/fold';
 import { layoutOf, layoutOfRows, outlineOf, rowsInSight } from '../../../ui/views/znodes/layout';
 import { widthOfAll } from '../../../ui/views/znodes/notes';
@@ -43,6 +44,18 @@ describe('the tree', () => {
         .map(({ path }) => [path.slice(1), tree.znodeAt(path).copies[server - 1][field]])
         .filter(([, mark]) => mark),
     );
+
+  it('leaves out a note that buttons would cut', () => {
+    const layout = layoutOf(tree, { width: 800, height: 300, textSize: 16 }, noWishes, t);
+    const row = layout.rows.find(({ path }) => path === '/set');
+    const kindsWith = (cellsLeft) =>
+      placeButtons(row, { ...layout, width: 2000, cellsLeft }, { isChosen: true, isHovered: false }, t).notes.map(
+        ({ kind }) => kind,
+      );
+    const end = row.notes[0].x + widthOfAll(row.notes);
+    expect(kindsWith(end + 400)).toContain('difference');
+    expect(kindsWith(end)).not.toContain('difference');
+  });
 
   it('marks what has changed on each server', () => {
     expect(marksOf(1, 'change')).toEqual({ gone: 'deleted', mine: 'created', set: 'changed' });

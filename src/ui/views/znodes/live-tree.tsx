@@ -6,7 +6,7 @@ import { type Room, useRoom } from '../../layout/use-room';
 import { useViewport } from '../../panels/use-viewport';
 import { IsAsking } from '../../stage/ring';
 import { EditLine } from './edit/edit-line';
-import { RowButtons, verbOfKey } from './edit/row-buttons';
+import { verbOfKey } from './edit/row-buttons';
 import { useEditor } from './edit/use-editor';
 import { ancestorsOf, noWishes, type Row, withOpened } from './fold';
 import { layoutOfRows, outlineOf, rowsInSight, smallestText } from './layout';
@@ -103,21 +103,8 @@ export const LiveTree = memo(function LiveTree({ znodes, tree, isEditable, selec
             row={row}
             layout={layout}
             id={row.id === chosenId ? activeId : undefined}
-            controls={(isHovered) =>
-              isEditable &&
-              !row.isGap && (
-                <>
-                  <RowButtons
-                    row={row}
-                    layout={layout}
-                    isChosen={row.id === chosenId}
-                    isHovered={isHovered}
-                    begin={(verb) => editor.begin(verb, row.path)}
-                  />
-                  {row.id === edited?.id && <EditLine editor={editor} />}
-                </>
-              )
-            }
+            begin={isEditable && !row.isGap ? (verb) => editor.begin(verb, row.path) : null}
+            form={row.id === edited?.id && <EditLine editor={editor} />}
             press={(column) => press(row, column)}
           />
         ))}

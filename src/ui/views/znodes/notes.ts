@@ -69,6 +69,10 @@ export function placedNotes(all: readonly Note[], left: number, right: number): 
   return notes.map((note, i) => ({ ...note, x: left + spacing + widthOfAll(notes.slice(0, i)) }));
 }
 
+/** Places notes again if they pass the right edge. A part of a note could say something false. */
+export const notesBefore = (notes: readonly PlacedNote[], left: number, right: number): readonly PlacedNote[] =>
+  notes.every((note) => note.x - spacing + widthOf(note) <= right) ? notes : placedNotes(notes, left, right);
+
 const mostLetters = 60;
 
 /** Leaves out the middle of a text that is too wide, because names and addresses often differ only at their end. */

@@ -1,6 +1,8 @@
 import { type HTMLAttributes, type JSX, type ReactNode, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { TreeServer } from '../../../engine/kernel/znodes';
+import { placeButtons, type Verb } from './edit/place-buttons';
+import { RowButtons } from './edit/row-buttons';
 import type { PlacedRow, TreeLayout } from './layout';
 import { describe } from './notes';
 import { ContinuedHead, RowDrawing } from './row-drawing';
@@ -10,17 +12,19 @@ interface TreeRowProps {
   readonly layout: TreeLayout;
   /** Only the chosen row has one. */
   readonly id: string | undefined;
-  /** The buttons and the form, if the user can change the tree. */
-  controls(isHovered: boolean): ReactNode;
+  /** Null if the user cannot change this row. */
+  readonly begin: ((verb: Verb) => void) | null;
+  readonly form: ReactNode;
   /** Gets the server whose column was clicked. */
   press(server: TreeServer | undefined): void;
 }
 
-export function TreeRow({ row, layout, id, controls, press }: TreeRowProps): JSX.Element {
+export function TreeRow({ row, layout, id, begin, form, press }: TreeRowProps): JSX.Element {
   const t = useWords();
   const [isHovered, setHovered] = useState(false);
   const { znode, name, suffix, stems, isOpen, hidden } = row;
   const { scale, servers, cellsLeft, cellWidth } = layout;
+  const buttons = begin && placeButtons(row, layout, { isChosen: id !== undefined, isHovered }, t);
   return (
     <RowFrame
       layout={layout}
@@ -32,7 +36,14 @@ export function TreeRow({ row, layout, id, controls, press }: TreeRowProps): JSX
       aria-expanded={isOpen || hidden > 0 ? isOpen : undefined}
       aria-selected={id !== undefined}
       data-znode={znode?.path}
-      controls={controls(isHovered)}
+      controls={
+        begin && (
+          <>
+            {buttons && <RowButtons buttons={buttons} begin={begin} />}
+            {form}
+          </>
+        )
+      }
       onPointerEnter={({ pointerType }) => setHovered(pointerType === 'mouse')}
       onPointerLeave={() => setHovered(false)}
       onClick={({ clientX, target, currentTarget }) => {
@@ -41,7 +52,7 @@ export function TreeRow({ row, layout, id, controls, press }: TreeRowProps): JSX
         press(znode ? servers[Math.floor((x - cellsLeft) / cellWidth)] : undefined);
       }}
     >
-      <RowDrawing row={row} layout={layout} />
+      <RowDrawing row={buttons ? { ...row, notes: buttons.notes } : row} layout={layout} />
     </RowFrame>
   );
 }
