@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { partsOf } from '../../scripts/archive/scenarios';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { provideSandbox } from '../../src/engine/kernel/decision';
 import { worldAt } from '../../src/engine/kernel/run';
 import { last, toArray } from '../../src/engine/kernel/vector';
 import { hasCutLink, sidesOf } from '../../src/engine/kernel/world';
@@ -19,8 +20,11 @@ import type { Player } from '../../src/state/player/contract';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { toldRun } from '../../src/state/player/told-run';
+import { sandbox } from '../rules/fixture';
 
 type Get = () => Player;
+
+beforeAll(() => provideSandbox(sandbox));
 
 const shipped = (id: string): string => readFileSync(shippedScenarios().find((each) => each.id === id).path, 'utf8');
 const registryOf = (text: string) => ({ entries, scenarios: [{ id: 'run', parts: partsOf(text) }] });
@@ -147,6 +151,10 @@ describe('a client that joins', () => {
 
   it.each([
     ['zookeeper.service.join.paper', cluster('servers: 3\nconfig: {variant: paper}')],
+    [
+      'zookeeper.service.join.code',
+      '---\nservers: 3\ncode: {voteBeats: "function voteBeats() { return false; }"}\n---\n',
+    ],
     ['zookeeper.service.join.voters', shipped('ops-3-two-quorums')],
     ['zookeeper.service.join.differs', `${cluster('servers: 3')}S1 create -x y\nrun settled`],
     ['refused.noClients', cluster('protocol: raft')],
