@@ -10,18 +10,21 @@ export function BranchChip(): JSX.Element | null {
   const count = usePlayer((state) => state.branches.length);
   const open = useOpenDialog();
   if (count === 1) return null;
+  const label = t('story.time.branches', { count });
   return (
     <Button
       kind="quiet"
       className="time-branches"
       aria-keyshortcuts="b"
+      aria-label={label}
+      data-count={count}
       data-testid="story-branches"
       onClick={() => open('branches')}
     >
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <path d="M1 8h5M6 8c4 0 2-5 8-5M6 8c4 0 2 5 8 5" />
       </svg>
-      {t('story.time.branches', { count })}
+      <span>{label}</span>
     </Button>
   );
 }
