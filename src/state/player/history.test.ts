@@ -50,6 +50,16 @@ describe('undo', () => {
     expect([state().scenario, state().notice]).toEqual([before, null]);
   });
 
+  it('outlasts a change of the language, and keeps the title in the new one', () => {
+    player = playerOf('---\ntitle: {en: Three, zh-CN: 三台}\nservers: 3\n---\nrun settled\n');
+    state().toEnd();
+    crash(3);
+    state().setManner({ language: 'zh-CN' });
+    expect(state().title).toBe('三台');
+    state().undo();
+    expect([state().title, state().notice?.id]).toEqual(['三台', 'commands.undone']);
+  });
+
   it('reverts a new branch, a new name and a deletion', () => {
     state().seekStep(stepIndex(10));
     crash(1);

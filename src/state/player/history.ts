@@ -2,6 +2,7 @@ import type { Branch } from '../../engine/runs/made-run';
 import type { Notice } from '../../engine/runs/notice';
 import { isSameRun } from '../../engine/runs/same-run';
 import type { PlayerActions, PlayerState } from './contract';
+import { headingIn } from './heading';
 import type { Store } from './transport';
 import { newsOf } from './watched';
 
@@ -60,7 +61,7 @@ const told = (id: string, command: string): Notice => ({ kind: 'info', id, value
 /** Restores a run, but keeps the steps that became known since then. */
 function broughtBack(state: PlayerState, run: Remembered): Partial<PlayerState> {
   const branches = run.branches.map((branch) => asKnownNow(branch, state.branches));
-  return { ...run, branches, selection: null, problem: null };
+  return { ...run, ...headingIn(run.scenario, state.language), branches, selection: null, problem: null };
 }
 
 function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
