@@ -29,6 +29,16 @@ test('the first picture appears before the scripts load, in the user’s languag
   }
 });
 
+test('in a low window, the first picture has its cards above the buttons, and no tooltip', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openWithoutLife(page);
+  await expect(claim(page)).toHaveCount(1);
+  const buttons = visible(page).locator('.act-buttons');
+  const card = await visible(page).locator('.card').last().boundingBox();
+  expect(card && card.y + card.height).toBeLessThanOrEqual((await buttons.boundingBox())?.y ?? 0);
+  await expect(buttons).toHaveText(/Restore all$/);
+});
+
 test('the first picture has no usable buttons, and screen readers skip it', async ({ page }) => {
   await openWithoutLife(page);
   // Until the styles have loaded, the pictures of all languages are visible.

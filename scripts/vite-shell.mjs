@@ -52,6 +52,7 @@ export function lifeless(markup) {
       .replaceAll(/<button\b[^>]* style="[^>]*>.*?<\/button>/g, '')
       .replaceAll(/<div\b[^>]* style="[^>]*><\/div>/g, '')
       .replaceAll(/<(\w+) class="(?:visually-hidden|link-hit)"[^>]*>[^<]*<\/\1>/g, '')
+      .replaceAll(/<span\b[^>]* role="tooltip"[^>]*>[^<]*<\/span>/g, '')
       .replaceAll(/><\/(?:path|circle|rect|line|ellipse)>/g, '/>')
       .replaceAll(living, '')
   );
@@ -60,7 +61,7 @@ export function lifeless(markup) {
 const changing =
   /<svg class="story-(?:time|stage"[^>]* aria-hidden)(?:(?!<\/?svg).|<svg(?:(?!<\/?svg).)*<\/svg>)*<\/svg>|<canvas.*?<\/canvas>/g;
 const living =
-  / (?:data-(?!is-|status|folded|kind|label)[a-z-]+|id|style|role|type|tabindex|title|aria-(?!hidden|pressed|selected|current)[a-z]+)="[^"]*"/g;
+  / (?:data-(?!is-|status|folded|kind|label)[a-z-]+|id|style|role|type|tabindex|title|aria-(?!hidden|disabled|pressed|selected|current)[a-z]+)="[^"]*"/g;
 
 /**
  * Vite loads the components. The markup needs no styles.

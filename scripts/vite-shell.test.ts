@@ -2,6 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { lifeless } from './vite-shell.mjs';
 
 describe('lifeless markup', () => {
+  it('keeps the look of a disabled button, but not its tooltip', () => {
+    const button = '<button aria-disabled="true">a</button>';
+    expect(lifeless(`${button}<span id="b" role="tooltip">c</span>`)).toBe(button);
+  });
+
   it('has no ids, roles or labels of the live page', () => {
     const markup =
       '<button type="button" id="a" class="b" data-testid="c" data-link="0-1" aria-label="d" tabindex="0" title="e">f</button>';
