@@ -1,6 +1,6 @@
-import { isToken } from '../../engine/kernel/story';
+import { type Cell, isToken } from '../../engine/kernel/story';
 import { textWidth } from '../layout/text-width';
-import { type AlignedLog, type CellRow, cellsIn, columnsOf, hasTermLabels, linedUp } from './card-cells';
+import { type AlignedLog, type CellRow, cellsIn, columnsOf, hasTermLabels, type Log, linedUp } from './card-cells';
 import { diskRoom, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
 
@@ -39,11 +39,7 @@ function onWideCards(cards: readonly LogCard[], first: LogCard): readonly CellRo
     room,
     height,
   );
-  const named = linedUp(
-    cards.map((card) => ({ cells: namedCells(card), earlier: card.place.earlier })),
-    room,
-    height,
-  );
+  const named = linedUp(namedAlike(cards), room, height);
   // The name of an entry must not push out the entry itself, the one before it, or the end of another log.
   const costsTooMuch = cards.some((card, i) => {
     const [short, long] = [plain[i] as CellRow, named[i] as CellRow];
@@ -52,6 +48,18 @@ function onWideCards(cards: readonly LogCard[], first: LogCard): readonly CellRo
     return long.width > room || needed.some((each) => hides(long, card, each) && !hides(short, card, each));
   });
   return costsTooMuch ? plain : named;
+}
+
+/** If one card spells out an entry, all do. Otherwise equal logs would seem to differ. */
+function namedAlike(cards: readonly LogCard[]): readonly Log[] {
+  const keyOf = ({ slot, era, writes }: Cell): string => `${slot} ${era} ${writes}`;
+  const logs = cards.map((card) => ({ cells: namedCells(card), earlier: card.place.earlier }));
+  const spelled = logs.flatMap(({ cells }) => cells.filter(({ label, era }) => label !== String(era)));
+  const names = new Map(spelled.map((cell) => [keyOf(cell), cell.label]));
+  return logs.map(({ cells, earlier }) => ({
+    cells: cells.map((cell) => ({ ...cell, label: names.get(keyOf(cell)) ?? cell.label })),
+    earlier,
+  }));
 }
 
 /** On a disk with one line, the term stands beside the log. */

@@ -69,7 +69,7 @@ export const hasTermLabels = (places: readonly Place[]): boolean =>
   places.some(({ cells }) => cells.length > 0) &&
   places.every(({ cells }) => cells.every(({ label, era }) => label === String(era)));
 
-interface Log {
+export interface Log {
   readonly cells: readonly RowCell[];
   readonly earlier: number;
 }
@@ -92,17 +92,18 @@ function rowsFrom(from: number, last: number, logs: readonly Log[], height: numb
   const widthOf = ({ label }: Cell): number => markWidth({ form: 'entry', label }, height);
   const all = logs.flatMap(({ cells }) => cells);
   let end = from === 0 ? 0 : height * 0.6 + gap;
-  const lefts = Array.from({ length: last + 1 - from }, (_, i) => {
+  const columns = Array.from({ length: last + 1 - from }, (_, i) => {
     const column = all.filter(({ slot }) => slot === from + i);
     const margin = column.some(({ isRinged }) => isRinged) ? ring : 0;
     const left = end + margin;
-    end = left + Math.max(height, ...column.map(widthOf)) + margin + gap;
-    return left;
+    const width = Math.max(height, ...column.map(widthOf));
+    end = left + width + margin + gap;
+    return { x: left + width / 2, width };
   });
   return logs.map(({ cells, earlier }) => ({
     places: cells.flatMap((cell) => {
-      const [left, width] = [lefts[cell.slot - from], widthOf(cell)];
-      return left === undefined ? [] : { cell, x: left + width / 2, width };
+      const column = columns[cell.slot - from];
+      return column === undefined ? [] : { cell, ...column };
     }),
     earlier: Math.max(earlier, Math.min(from, 1 + (cells.at(-1)?.slot ?? -1))),
     width: end - gap,

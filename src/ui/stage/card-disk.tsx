@@ -165,7 +165,7 @@ const pointedBy =
 export function namedCells(props: Pick<CardProps, 'place' | 'words' | 'pointed'>): readonly RowCell[] {
   const { place, words, pointed } = props;
   const isPointed = pointedBy(props);
-  // The leader spells out what a bare label means. On the other cards, it looks like the message that has brought it.
+  // The leader spells out what a bare label means.
   const nameOf = ({ called, writes, label }: Cell): string =>
     called && (writes !== undefined || place.role === 'leads') ? words(called.id, called.values) : label;
   // While it is open, the first write keeps its name. Otherwise it would look like the entry before it.
@@ -218,7 +218,7 @@ const Cells = ({ cells: { places, earlier, height }, x, y, isPointed }: CellsPro
             rx={5}
           />
         ) : (
-          <Mark {...entryOf(cell)} height={height} />
+          <Mark {...entryOf(cell)} width={width} height={height} />
         )}
         {cell.where === 'disk' && isPointed(cell) && (
           <rect

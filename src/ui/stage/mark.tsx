@@ -5,6 +5,8 @@ import { eraName, paintOf } from './era-colour';
 
 type MarkProps = Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'> & {
   readonly height: number;
+  /** By default, what its label needs. */
+  readonly width?: number;
   /** A message that waits at a cut. */
   readonly isMissing?: boolean;
 };
@@ -33,7 +35,7 @@ export const markWidth = (token: Pick<Token, 'form' | 'label'>, height: number):
 /** What a message carries and what it leaves on a card look the same. The centre is at 0, 0. */
 export const Mark = memo(function Mark(props: MarkProps): JSX.Element {
   const { form, label, final, height, isMissing = false } = props;
-  const width = markWidth(props, height);
+  const width = props.width ?? markWidth(props, height);
   const isEntry = form === 'entry' || form === 'snapshot';
   const look =
     isMissing || form === 'truncate'
