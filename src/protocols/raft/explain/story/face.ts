@@ -45,7 +45,8 @@ function linesOf(server: Server, { role, stance }: Place, world: World<Raft>): r
   if (leader === null && isSavingVote(server, world)) return [[say('face.savesVote')], [say('face.savesVote.short')]];
   if (leader === null) return showsVote(server, world) ? [stance] : [[say('face.waits')], [say('face.waits.short')]];
   const link = world.links[positionOf(world, leader)]?.[positionOf(world, server.id)];
-  const isSilent = link?.cut || processOf(world, leader)?.status !== 'up';
+  const followed = processOf(world, leader);
+  const isSilent = link?.cut || followed?.status !== 'up' || contextOf(followed)?.role.type !== 'leader';
   const named = { leader: nameIn(world, leader) };
   if (counterOn(server, world) !== 'none') return [stance];
   return [[say(isSilent ? 'face.silent' : 'stance.follows', named)], [say('face.of', named)]];
