@@ -117,6 +117,10 @@ export interface Claim<Kind extends string = string> {
   readonly about: readonly Subject[];
   /** The entries that it speaks of, at most one of each log. By default, that is the `index` of its sentence in every log. */
   readonly entries?: readonly NamedEntry[] | undefined;
+  /** The slot of the tally that it speaks of, if that need not be the oldest. */
+  readonly countedSlot?: number | undefined;
+  /** The full tally that it announces, if the world has forgotten it. It shows until the count of `countedSlot` has begun. */
+  readonly finishedTally?: Tally | undefined;
   readonly next: Question | WhatIf | null;
   /** Why one vote beats another, row by row. */
   readonly contest: Contest | null;

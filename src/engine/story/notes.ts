@@ -51,5 +51,14 @@ function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim, step:
   const [because, chapter] = [rest, title.exec(whole)?.[1]].map((part) => part && plain(part));
   const own = { kind: noteKind, says: plain(first), because: because || null, chapter: chapter || claim.chapter };
   const entries = since === step ? claim.entries : undefined;
-  return { step, at, isTitled: chapter !== undefined, claim: { ...claim, ...pointer, ...own, entries, contest: null } };
+  const noted: Claim = {
+    ...claim,
+    ...pointer,
+    ...own,
+    entries,
+    contest: null,
+    countedSlot: undefined,
+    finishedTally: undefined,
+  };
+  return { step, at, isTitled: chapter !== undefined, claim: noted };
 }

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../engine/kernel/ids';
-import type { Tally } from '../../engine/kernel/story';
+import type { Claim, Tally } from '../../engine/kernel/story';
 
 export type Quorum = Tally['quorums'][number];
 
@@ -30,14 +30,26 @@ export function placesOf({ need, have, missing, showsAllComing }: Quorum, canCom
 }
 
 /**
- * The oldest unfinished tally, or else the newest one, and how many more writes wait. An old leader that was cut off still
- * counts, but only what the newest epoch or an election counts matters.
+ * The tally of the claim, or the oldest unfinished one, or else the newest, and how many more writes wait. An old leader that was
+ * cut off still counts, but only what the newest epoch or an election counts matters.
  */
-export function shownTally(tallies: readonly Tally[]): { readonly tally: Tally | null; readonly more: number } {
+export function shownTally(
+  tallies: readonly Tally[],
+  claim?: Claim,
+): { readonly tally: Tally | null; readonly more: number } {
+  if (claim?.finishedTally && awaitsCount(claim, tallies)) return { tally: claim.finishedTally, more: 0 };
   const eraOf = ({ era }: Tally): number => (typeof era === 'number' ? era : Number.POSITIVE_INFINITY);
   const newest = Math.max(...tallies.map(eraOf));
   const current = tallies.filter((tally) => eraOf(tally) === newest);
   const unfinished = current.filter(({ enough }) => !enough);
   const more = unfinished.slice(1).filter(({ slot }) => slot !== null).length;
-  return { tally: unfinished[0] ?? current.at(-1) ?? null, more };
+  const named = unfinished.find(({ by, slot }) => by === claim?.actor && slot === claim.countedSlot);
+  return { tally: named ?? unfinished[0] ?? current.at(-1) ?? null, more };
 }
+
+/** Whether the actor is still at an earlier slot than that of the claim, or has no answer for it yet. */
+const awaitsCount = ({ actor, countedSlot = 0 }: Claim, tallies: readonly Tally[]): boolean =>
+  tallies.some(({ by, slot, quorums }) => {
+    if (by !== actor || slot === null) return false;
+    return slot < countedSlot || (slot === countedSlot && quorums.every(({ have }) => have.length === 0));
+  });

@@ -50,8 +50,8 @@ function SceneTalk({ answer: Answer, talliesIn, scene }: StoryTalkProps & { read
   const world = usePlayer(worldAtPlayhead);
   const { getState } = usePlayerStore();
   const { tally, more } = useMemo(
-    () => shownTally(talliesIn?.(getState()) ?? getState().entry.story.tallies(world)),
-    [getState, talliesIn, world],
+    () => shownTally(talliesIn?.(getState()) ?? getState().entry.story.tallies(world), scene.claim),
+    [getState, talliesIn, world, scene.claim],
   );
   const terms = useTerms(scene, tally);
   const [help, show] = useState<Help | null>(null);

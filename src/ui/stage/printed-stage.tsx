@@ -120,7 +120,7 @@ export function PrintedStage({
       {hasClaim && <Claimed scene={scene} height={row.bottom + foot} />}
       {hasClaim && (
         <Counted
-          tally={shownTally(story.tallies(world)).tally}
+          tally={shownTally(story.tallies(world), scene?.claim).tally}
           world={world}
           top={row.bottom + 10}
           end={width - margin - (contest ? contestWidth : 0)}

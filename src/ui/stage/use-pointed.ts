@@ -31,7 +31,7 @@ export function usePointed(
   const needsHelp = places.some(({ cells }) => cells.some(({ called }) => called !== undefined));
   // Next to an alarm, a ring would look like its cause.
   const isCounted = needsHelp && meant === undefined && claim?.tone !== 'broken';
-  const { tally } = shownTally(isCounted ? story.tallies(world) : []);
+  const { tally } = shownTally(isCounted ? story.tallies(world) : [], claim);
   const slot = typeof meant === 'number' ? meant - 1 : (tally?.slot ?? null);
   const era = tally?.era ?? (typeof term === 'number' ? term : null);
   const entries = claim?.entries;

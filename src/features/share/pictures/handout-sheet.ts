@@ -55,8 +55,8 @@ export function sheetOf({ entry, trace, link, font, language, t, views }: Sheet,
     return `<p class="key">${parts.join(' ')}</p>\n`;
   };
   let hasTally = false;
-  const tallyOf = (tallies: readonly Tally[], world: AnyWorld): string => {
-    const { tally } = shownTally(tallies);
+  const tallyOf = (tallies: readonly Tally[], world: AnyWorld, claim?: Claim): string => {
+    const { tally } = shownTally(tallies, claim);
     if (tally === null) return '';
     hasTally = true;
     const quorums = tally.quorums.map(

@@ -43,12 +43,13 @@ function* writeHandout(input: HandoutInput, easel: Easel, work: Work): Generator
   const moments = keyMoments(run, trace, range);
   const worlds = moments.map(({ now }) => worldOf(trace, stepAt(trace, now)));
   const keys = worlds.map(keyOf);
-  const section = (part: StagePart, now: Instant, { tone }: Claim, text: string, before = ''): string => {
+  const section = (part: StagePart, now: Instant, claim: Claim, text: string, before = ''): string => {
+    const { tone } = claim;
     const picture = print(createElement(PrintedStage, { ...part, now }));
     const heading = `<h2${tone === 'broken' ? ' class="broken"' : ''}>${escaped(part.title)}</h2>`;
     const world = worldOf(part.trace, stepAt(part.trace, now));
     // At an alarm, the count that caused it is over, and the next one would seem to contradict it.
-    const tally = tone === 'broken' ? '' : tallyOf(part.entry.story.tallies(world), world);
+    const tally = tone === 'broken' ? '' : tallyOf(part.entry.story.tallies(world), world, claim);
     return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${tally}${viewAt(part, now)}`;
   };
   const chapters = chaptersIn(run, range);

@@ -6,7 +6,7 @@ import { toArray } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { tell } from '../../../engine/story/telling';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
-import { placesOf } from '../../../ui/caption/places-of';
+import { placesOf, shownTally } from '../../../ui/caption/places-of';
 import { cardsAfter } from '../../../ui/stage/cards-fixture';
 import { eraName, paintOf } from '../../../ui/stage/era-colour';
 import { raftEntry } from '../entries';
@@ -81,4 +81,35 @@ it('shortened logs begin at the same index, unless one ends before it', () => {
     [...card.matchAll(/"card-kept"[^>]*>(\d+)</g)].map(([, index]) => index).join(' '),
   );
   expect(indexes).toEqual(['7 8 9 10 11 12', '7 8 9 10', '1 2', '', '']);
+});
+
+it('an entry has the same name on every card, whatever follows it', () => {
+  const commands = 'run settled\nS1 set x 1\nrun 100us\ncrash S1\nrun until leaderElected';
+  const cards = cardsAfter(campaign('servers: 5', commands), { entry: raftEntry });
+  expect(cards.slice(1).map((card) => card.includes('>1 | x = 1<'))).toEqual([true, true, true, true]);
+});
+
+it('different entries at one index are equally wide, so that no log seems to have a hole', () => {
+  const disks = 'disks: {S1: {log: [1, 100]}, S2: {log: [1, 2]}}';
+  const cards = cardsAfter(campaign(disks, 'by hand'), { entry: raftEntry });
+  const [wide, narrow] = cards.map((card) => card.match(/token-plate" width="[\d.]+/g));
+  expect(wide).toHaveLength(2);
+  expect(narrow).toEqual(wide);
+});
+
+it('a leader that has restarted as a follower stays silent', () => {
+  const cards = cardsAfter(campaign('servers: 3', 'run settled\ncrash S1\nstart S1\nrun 20ms'), { entry: raftEntry });
+  expect(cards[1]).toContain('>S1 is silent<');
+});
+
+it('the votes of the winner stay until its first entry has an ACK', () => {
+  const shownAfter = (wait: string) => {
+    const trace = traceOf(campaign('servers: 5', `crash S2\ncrash S4\nrun until leaderElected\n${wait}`));
+    const won = toArray(tell(trace, story).scenes).find(({ claim }) => claim.kind === 'leads');
+    const { tally } = shownTally(story.tallies(trace.head.world), won?.claim);
+    return tally && { title: t(tally.of), enough: tally.enough, who: tally.quorums[0].have.map(({ id }) => id) };
+  };
+  expect(shownAfter('')).toEqual({ title: 'Votes for S1', enough: true, who: [1, 3, 5] });
+  expect(shownAfter('run until S3 sends Appended')?.title).toBe('ACKs for a term-1 entry');
+  expect(shownAfter('run settled')).toBeNull();
 });

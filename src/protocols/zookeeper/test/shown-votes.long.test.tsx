@@ -86,3 +86,9 @@ it('the block of a typed entry has no path, unlike that of a request', () => {
     '/t200000001',
   ]);
 });
+
+it('the tally counts the write that the reason names', () => {
+  const run = runOf('run settled\nisolate S2\nS2 create /a\nrun 5ms\nS2 create /b\nrun 5ms');
+  const words = renderToStaticMarkup(<PrintedStage {...run} now={endOf(run.trace)} hasClaim />);
+  expect(words.match(/Write [\d.]+ needs|ACKs for [\d.]+/g)).toEqual(['Write 2.2 needs', 'ACKs for 2.2']);
+});

@@ -142,8 +142,11 @@ function Count(): JSX.Element {
   const t = useWords();
   const world = usePlayer(worldAtPlayhead);
   const story = usePlayer(({ entry }) => entry.story);
-  const isBroken = usePlayer((state) => currentScene(state)?.claim.tone === 'broken');
-  const { tally } = useMemo(() => shownTally(isBroken ? [] : story.tallies(world)), [story, world, isBroken]);
+  const claim = usePlayer((state) => currentScene(state)?.claim);
+  const { tally } = useMemo(
+    () => shownTally(claim?.tone === 'broken' ? [] : story.tallies(world), claim),
+    [story, world, claim],
+  );
   return (
     <div className="stop-count">
       {tally && <strong>{t(tally.of)}</strong>}

@@ -19,7 +19,7 @@ import { areEnough, areLinked, isDeaf, overviewOf, reachesMajority } from './ove
 import { claimOf, say } from './say';
 import { aboutRemoved, afterSuccess, remedy, whyVain } from './situation';
 import { whileCampaigns, whileIn, whileLeads } from './stays-true';
-import { rivalsIn, votersFor } from './tallies';
+import { rivalsIn, votersFor, winningVotes } from './tallies';
 
 /** The page does not say that a timer has a shorter time left. The next claim says what the server does then. */
 const shortestTimer = 1000;
@@ -291,7 +291,11 @@ function whyUnheard(world: World<Raft>, candidate: ProcessId, given: readonly Pr
 export function toldWin({ step, world, actor }: Event, term: number): Claim {
   const newest = Math.max(...world.processes.map(termOf));
   if (newest <= term || overviewOf(world).leader?.id === actor)
-    return { ...toldLeader(world, actor), ...byOldVote({ step, world, actor }, term) };
+    return {
+      ...toldLeader(world, actor),
+      ...winningVotes({ step, world, actor }),
+      ...byOldVote({ step, world, actor }, term),
+    };
   return claimOf(
     'winsLate',
     actor,

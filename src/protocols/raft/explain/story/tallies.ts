@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { oncePer } from '../../../../engine/kernel/once-per';
-import type { Tally } from '../../../../engine/kernel/story';
+import type { Claim, Tally } from '../../../../engine/kernel/story';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { sendersTo } from '../../../shared/upcoming';
@@ -10,9 +10,9 @@ import { type Members, poll } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
 import { holds } from '../../model/rules';
 import type { Raft, RaftContext } from '../../model/state';
-import { contextOf, leaders, type Server, stableOf, stateOf, termOf } from '../cluster';
+import { contextOf, leaders, membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
 import { entryName } from './entry-name';
-import { isOneLeaderATerm } from './event';
+import { type Event, isOneLeaderATerm } from './event';
 import { areEnough, areLinked, committedIn, disksWith, overviewOf, reachesMajority } from './overview';
 import { amongVoters, finding, say } from './say';
 
@@ -142,6 +142,27 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
     ];
   });
 });
+
+/** A leader forgets its votes, so only the step in which it wins has them. Next it counts the entry that begins its term. */
+export function winningVotes({
+  step,
+  world,
+  actor,
+}: Omit<Event, 'past'>): Pick<Claim, 'finishedTally' | 'countedSlot'> {
+  const have = step.effects.flatMap((effect) =>
+    effect.type === 'because' && effect.rule === 'majority-voted' ? (effect.facts.voters as readonly ProcessId[]) : [],
+  );
+  const count = counted(world, membersOf(world, actor), { have, coming: [] }, (id) =>
+    finding('why.silent', { name: nameIn(world, id) }),
+  );
+  // A rule of the user can elect a server without a majority.
+  if (!count.enough) return {};
+  const of = say('tally.votes', { name: nameIn(world, actor) });
+  return {
+    finishedTally: { of, by: actor, slot: null, value: null, era: 'vacant', note: null, ...count },
+    countedSlot: lastIndex(stableOf(processOf(world, actor) as Server).log) - 1,
+  };
+}
 
 interface Voters {
   readonly arrived: readonly ProcessId[];

@@ -2,7 +2,7 @@ import type { Question, Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { RuleId } from '../../../../engine/kernel/protocol';
 import type { WhatIf } from '../../../../engine/kernel/story';
-import { last } from '../../../../engine/kernel/vector';
+import { last, lowerBound } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { isSame } from '../../model/memory';
@@ -65,7 +65,8 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
       }),
     };
   const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };
-  return { ...told, because: say('because.stuck', values), next: whyOpen(leader.id, stuck) };
+  const countedSlot = lowerBound(leader.context.stable.history, ({ zxid }) => zxid >= stuck);
+  return { ...told, countedSlot, because: say('because.stuck', values), next: whyOpen(leader.id, stuck) };
 }
 
 const whyOpen = (leader: ProcessId, zxid: Zxid): Question => ({
