@@ -6,29 +6,33 @@ import { eraClass } from './mark';
 import { Marks, Pill } from './pill';
 import { translateTo, type Way } from './ways';
 
-interface MessagesProps extends Omit<Flights, 'losses'> {
+interface MessagesProps extends Pick<Flights, 'large' | 'heartbeats'> {
   readonly size: number;
   readonly now: number;
   /** A picture that never moves needs only the present look of each message. */
   readonly isStill?: boolean;
 }
 
-/** Tails, heartbeats and the messages with text. React draws them once for each step, and D3 moves them with every frame. */
-export const Messages = ({ large, crowd, heartbeats, size, now, isStill = false }: MessagesProps): JSX.Element => (
+/** They lie below all messages. Otherwise a label on the same way would look struck out. */
+export const Tails = ({ now, ...flights }: Omit<Flights, 'losses'> & { readonly now: number }): JSX.Element => (
+  <g className="sky-ways">
+    {withTails(flights).map((flight) => (
+      <g
+        key={flight.id}
+        ref={boundTo(flight)}
+        className={`${flight.size === 'full' ? 'sky-tail' : 'sky-tail is-thin'} ${colourOf(flight)}`}
+      >
+        {flight.size === 'full' && !flight.isOnWire && <Ahead way={flight.way} />}
+        <path className="sky-laid" d={laidOf(flight, now)} />
+        <path className="sky-tip" d={tipOf(flight, now)} />
+      </g>
+    ))}
+  </g>
+);
+
+/** Heartbeats and the messages with text. React draws them once for each step, and D3 moves them with every frame. */
+export const Messages = ({ large, heartbeats, size, now, isStill = false }: MessagesProps): JSX.Element => (
   <>
-    <g className="sky-ways">
-      {withTails({ large, crowd, heartbeats }).map((flight) => (
-        <g
-          key={flight.id}
-          ref={boundTo(flight)}
-          className={`${flight.size === 'full' ? 'sky-tail' : 'sky-tail is-thin'} ${colourOf(flight)}`}
-        >
-          {flight.size === 'full' && !flight.isOnWire && <Ahead way={flight.way} />}
-          <path className="sky-laid" d={laidOf(flight, now)} />
-          <path className="sky-tip" d={tipOf(flight, now)} />
-        </g>
-      ))}
-    </g>
     {heartbeats.map((flight) => (
       <circle
         key={flight.id}
@@ -75,7 +79,7 @@ const displayIf = (isShown: boolean): string => (isShown ? 'inline' : 'none');
 
 /** Nobody sees a smaller move, in design units. */
 const leastMove = 0.3;
-/** The crowd is painted below the tails, so these end at the edge of a small mark. */
+/** A tail ends at the edge of a small mark, because it would shine through. */
 const smallRadius = 10;
 const joints = 8;
 
@@ -94,11 +98,11 @@ const boundTo =
     void select(element).datum(flight);
 
 /**
- * Returns a function that moves everything that `Messages` has drawn to its place at an instant. Messages sink behind their card
+ * Returns a function that moves everything that `Messages` and `Tails` have drawn to its place at an instant. Messages sink behind their card
  * only while time moves: if it stands still, half a message would be hidden.
  */
-export function attachFlights(group: SVGGElement): (now: number, isMoving: boolean) => void {
-  const tails = select(group).selectAll<SVGGElement, Flight>('.sky-tail');
+export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): (now: number, isMoving: boolean) => void {
+  const tails = select(tailGroup).selectAll<SVGGElement, Flight>('.sky-tail');
   const messages = select(group).selectAll<SVGGElement, Flight>('.sky-messages > g, .sky-heartbeat');
   const [laid, tips] = [tails.select('.sky-laid'), tails.select('.sky-tip')];
   const [marks, pills] = [messages.select('.sky-marks'), messages.select('.sky-pill')];

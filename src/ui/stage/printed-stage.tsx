@@ -25,7 +25,7 @@ import { Cuts } from './cuts';
 import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from './flights';
 import { heldIn } from './held';
 import { Mark } from './mark';
-import { LabelledWays, Messages } from './messages';
+import { LabelledWays, Messages, Tails } from './messages';
 import { placesIn } from './places-in';
 import { RulesOffBanner, useBannerInSky } from './rules-off';
 import { sizes as allSizes } from './sizes';
@@ -132,8 +132,9 @@ export function PrintedStage({
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
       <LabelledWays crowd={crowd} />
+      <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
       <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />
-      <Messages {...{ large, crowd, heartbeats, now }} isStill size={sizes.message} />
+      <Messages large={large} heartbeats={heartbeats} now={now} isStill size={sizes.message} />
       <Queues slots={slots} />
       <Cuts {...{ held, losses, sky }} />
       <StillCards story={story} {...{ world, row, places, sizes, markedDisk, trace, now }} lanes={run.telling.lanes} />

@@ -11,7 +11,7 @@ import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
 import { useReducedMotion } from '../reduced-motion';
 import { flightsIn, isSwarm, textsOf } from './flights';
-import { LabelledWays, Messages } from './messages';
+import { LabelledWays, Messages, Tails } from './messages';
 import type { Row, Seat } from './row';
 import type { Sizes } from './sizes';
 import { shownInstant, useFlight } from './use-flight';
@@ -49,19 +49,23 @@ export function Sky({ world, run, row, seats, places, chosen, sizes, measures, i
   const isExplained = usePlayer(({ isPlaying }) => !isPlaying && measures.kind === 'projector');
   const crowd = isExplained && row.form !== 'column' && faint.length > 6 ? [] : faint;
   const group = useRef<SVGGElement>(null);
+  const tails = useRef<SVGGElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const look = row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint;
-  useFlight({ world, group, crowd, canvas, look, measures });
+  useFlight({ world, group, tails, crowd, canvas, look, measures });
   return (
     <>
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <Wires {...sky} />
         <LabelledWays crowd={crowd} />
+        <g ref={tails}>
+          <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
+        </g>
       </svg>
       <canvas ref={canvas} className="story-stage" />
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <g ref={group}>
-          <Messages {...{ large, crowd, heartbeats, now }} size={sizes.message} />
+          <Messages large={large} heartbeats={heartbeats} now={now} size={sizes.message} />
         </g>
       </svg>
       <SkyHand flights={[...large, ...crowd, ...heartbeats]} {...{ sky, losses }} />

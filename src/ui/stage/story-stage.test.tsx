@@ -103,3 +103,8 @@ it('an open write keeps its name while nobody counts for it', () => {
   page = createPage(player);
   expect(markupIn(page, <StoryStage />)).toMatch(/>1 \| x.=.1</);
 });
+
+it('draws the tails below the small votes, which would otherwise look struck out', () => {
+  const markup = stageOf('---\nservers: 3\n---\nrun until S2 sends NOTIFICATION', phone);
+  expect(markup.match(/sky-ways|<canvas|sky-messages/g)).toEqual(['sky-ways', '<canvas', 'sky-messages']);
+});

@@ -15,6 +15,7 @@ interface Motion {
   readonly world: AnyWorld;
   /** It has what React has drawn. */
   readonly group: RefObject<SVGGElement | null>;
+  readonly tails: RefObject<SVGGElement | null>;
   /** The small messages. They are painted on the canvas. */
   readonly crowd: readonly Flight[];
   readonly canvas: RefObject<HTMLCanvasElement | null>;
@@ -23,12 +24,12 @@ interface Motion {
 }
 
 /** Keeps the messages at the playhead, in every frame. */
-export function useFlight({ world, group, crowd, canvas, look, measures }: Motion): void {
+export function useFlight({ world, group, tails, crowd, canvas, look, measures }: Motion): void {
   const player = usePlayerStore();
   const isCalm = useReducedMotion();
   useLayoutEffect(() => {
     const paint = canvas.current === null ? null : attachCrowd(canvas.current, crowd, look, measures);
-    const moveNamed = group.current === null ? null : attachFlights(group.current);
+    const moveNamed = group.current && tails.current && attachFlights(group.current, tails.current);
     const move = (state: PlayerState): void => {
       const now = shownInstant(state, isCalm);
       paint?.(now);
