@@ -2,7 +2,6 @@ import type { StepIndex } from '../../engine/kernel/ids';
 import { rewind } from '../../engine/kernel/run';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
-import { lastStep } from '../../engine/runs/timeline';
 import { tellInParts } from '../../engine/story/telling';
 import type { PlayerState } from './contract';
 
@@ -15,15 +14,14 @@ export interface PartlyTold {
   readonly work: Iterator<void>;
 }
 
-/** An election takes several steps for each pair of servers. Up to these sizes, telling it at once is too quick to notice. */
-const toldAtOnce = { processes: 9, steps: 300 };
+/** In a larger cluster, an election has more steps, and each takes longer to tell. */
+const mostProcessesAtOnce = 9;
 
 /** Null if the story of the act at the playhead can be told at once. */
 export function beginTelling(state: PlayerState): PartlyTold | null {
   const { step, entry, isLive } = state;
   const whole = currentTrace(state);
-  const isLong = whole.setup.processes.length > toldAtOnce.processes && lastStep(whole) - step > toldAtOnce.steps;
-  if (!isLive || !isLong) return null;
+  if (!isLive || whole.setup.processes.length <= mostProcessesAtOnce) return null;
   return { whole, step, beginning: rewind(whole, step + 1), work: tellInParts(whole, entry.story) };
 }
 
