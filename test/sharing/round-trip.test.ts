@@ -124,11 +124,12 @@ describe('a saved run', () => {
   });
 });
 
-it('a saved run still knows which request the page has added', async () => {
+it('a saved run still knows which request an earlier release has added', async () => {
   const player = playerOf('main-job');
   player.getState().setManner({ isWorkbench: false });
   player.getState().toEnd();
-  player.getState().command('crash leader');
+  const request = { type: 'create', path: '/epoch-1', data: '1' };
+  player.getState().act({ type: 'request', process: 1, request, isAdded: true });
   const made = await linkOf(saved(player.getState()), 'https://example.org/');
   const opened = made.ok ? await openLink(new URL(made.link), registry) : null;
   if (opened?.ok !== true) throw new Error(JSON.stringify(opened));
