@@ -2,6 +2,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Waiting, WhatIf } from '../../../engine/kernel/story';
 import { nameIn, positionOf, processOf, type World } from '../../../engine/kernel/world';
+import { majority } from '../quorum';
 import { about, claim, general, news } from '../story';
 import { nameList } from './name-list';
 
@@ -27,6 +28,7 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
     cause: causes.size > 1 ? 'mixed' : causes.has('up') ? 'cut' : causes.has('paused') ? 'paused' : 'down',
     wants: quorum === undefined ? wants : 'count',
     ...quorum,
+    isMajority: quorum !== undefined && quorum.need === majority(quorum.of),
   };
   return {
     claim: claim('waiting', general('story.waits', values), news, {
