@@ -1,14 +1,12 @@
+import { entries } from '../../src/cli/entries';
 import { openScenario } from '../../src/engine/runs/opening';
 import { tell } from '../../src/engine/story/telling';
-import { entries } from '../../src/protocols/zookeeper-service/entries';
 import { registryOf } from '../shared-run';
 import '../../src/state/player/add-client';
 import { createPlayer } from '../../src/state/player/create-player';
-import { entry, stillClock } from '../../src/state/player/player-fixture';
+import { stillClock } from '../../src/state/player/player-fixture';
 import { toldRun } from '../../src/state/player/told-run';
 import { stopwatch } from '../stopwatch';
-
-const both = [entry, ...entries];
 
 /** A time, and that of the same run without clients. */
 export interface Compared {
@@ -18,8 +16,8 @@ export interface Compared {
 
 /** From the click to the told run. The code of the service is loaded, but has never run. */
 export async function measureJoining({ root }: { readonly root: string }): Promise<Compared> {
-  const known = { ...registryOf(root), entries: both };
-  await Promise.all(both.map((each) => each.joining?.()));
+  const known = { ...registryOf(root), entries };
+  await Promise.all(entries.map((each) => each.joining?.()));
   const opening = stopwatch();
   const { getState } = createPlayer(known, stillClock(), { isWorkbench: false });
   getState().toEnd();
@@ -39,7 +37,7 @@ interface StartInput {
 export function measureTellingClients({ servers, start }: StartInput): Compared {
   const timeOf = (more: object): number => {
     const parts = { fields: { servers: String(servers), ...more }, firstLine: 1, lines: ['run settled'] };
-    const opened = openScenario({ id: 'start', parts }, { entries: both, scenarios: [] });
+    const opened = openScenario({ id: 'start', parts }, { entries, scenarios: [] });
     if (!opened.ok || opened.problem !== null) throw new Error('the cluster settles');
     const lap = stopwatch();
     tell(opened.trace, opened.entry.story);

@@ -1,10 +1,9 @@
+import { entries } from '../../src/cli/entries';
 import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import { linkOf } from '../../src/engine/sharing/link';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
-import { raftEntry } from '../../src/protocols/raft/entries';
 import { type ButtonId, pressButton } from '../../src/state/player/buttons';
 import { liveCluster } from '../../src/state/player/live-fixture';
-import { entry as zookeeper } from '../../src/state/player/player-fixture';
 import { atMost, detail, type Figure } from '../figures';
 import { delayOfKey } from '../page/key-delay';
 import { atRest } from '../page/rest';
@@ -30,7 +29,7 @@ const round: readonly ButtonId[] = ['kill', 'restore', 'split', 'restore', 'writ
 export async function actFigures(bench: Bench): Promise<readonly Figure[]> {
   return withBrowser(bench.root, await bench.page(), async (pages) => {
     const figures: Figure[] = [];
-    for (const entry of [zookeeper, raftEntry as unknown as ProtocolEntry]) {
+    for (const entry of entries.filter(({ protocol }) => ['zookeeper', 'raft'].includes(protocol.id))) {
       const group = `from the act to the picture, ${entry.protocol.id}`;
       let firstMs: number | null = null;
       for (const cluster of clusters) {

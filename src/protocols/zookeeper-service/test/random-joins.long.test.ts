@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { actorOf, begin, eventName, intervene, runTo } from '../../src/engine/kernel/run';
-import { toArray } from '../../src/engine/kernel/vector';
-import type { AnyTrace } from '../../src/engine/runs/any-trace';
-import { madeRunOf } from '../../src/engine/runs/made-run';
-import { currentTrace } from '../../src/engine/runs/selectors';
-import { endOf, lastStep } from '../../src/engine/runs/timeline';
-import { withClient } from '../../src/engine/runs/with-client';
-import { tell } from '../../src/engine/story/telling';
-import { type Dice, diceOf } from '../../src/protocols/shared/test/dice';
-import { zookeeperEntry } from '../../src/protocols/zookeeper/entries';
-import { drawActs } from '../../src/protocols/zookeeper/test/properties/possible-acts';
-import { serviceEntry } from '../../src/protocols/zookeeper-service/entries';
-import { joining } from '../../src/protocols/zookeeper-service/explain/joining/joining';
-import { drawCall, drawFault, themes } from '../../src/protocols/zookeeper-service/test/properties/possible-acts';
-import { seedsOf } from '../share';
+import { seedsOf } from '../../../../test/share';
+import { actorOf, begin, eventName, intervene, runTo } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { madeRunOf } from '../../../engine/runs/made-run';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { endOf, lastStep } from '../../../engine/runs/timeline';
+import { withClient } from '../../../engine/runs/with-client';
+import { tell } from '../../../engine/story/telling';
+import { type Dice, diceOf } from '../../shared/test/dice';
+import { zookeeperEntry } from '../../zookeeper/entries';
+import { drawActs } from '../../zookeeper/test/properties/possible-acts';
+import { serviceEntry } from '../entries';
+import { joining } from '../explain/joining/joining';
+import { drawCall, drawFault, themes } from './properties/possible-acts';
 
 function shaken(start: AnyTrace, dice: Dice, draw): AnyTrace {
   let trace = start;
