@@ -49,6 +49,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
   async console(page) {
     await openAtEnd(page, 'session-stale-read');
+    await page.getByTestId('view-znodes').click();
     await page.getByTestId('console').getByRole('combobox').waitFor();
     for (const line of ['create /jobs', 'ls -w /jobs', 'create -e -s /jobs/job- mine', 'ls /jobs', '']) {
       await page.getByTestId('console').getByRole('textbox').fill(line);
