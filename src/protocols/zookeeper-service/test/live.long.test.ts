@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
+import { createTranslator } from '../../../engine/i18n/translator';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import { clusterStatus, isIdle } from '../../../state/player/cluster-status';
 import type { Player } from '../../../state/player/contract';
 import { liveCluster } from '../../../state/player/live-fixture';
+import { isMoving } from '../../../state/player/shown';
 import { watched } from '../../../state/player/watched';
 import { entries } from '../entries';
+import { runCommand, skipAnimation } from '../panels/console/run-command';
 
 const clusterWith = (line: string) =>
   liveCluster(
@@ -34,4 +37,13 @@ it('the session of a dead client expires while the user watches', async () => {
 
 it.each(['A create -e /brief x', 'A create -t 864000000 /brief x'])('nothing is in reach after %s', (line) => {
   expect(isIdle(clusterWith(line).get())).toBe(true);
+});
+
+it('the cluster goes on after the user skips to the answer of a call', async () => {
+  const { get, watch, player } = clusterWith('');
+  const outcome = runCommand(player, 'A ls /', createTranslator('en'));
+  await watch(0.2);
+  skipAnimation(player, outcome);
+  await watch(2);
+  expect([isMoving(get()), get().life !== null]).toEqual([true, true]);
 });

@@ -56,7 +56,10 @@ export function skipAnimation(player: PlayerStore, { calledAt }: TerminalState):
 function jumpToAnswer(player: PlayerStore): void {
   const state = player.getState();
   const { now } = untilAnswered(rewind(currentTrace(state), state.step), state.entry).head.world;
-  if (now > state.playhead) state.stopAt(now);
+  if (now <= state.playhead) return;
+  // A pause at the end of the story would also stop the live cluster.
+  if (state.isLive) state.seek(now);
+  else state.stopAt(now);
 }
 
 function complaintIn({ problem, notice }: PlayerState, t: Translate): string | null {
