@@ -3,6 +3,7 @@ import type { Sentence } from '../../engine/kernel/describe';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { isRunning, nameIn, processOf, type World } from '../../engine/kernel/world';
+import { majority } from './quorum';
 
 /** A text for the buttons that several protocols need. */
 export const buttonText = (id: string, values: Facts = {}): Sentence => ({ id: `story.button.${id}`, values });
@@ -24,7 +25,7 @@ export function requestTo<P extends ProtocolTypes>(world: World<P>, id: ProcessI
 export function largestMinority(
   voters: readonly ProcessId[],
   leader: ProcessId | null,
-  isQuorum = (ids: readonly ProcessId[]): boolean => ids.length > voters.length / 2,
+  isQuorum = (ids: readonly ProcessId[]): boolean => ids.length >= majority(voters.length),
 ): readonly ProcessId[] {
   const distance = (id: ProcessId): number => (leader === null ? 0 : Math.abs(id - leader));
   const minority = leader === null ? [] : [leader];

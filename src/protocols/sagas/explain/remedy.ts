@@ -1,5 +1,6 @@
 import type { WhatIf } from '../../../engine/kernel/story';
-import { hasCutLink, nameIn, type World } from '../../../engine/kernel/world';
+import { hasCutLink, type World } from '../../../engine/kernel/world';
+import { ifHeals, ifReturns } from '../../shared/faults/wait';
 import { orderService, type Shop } from '../model/state';
 import { diskOf } from './situation';
 
@@ -7,11 +8,6 @@ import { diskOf } from './situation';
 export function remedy(world: World<Shop>): WhatIf | null {
   const { calls } = diskOf(world, orderService);
   const missing = world.processes.find(({ id, status }) => status !== 'up' && calls.some(({ to }) => to === id));
-  if (missing === undefined)
-    return calls.length > 0 && hasCutLink(world)
-      ? { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] }
-      : null;
-  const name = nameIn(world, missing.id);
-  const verb = missing.status === 'paused' ? 'resume' : 'start';
-  return { asks: { id: 'story.ask.starts', values: { name } }, commands: [`${verb} ${name}`] };
+  if (missing !== undefined) return ifReturns(world, [missing.id]);
+  return calls.length > 0 && hasCutLink(world) ? ifHeals : null;
 }

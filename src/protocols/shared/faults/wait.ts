@@ -35,15 +35,16 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
       actor: who.length === 1 ? (who[0] ?? null) : null,
       because: general('story.waits.because', values),
       about: about(...who, ...awaited),
-      next: causes.has('up')
-        ? { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] }
-        : ifReturns(world, awaited),
+      next: causes.has('up') ? ifHeals : ifReturns(world, awaited),
     }),
     reason: general('story.waits.reason', values),
   };
 }
 
-function ifReturns<P extends ProtocolTypes>(world: World<P>, awaited: readonly ProcessId[]): WhatIf | null {
+export const ifHeals: WhatIf = { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
+
+/** Starts or resumes the first of these processes. Null if there is none. */
+export function ifReturns<P extends ProtocolTypes>(world: World<P>, awaited: readonly ProcessId[]): WhatIf | null {
   const [id] = awaited;
   if (id === undefined) return null;
   const [name, verb] = [nameIn(world, id), processOf(world, id)?.status === 'paused' ? 'resume' : 'start'];
