@@ -9,7 +9,7 @@ const models = (names) => within('features', names).map((feature) => `${feature}
 /** A folder imports only from those before it. That includes types and `import()`, but not tests and fixtures. */
 export const order = [
   ...engine(
-    'kernel text i18n scenario histories story runs trace-formats checker findings exam sharing questions lessons',
+    'kernel text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions lessons',
   ),
   ...within('state', 'player page'),
   'ui',
@@ -23,7 +23,7 @@ export const order = [
 ];
 
 /** What the stores are built on. Whoever may import a store may import these too. */
-const belowPlayer = engine('kernel scenario story runs i18n');
+const belowPlayer = engine('kernel scenario story messages runs i18n');
 const belowPage = [...belowPlayer, ...engine('histories checker findings exam questions lessons'), 'state/player'];
 const viewLibraries = ['react', 'react-dom', 'zustand', 'd3-*'];
 const belowFeatureUi = ['engine', 'state', 'ui', 'features', ...viewLibraries];
@@ -48,9 +48,10 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/histories': engine('kernel i18n scenario/problem'),
   'engine/story': ['engine/kernel'],
   'engine/story/describe-disk': engine('kernel i18n'),
+  'engine/messages': engine('kernel story i18n'),
   'engine/runs': engine('kernel scenario'),
   'engine/runs/counted-write': engine('kernel scenario story'),
-  'engine/trace-formats': [...engine('kernel story'), 'yaml', 'valibot'],
+  'engine/trace-formats': [...engine('kernel story messages'), 'yaml', 'valibot'],
   'engine/checker': ['engine/kernel'],
   'engine/findings': [...belowPlayer, 'engine/checker'],
   'engine/exam': engine('kernel scenario runs checker findings'),

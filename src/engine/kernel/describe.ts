@@ -1,3 +1,4 @@
+import type { MessageLabel } from './annotator';
 import type { Diagram } from './diagram';
 import type { MessageId, ProcessId, RequestId, StepIndex } from './ids';
 import type { Facts, ProtocolTypes, RuleId } from './protocol';
@@ -14,6 +15,8 @@ export interface Portrait<P extends ProtocolTypes> {
   readonly ownTexts: OwnTexts;
   process(process: Process<P>, world: World<P>): ProcessFigure;
   message(message: P['message'], setup: Setup<P>): MessageFigure;
+  /** The wording of a message for people. Read it with `messageLabel`, which has a default. */
+  label?(message: P['message'], setup: Setup<P>): MessageLabel;
   /** The request as you type it: `create /a "x"`. */
   request(request: P['request']): string;
   outcome(request: ClientRequest<P>): OutcomeFigure;

@@ -1,3 +1,4 @@
+import type { Annotator } from './annotator';
 import type { Answers } from './answers';
 import type { Portrait } from './describe';
 import type { Dialect } from './dialect';
@@ -29,6 +30,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly mainView?: 'znodes';
   /** Loads what it can say about its logs: who can win, and why a state cannot occur. */
   readonly answers?: () => Promise<Answers<P>>;
+  /** Loads what the message diagram and the report say of its steps. */
+  readonly annotator?: () => Promise<Annotator<P>>;
   /** What a question can name in `draw`. */
   readonly puzzles?: Readonly<Record<string, PuzzleMaker<P>>>;
   /** For a run that was observed in real logs: a scenario that simulates its servers from the last election of `trace` on. */

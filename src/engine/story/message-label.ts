@@ -1,0 +1,16 @@
+import type { MessageLabel } from '../kernel/annotator';
+import type { Portrait } from '../kernel/describe';
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Setup } from '../kernel/world';
+
+/** The wording of a message. A protocol that declares none gets the name and the label of its figure. */
+export function messageLabel<P extends ProtocolTypes>(
+  portrait: Portrait<P>,
+  message: P['message'],
+  setup: Setup<P>,
+): MessageLabel {
+  if (portrait.label) return portrait.label(message, setup);
+  const { name, label, spelled, family } = portrait.message(message, setup);
+  const text = `${name} ${spelled ?? label}`.trim();
+  return { id: 'story.verbatim', values: { text }, isHeartbeat: portrait.quiet.includes(family) };
+}
