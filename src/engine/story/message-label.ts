@@ -12,5 +12,5 @@ export function messageLabel<P extends ProtocolTypes>(
   if (portrait.label) return portrait.label(message, setup);
   const { name, label, spelled, family } = portrait.message(message, setup);
   const text = `${name} ${spelled ?? label}`.trim();
-  return { id: 'story.verbatim', values: { text }, isHeartbeat: portrait.quiet.includes(family) };
+  return { id: 'story.plain', values: { text }, isHeartbeat: portrait.quiet.includes(family) };
 }
