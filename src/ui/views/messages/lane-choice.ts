@@ -1,0 +1,28 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+
+type Setup = AnyTrace['setup'];
+
+/** What the user wants to see of a run's messages. */
+export interface LaneChoice {
+  readonly hidden: readonly ProcessId[];
+  readonly showsAll: boolean;
+}
+
+export const usualChoice: LaneChoice = { hidden: [], showsAll: false };
+
+/** A choice belongs to a setup. So it outlasts acts and other views, and hides nothing in another run. */
+const store = createStore(() => ({ choices: new WeakMap<Setup, LaneChoice>() }));
+
+export const laneChoiceOf = (setup: Setup): LaneChoice => store.getState().choices.get(setup) ?? usualChoice;
+
+export const useLaneChoice = (setup: Setup): LaneChoice => useStore(store, () => laneChoiceOf(setup));
+
+export const changeLaneChoice = (setup: Setup, change: Partial<LaneChoice>): void =>
+  store.setState(({ choices }) => ({ choices: choices.set(setup, { ...laneChoiceOf(setup), ...change }) }));
+
+/** The processes that have a lane, in the order of their cards. */
+export const shownLanes = ({ processes }: Setup, { hidden }: LaneChoice): readonly ProcessId[] =>
+  processes.map(({ id }) => id).filter((id) => !hidden.includes(id));

@@ -1,0 +1,47 @@
+import type { Arrow, Box } from '../../../engine/messages/scene-types';
+
+export interface BoxLook {
+  readonly fill: string;
+  readonly stroke: string;
+  readonly text: string;
+}
+
+const familyColours = ['var(--vote-ink)', 'var(--e2)', 'var(--e1)', 'var(--e3)', 'var(--e4)'];
+export const badColour = 'var(--bad)';
+
+/** Each family of messages, and so each phase of a protocol, has a colour. */
+export const familyColour = (family: string | null, families: readonly string[]): string =>
+  familyColours[families.indexOf(family ?? '') % familyColours.length] ?? 'var(--ink)';
+
+export const isLabel = ({ kind }: Box): boolean => kind === 'message' || kind === 'continued';
+
+/** A label is outlined and a mark is filled, so they also differ in grey. */
+export function boxLook(box: Box, colour: string): BoxLook {
+  if (isLabel(box)) return { fill: 'var(--paper)', stroke: colour, text: colour };
+  switch (box.kind) {
+    case 'fold':
+      return { fill: 'var(--ground)', stroke: 'var(--hair)', text: 'var(--ink-2)' };
+    case 'timeout':
+    case 'waiting':
+      return { fill: 'var(--hair)', stroke: 'none', text: 'var(--ink)' };
+    case 'fault':
+    case 'error':
+      return { fill: badColour, stroke: 'none', text: 'var(--on)' };
+    default:
+      return { fill: 'var(--ink)', stroke: 'none', text: 'var(--paper)' };
+  }
+}
+
+const [headLength, headWidth] = [10, 4.5];
+
+/** The outline of an arrow's end: a head, a cross if it is lost, or a dot while it flies. */
+export function endOutline({ x1, y1, x2, y2, fate }: Arrow): string {
+  const toEnd = `M${x2} ${y2}`;
+  if (fate === 'lost') return `${toEnd}m-4 -4l8 8m0 -8l-8 8`;
+  if (fate === 'flying') return `${toEnd}m-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
+  const angle = Math.atan2(y2 - y1, x2 - x1);
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const corner = (side: number): string =>
+    `L${(x2 - headLength * cos - side * sin).toFixed(1)} ${(y2 - headLength * sin + side * cos).toFixed(1)}`;
+  return `${toEnd}${corner(headWidth)}${corner(-headWidth)}Z`;
+}
