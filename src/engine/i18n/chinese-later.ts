@@ -7,6 +7,7 @@ import commandBox from './zh-CN/command-box.json' with { type: 'json' };
 import costs from './zh-CN/costs.json' with { type: 'json' };
 import course from './zh-CN/course.json' with { type: 'json' };
 import events from './zh-CN/events.json' with { type: 'json' };
+import exchange from './zh-CN/exchange.json' with { type: 'json' };
 import exportTexts from './zh-CN/export.json' with { type: 'json' };
 import find from './zh-CN/find.json' with { type: 'json' };
 import hands from './zh-CN/hands.json' with { type: 'json' };
@@ -41,6 +42,7 @@ export const chineseLater: Catalogue = {
   course,
   lecture,
   events,
+  exchange,
   export: exportTexts,
   find,
   hands,

@@ -6,6 +6,7 @@ import commandBox from './en/command-box.json' with { type: 'json' };
 import costs from './en/costs.json' with { type: 'json' };
 import course from './en/course.json' with { type: 'json' };
 import events from './en/events.json' with { type: 'json' };
+import exchange from './en/exchange.json' with { type: 'json' };
 import exportTexts from './en/export.json' with { type: 'json' };
 import find from './en/find.json' with { type: 'json' };
 import hands from './en/hands.json' with { type: 'json' };
@@ -41,6 +42,7 @@ export const englishLater: Catalogue = {
   course,
   lecture,
   events,
+  exchange,
   export: exportTexts,
   find,
   hands,

@@ -44,6 +44,8 @@ export interface Send {
   readonly step: StepIndex;
   readonly from: ProcessId;
   readonly label: MessageLabel;
+  /** Equal for equal labels. */
+  readonly wording: string;
   readonly family: string;
   readonly messages: readonly SentMessage[];
   readonly folded: 'heartbeat' | 'retry' | null;

@@ -2,7 +2,7 @@ import type { Translate } from '../../engine/i18n/translator';
 import { type Face, isDown, isToken, type Place } from '../../engine/kernel/story';
 import { describeDisk, describePart } from '../../engine/story/describe-disk';
 import type { ScaledRing } from '../../engine/story/rings';
-import { durationText } from '../../state/player/duration-text';
+import { durationText } from '../../engine/text/duration-text';
 import { plainFace } from './faces-in';
 
 /** The card in words, for a screen reader: its role, and what is on its disk. */

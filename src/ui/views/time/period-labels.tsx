@@ -6,7 +6,7 @@ import { at, type Vector } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import type { Period } from '../../../engine/story/telling';
-import { durationText } from '../../../state/player/duration-text';
+import { durationText } from '../../../engine/text/duration-text';
 import { usePlayer } from '../../../state/player/use-player';
 import { short } from './lanes';
 import { type PeriodLabel, type PeriodPlaces, pastLabels, periodAt, presentLabel } from './periods';

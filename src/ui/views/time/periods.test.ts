@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../engine/kernel/ids';
 import { at, vectorOf } from '../../../engine/kernel/vector';
-import { durationText } from '../../../state/player/duration-text';
+import { durationText } from '../../../engine/text/duration-text';
 import { measure } from '../../layout/measures';
 import { labelsUntil, pastLabels, periodAt, presentLabel } from './periods';
 import { timeLayout } from './time-layout';

@@ -2,7 +2,7 @@ import type { AriaAttributes, JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, instantOf } from '../../../engine/runs/timeline';
-import { durationText } from '../../../state/player/duration-text';
+import { durationText } from '../../../engine/text/duration-text';
 import { useCalmPlayer, usePlayerStore } from '../../../state/player/use-player';
 import type { TimeLayout } from './time-layout';
 import { instantUnder, type TimeScale } from './time-scale';

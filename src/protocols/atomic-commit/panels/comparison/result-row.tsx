@@ -1,6 +1,6 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { durationText } from '../../../../state/player/duration-text';
+import { durationText } from '../../../../engine/text/duration-text';
 import { Button, Select } from '../../../../ui/controls';
 import {
   afterRepair,

@@ -1,0 +1,42 @@
+import type { Translate } from '../i18n/translator';
+import type { Sentence } from '../kernel/describe';
+import { printableLine } from '../text/printable';
+import { cutTo, textWidth } from '../text/text-width';
+import { type Box, sizes } from './scene-types';
+
+export type BoxText = Pick<Box, 'text' | 'fullText' | 'width'>;
+
+const widestText = 340;
+const padding = 8;
+/** A znode can hold a megabyte. */
+const longestValue = 400;
+
+const widthOf = (text: string): number => textWidth(text, sizes.fontSize, true);
+
+export const measured = (text: string, fullText: string = text): BoxText => ({
+  text,
+  fullText,
+  width: Math.ceil(widthOf(text)) + 2 * padding,
+});
+
+/** It clips long values first, so that the numbers behind them stay. */
+export function boxText(sentence: Sentence, t: Translate): BoxText {
+  const withValuesOf = (length: number): string => printableLine(t(clipValues(sentence, length)).replace(/\s+/g, ' '));
+  const fullText = withValuesOf(longestValue);
+  let text = fullText;
+  for (const length of [40, 24, 16, 10]) {
+    if (widthOf(text) <= widestText) return measured(text, fullText);
+    text = withValuesOf(length);
+  }
+  return measured(cutTo(text, widestText, sizes.fontSize, true), fullText);
+}
+
+function clipValues(sentence: Sentence, length: number): Sentence {
+  const values = { ...sentence.values };
+  for (const [name, value] of Object.entries(values)) {
+    if (typeof value !== 'string' || value.length <= length) continue;
+    // Half of a surrogate pair is not valid in an SVG file.
+    values[name] = `${value.slice(0, length - 1).replace(/[\ud800-\udbff]$/, '')}…`;
+  }
+  return { ...sentence, values };
+}

@@ -1,0 +1,158 @@
+import type { Instant, ProcessId } from '../kernel/ids';
+import type { Exchange, ExchangeStep, Life, Send, SentMessage } from './exchange-types';
+import { firstIndex } from './first-index';
+import { hasArrow } from './place-arrival';
+import { placeStep, showsStep } from './place-step';
+import { sceneOfSheet } from './scene';
+import type { Scene } from './scene-types';
+import { addLabel, emptySheet, endFlight, firstLives, gaps, type LayoutOptions, rightOf, type Sheet } from './sheet';
+
+/** A picture with more rows is too long to read, and too high for the canvas of some browsers. */
+export const mostRows = 40;
+
+/** A row may end once it is this full, if fewer arrows then cross its end. */
+const leastFill = 0.7;
+
+export interface RowRange {
+  /** The first and the last step. */
+  readonly from: number;
+  readonly to: number;
+  readonly width: number;
+}
+
+/** What a row takes over from the rows before it. */
+interface RowStart {
+  readonly blank: Sheet;
+  readonly lives: ReadonlyMap<ProcessId, Life>;
+  readonly at: Instant | null;
+}
+
+/** Steps that stay in one row. */
+type Piece = ExchangeStep[];
+
+/**
+ * A range of steps, wrapped into rows. An arrow that crosses the end of a row gets its label again in the row in which it ends. A row
+ * is wider than `width` only if a single label or arrow is. Null if there are more than `mostRows`.
+ */
+export function rowsOf(exchange: Exchange, options: LayoutOptions, { from, to, width }: RowRange): Scene[] | null {
+  const { setup } = exchange.trace;
+  const blank = emptySheet(setup, options);
+  const steps = exchange.steps.slice(Math.max(0, from), Math.min(to + 1, exchange.length));
+  const mostPieces = Math.ceil(width / gaps.step);
+  if (steps.filter((step) => showsStep(blank, step)).length > mostRows * mostPieces) return null;
+  const pieces = piecesOf(blank, steps);
+  const leftOut = new Map(
+    steps.flatMap(({ arrivals }) =>
+      arrivals
+        .filter((arrival) => !hasArrow(blank, arrival) && arrival.send.folded === null)
+        .map((arrival) => [arrival.message, arrival]),
+    ),
+  );
+  let start: RowStart = {
+    blank,
+    lives: livesAfter(firstLives(setup), exchange.steps.slice(0, Math.max(0, from))),
+    at: null,
+  };
+  const rows: Scene[] = [];
+  do {
+    if (rows.length === mostRows) return null;
+    const taken = pieces.splice(0, lengthOfRow(start, pieces.slice(0, mostPieces + 1), width, leftOut)).flat();
+    const sheet = placeRow(start, taken);
+    for (const [message, flight] of sheet.flying) {
+      const arrival = leftOut.get(message);
+      if (arrival) endFlight(sheet, flight, { step: flight.since, x: null, arrival });
+    }
+    const right = Math.max(
+      sheet.head,
+      pieces.length + rows.length > 0 ? width : Math.min(width, sheet.head + gaps.arrow),
+    );
+    rows.push(sceneOfSheet(sheet, { left: 0, right, playhead: to }, pieces.length > 0 ? right : sheet.head));
+    start = { blank, lives: livesAfter(start.lives, taken), at: sheet.at };
+  } while (pieces.length > 0);
+  return rows;
+}
+
+function livesAfter(before: RowStart['lives'], steps: readonly ExchangeStep[]): RowStart['lives'] {
+  const lives = new Map(before);
+  for (const { marks } of steps) for (const { process, life } of marks) if (life) lives.set(process, life);
+  return lives;
+}
+
+/** A piece begins with each step that can take room. */
+function piecesOf(blank: Sheet, steps: readonly ExchangeStep[]): Piece[] {
+  const pieces: Piece[] = [];
+  const folds = new Set<string>();
+  for (const step of steps.flatMap(partsOf)) {
+    const isShown = showsStep(blank, step);
+    if (isShown) folds.clear();
+    const known = folds.size;
+    if (!isShown)
+      for (const { from, folded, wording } of step.sends) folds.add(`${from} ${folded === 'retry' ? wording : ''}`);
+    if (isShown || folds.size > known || pieces.length === 0) pieces.push([]);
+    pieces.at(-1)?.push(step);
+  }
+  return pieces;
+}
+
+/** One step can be wider than a row, such as a leader's that sends a whole log. */
+function partsOf(step: ExchangeStep): readonly ExchangeStep[] {
+  const { arrivals, marks, sends, process } = step;
+  if (arrivals.length + marks.length + sends.length < 2 || (step.folded === 'heartbeat' && sends.length < 2))
+    return [step];
+  const empty: ExchangeStep = { ...step, arrivals: [], marks: [], sends: [] };
+  const ends = arrivals.map((arrival) => ({ ...empty, arrivals: [arrival] }));
+  const marked = process === null ? [{ ...empty, marks }] : marks.map((mark) => ({ ...empty, marks: [mark] }));
+  const sent = sends.map((send) => ({ ...empty, sends: [send] }));
+  return arrivals[0]?.fate === 'lost' ? [...marked, ...ends] : [...ends, ...marked, ...sent];
+}
+
+/** How many of these pieces the next row takes. */
+function lengthOfRow(
+  start: RowStart,
+  pieces: readonly Piece[],
+  width: number,
+  leftOut: ReadonlyMap<SentMessage, unknown>,
+): number {
+  const placed = (length: number): Sheet => placeRow(start, pieces.slice(0, length).flat());
+  const most = Math.max(
+    1,
+    firstIndex([...pieces.keys()], (last) => placed(last + 1).head > width),
+  );
+  if (most >= pieces.length) return most;
+  let best = { length: most, cost: Number.POSITIVE_INFINITY };
+  for (let length = most; length > 0 && best.cost > 0; length--) {
+    const { head, flying } = placed(length);
+    if (head < leastFill * width) break;
+    const splitsStep = pieces[length - 1]?.at(-1)?.index === pieces[length]?.[0]?.index;
+    const cost = [...flying.keys()].filter((message) => !leftOut.has(message)).length + (splitsStep ? 0.5 : 0);
+    if (head <= width && cost < best.cost) best = { length, cost };
+  }
+  return best.length;
+}
+
+function placeRow({ blank, lives, at }: RowStart, steps: readonly ExchangeStep[]): Sheet {
+  const sheet = emptySheet(blank.setup, blank.options, lives);
+  sheet.at = at;
+  for (const send of carriedInto(sheet, steps)) {
+    const track = sheet.tracks.get(send.from);
+    if (track === undefined) continue;
+    const box =
+      track.broadcast?.wording === send.wording
+        ? track.broadcast.box
+        : addLabel(sheet, track, send, send.step, 'continued');
+    track.broadcast = { box, wording: send.wording, receivers: new Set() };
+    sheet.origins.set(send, { x: rightOf(box), box, fold: null });
+  }
+  for (const track of sheet.tracks.values()) track.broadcast = null;
+  for (const step of steps) placeStep(sheet, step);
+  return sheet;
+}
+
+/** What was sent before these steps, and ends in them. */
+function carriedInto(sheet: Sheet, steps: readonly ExchangeStep[]): readonly Send[] {
+  const carried = new Set<Send>();
+  for (const { arrivals } of steps)
+    for (const arrival of arrivals) if (hasArrow(sheet, arrival)) carried.add(arrival.send);
+  for (const { sends } of steps) for (const send of sends) carried.delete(send);
+  return [...carried].sort((a, b) => a.step - b.step);
+}
