@@ -19,6 +19,7 @@ export const serviceEntry: ProtocolEntry<Service> = {
   beforeJoins,
   clients: service.id,
   joining: async () => (await import('./explain/joining/joining')).joining,
+  annotator: async () => (await import('./explain/annotator')).annotator,
   answers: async () => (await import('./explain/answers')).answers,
   znodes: async () => (await import('./explain/znodes')).znodes,
   mainView: 'znodes',

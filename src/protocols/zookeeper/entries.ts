@@ -16,6 +16,7 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   dialect: withCode(dialect, zookeeper),
   clients: 'zookeeper-service',
   znodes: async () => (await import('./explain/znodes')).znodes,
+  annotator: async () => (await import('./explain/annotator')).annotator,
   answers: async () => (await import('./explain/answers')).answers,
 };
 export const entries = [entryOf(zookeeperEntry)];

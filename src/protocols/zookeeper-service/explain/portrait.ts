@@ -15,6 +15,7 @@ import { answerText, callText } from './call-text';
 import { diagrams } from './diagrams';
 import { stateNames } from './dialect/facts';
 import { writeRequest } from './dialect/request-words';
+import { label } from './label';
 
 /** Describes servers as the agreement does, and adds clients and their messages. */
 export const portrait: Portrait<Service> = {
@@ -30,6 +31,7 @@ export const portrait: Portrait<Service> = {
       ? clientFigureOf(process, world)
       : ensemble.process(process as unknown as Process<ZooKeeper>, serversIn(world)),
   message: messageFigure,
+  label,
   outcome(request) {
     const figure = outcomeFigure(request);
     const zxid = request.outcome?.type === 'answered' ? request.outcome.result.zxid : null;

@@ -15,7 +15,8 @@ export const otherwise: Explainer<ZooKeeper>['otherwise'] = (trace, step, rule, 
 };
 
 /** Which component decided between two votes. Null if the facts contain no votes. */
-function decidedBy({ theirPeerEpoch, ownPeerEpoch, theirZxid, ownZxid, theirLeader, ownLeader }: Facts): string | null {
+export function decidedBy(facts: Facts): string | null {
+  const { theirPeerEpoch, ownPeerEpoch, theirZxid, ownZxid, theirLeader, ownLeader } = facts;
   if (theirLeader === undefined || ownLeader === undefined) return null;
   if (theirPeerEpoch !== ownPeerEpoch) return 'peerEpoch';
   if (zxidOf(theirZxid) !== zxidOf(ownZxid)) return 'zxid';

@@ -17,6 +17,7 @@ import type { Transaction, Vote, ZooKeeperMessage } from '../model/messages';
 import type { LeaderRole, LearnerRole, ServerContext, ServerPlace, Stable, ZooKeeper } from '../model/state';
 import { hexZxid, shortZxid, type Zxid } from '../model/zxid';
 import { serverDiagram } from './diagram';
+import { label } from './label';
 import { narrate, readable } from './narrate';
 import { ownTexts } from './own-texts';
 import { writeRequest as requestText } from './request-text';
@@ -32,6 +33,7 @@ export const portrait: Portrait<ZooKeeper> = {
   quiet: ['ping'],
   process: figureOf,
   message: messageFigure,
+  label,
   request: requestText,
   outcome: outcomeFigure,
   narrate,

@@ -174,7 +174,7 @@ describe('why', () => {
   it('says why it matters that a timer has ended, and not only what has started the timer', () => {
     currentState(page).seekStep(stepOfRule('votes-final').index);
     const seen = textOf(<WhyPanel />);
-    expect(seen).toContain('S2 has counted enough votes for S2. S2 has seen no better vote, so S2 wins.');
+    expect(seen).toContain('S2 ends its election, with S2 as the leader. S2 has seen no better vote, so S2 wins.');
     expect(seen).toMatch(/The timer started with \d/);
   });
 

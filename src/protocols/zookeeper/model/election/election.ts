@@ -175,19 +175,21 @@ const bare = ({ leader, zxid, peerEpoch }: Vote, electionEpoch: number): Vote =>
   peerEpoch,
 });
 
+/** The servers whose ballots count for the proposal in this round. */
+export const supportersOfProposal = ({ received, proposal, round }: Election): readonly ProcessId[] =>
+  supporters(received, { ...proposal, electionEpoch: round, state: 'LOOKING' }, 'received');
+
 /** Whether a quorum in this round supports the proposal. */
 export function hasQuorumOfVotes({ config, election }: ServerContext): boolean {
-  const probe: Ballot = { ...election.proposal, electionEpoch: election.round, state: 'LOOKING' };
-  return isQuorum(config, supporters(election.received, probe, 'received'));
+  return isQuorum(config, supportersOfProposal(election));
 }
 
 /** A quorum agrees. Wait a little, because a better vote might be in flight. */
 export function startFinalizeWait(turn: Turn): void {
   const { election, config } = turn.context;
-  const probe: Ballot = { ...election.proposal, electionEpoch: election.round, state: 'LOOKING' };
   because(turn, 'votes-quorum', {
     leader: election.proposal.leader,
-    supporters: supporters(election.received, probe, 'received'),
+    supporters: supportersOfProposal(election),
     quorum: quorumSize(config),
   });
   // A quorum already agrees, so there is no need to send the proposal again.

@@ -1,0 +1,108 @@
+import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../engine/kernel/annotator';
+import type { Portrait, Sentence } from '../../../engine/kernel/describe';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { nameIn } from '../../../engine/kernel/world';
+import { accountOf } from '../../zookeeper/explain/annotator/account';
+import { type MarkKinds, mark, marks } from '../../zookeeper/explain/annotator/marks';
+import { why } from '../../zookeeper/explain/annotator/reasons';
+import { reception } from '../../zookeeper/explain/annotator/reception';
+import { type Outcome, outcomeOf, outcomesOf, type ServerStep } from '../../zookeeper/explain/annotator/server-step';
+import type { ZooKeeper } from '../../zookeeper/model/state';
+import { isRunningClient } from '../model/servers-only';
+import type { Service } from '../model/state';
+import { withoutZeros } from './overview';
+import { portrait } from './portrait';
+
+type ServiceStep = StepContext<Service>;
+
+/** Annotates the servers as without clients, and adds sessions, watches and locks. */
+export const annotator: Annotator<Service> = {
+  marks: (context) => [
+    ...marks(asServer(context)),
+    ...outcomesOf(context.step).flatMap((outcome) => markOf(context, outcome) ?? []),
+  ],
+  reception: (context) => reception(asServer(context)),
+  account,
+};
+
+/** ZooKeeper's annotator reads a state only for its own messages and rules, and no client has those. */
+const asServer = (context: ServiceStep): ServerStep => context as unknown as ServerStep;
+
+const kinds: MarkKinds = {
+  sessionExpired: 'timeout',
+  sessionClosed: 'decision',
+  clientRefused: 'decision',
+  watchFired: 'note',
+  znodeReaped: 'note',
+  readOnly: 'role',
+  reconfigured: 'decision',
+  'server-silent': 'timeout',
+  'packet-too-large': 'decision',
+  disconnected: 'role',
+  expired: 'role',
+  missed: 'note',
+  holds: 'decision',
+  released: 'decision',
+  shows: 'note',
+};
+
+function markOf(context: ServiceStep, { name, facts }: Outcome): LaneMark | null {
+  const kind = kinds[name];
+  return kind === undefined ? null : mark(kind, name, valuesOf(context, facts));
+}
+
+/** Readers know a session by its client. If that has crashed, only the id is left. */
+function valuesOf(context: ServiceStep, facts: Facts): Facts {
+  const values = portrait.readable(facts, context.trace);
+  if (typeof facts.session !== 'string') return values;
+  const clients = context.before().processes.filter(isRunningClient);
+  const owner = clients.find(({ state }) => state.context.session === facts.session);
+  const paths = Array.isArray(facts.paths) ? facts.paths.map(withoutZeros) : [];
+  return {
+    ...values,
+    owner: owner ? nameIn(context.trace, owner.id) : facts.session,
+    paths: paths.join(', '),
+    count: paths.length,
+  };
+}
+
+/** Another sentence of the same step says the same, or the reason does. */
+const repeated: ReadonlySet<string> = new Set(['session-silent', 'clientRefused']);
+
+function account(context: ServiceStep): StepAccount | null {
+  const effects = context.step.effects.filter((effect) => !repeated.has(outcomeOf(effect)?.name ?? ''));
+  const step = { ...context.step, effects };
+  const told = accountOf(asServer({ ...context, step }), portrait as unknown as Portrait<ZooKeeper>);
+  const reasons = outcomesOf(context.step).flatMap((outcome) => reasonFor(context, outcome) ?? []);
+  return told && { what: told.what, why: [...reasons, ...told.why] };
+}
+
+function reasonFor(context: ServiceStep, { name, facts }: Outcome): Sentence | null {
+  if (context.trace.setup.rulesOff.includes(name)) return why('ruleOff', { rule: name });
+  switch (name) {
+    case 'session-silent':
+    case 'refuses-newer-client':
+    case 'watchFired':
+      return why(name, valuesOf(context, facts));
+    case 'timeout-negotiated':
+      return facts.asked === facts.timeout ? null : ruleText(name);
+    case 'reads-wait-for-writes':
+    case 'only-owner-writes':
+    case 'close-deletes-ephemerals':
+    case 'closing-session-refuses':
+    case 'watches-set-again':
+    case 'watch-missed-change':
+    case 'reconfig-needs-both':
+    case 'session-upgraded':
+    case 'packet-too-large':
+    case 'call-forwarded':
+    case 'sync-waits':
+    case 'server-silent':
+    case 'outcome-unknown':
+      return ruleText(name);
+    default:
+      return null;
+  }
+}
+
+const ruleText = (rule: string): Sentence => ({ id: `zookeeper.rule.${rule}`, values: {} });

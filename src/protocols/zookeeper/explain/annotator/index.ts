@@ -1,0 +1,12 @@
+import type { Annotator } from '../../../../engine/kernel/annotator';
+import type { ZooKeeper } from '../../model/state';
+import { portrait } from '../portrait';
+import { accountOf } from './account';
+import { marks } from './marks';
+import { reception } from './reception';
+
+export const annotator: Annotator<ZooKeeper> = {
+  marks,
+  reception,
+  account: (context) => accountOf(context, portrait),
+};

@@ -1,0 +1,60 @@
+import type { LaneMark } from '../../../../engine/kernel/annotator';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { readable } from '../narrate';
+import { logChangeIn, type Outcome, outcomesOf, type ServerStep, statesAround } from './server-step';
+
+/** The rules and milestones that stand on a lane. Each has the text `mark.NAME`. */
+export type MarkKinds = Readonly<Record<string, LaneMark['kind']>>;
+
+const kinds: MarkKinds = {
+  electionStarted: 'role',
+  'round-newer': 'note',
+  'round-older': 'note',
+  'votes-quorum': 'note',
+  'epoch-too-old': 'decision',
+  'follower-ahead': 'decision',
+  'best-history': 'decision',
+  'kept-after-truncation': 'note',
+  'cannot-truncate': 'note',
+  'learner-silent': 'timeout',
+  'quorum-lost': 'timeout',
+  'counter-exhausted': 'note',
+  'disk-before-vote': 'waiting',
+  serving: 'role',
+  upToDate: 'note',
+};
+
+export function marks(context: ServerStep): readonly LaneMark[] {
+  const found = outcomesOf(context.step).flatMap((outcome) => markOf(context, outcome) ?? []);
+  const change = logChangeIn(context);
+  if (change === null) return found;
+  return [mark(change.kind === 'commits' ? 'commit' : 'decision', change.kind, { zxid: change.zxid }), ...found];
+}
+
+export const mark = (kind: LaneMark['kind'], key: string, values: Facts): LaneMark => ({
+  kind,
+  id: `zookeeper.mark.${key}`,
+  values,
+});
+
+function markOf(context: ServerStep, { name, facts }: Outcome): LaneMark | null {
+  const { trace, process } = context;
+  switch (name) {
+    case 'leaderElected': {
+      if (facts.leader === process) return mark('role', 'leading', {});
+      const isObserver = statesAround(context)?.[1].isObserver;
+      return mark('role', isObserver ? 'observing' : 'following', readable(facts, trace));
+    }
+    case 'committed':
+      return mark('commit', 'commits', facts);
+    case 'leader-lost':
+      return mark(facts.reason === 'leaderSilent' ? 'timeout' : 'note', name, readable(facts, trace));
+    // Each wait is longer than the last. Without its values, the mark folds with those before it.
+    case 'election-resend':
+      return mark('timeout', name, {});
+    default: {
+      const kind = kinds[name];
+      return kind === undefined ? null : mark(kind, name, readable(facts, trace));
+    }
+  }
+}

@@ -1,0 +1,103 @@
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { processId } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { nameIn } from '../../../../engine/kernel/world';
+import { supportersOfProposal } from '../../model/election/election';
+import { weightOf } from '../../model/quorum-verifier';
+import { readable } from '../narrate';
+import { decidedBy } from '../otherwise';
+import { type Outcome, outcomesOf, type ServerStep, statesAround } from './server-step';
+
+export const why = (key: string, values: Facts = {}): Sentence => ({ id: `zookeeper.why.${key}`, values });
+
+/** Why a rule has decided as it has. Empty if what happens needs no reason. */
+export function reasonsFor(context: ServerStep, { name, facts }: Outcome): readonly Sentence[] {
+  const values = readable(facts, context.trace);
+  switch (name) {
+    case 'vote-better':
+      return comparison(context, facts, true);
+    case 'vote-kept':
+      return comparison(context, facts, false);
+    case 'round-newer':
+      return [why(name, values), ...comparison(context, facts, facts.adopts === true)];
+    case 'votes-quorum':
+    case 'epoch-largest-plus-one':
+    case 'epoch-acked-by-quorum':
+    case 'new-leader-acked':
+    case 'ack-counted':
+      return [why(name, values), ...majority(context, facts.quorum)];
+    case 'settled-ballot':
+    case 'leader-silent-about-itself':
+      return [why('settled-ballot', values), ...majority(context, facts.votersNeeded)];
+    case 'round-older':
+    case 'votes-final':
+    case 'leader-exists':
+    case 'election-resend':
+    case 'epoch-accepted':
+    case 'epoch-too-old':
+    case 'follower-ahead':
+    case 'sync-equal':
+    case 'sync-truncate-ahead':
+    case 'truncate-divergent':
+      return [why(name, values)];
+    case 'sync-committed-log':
+    case 'sync-transaction-log':
+    case 'sync-snapshot':
+      // The learner names the same rule, but the leader has chosen.
+      return 'learner' in facts ? [why('sync', values)] : [];
+    case 'leader-lost':
+      return [{ id: `zookeeper.because.${name}`, values }];
+    case 'quorum-lost': {
+      const heard = 'heard' in facts ? [why('heard', values), ...majority(context, facts.quorum)] : [];
+      return [{ id: `zookeeper.because.${name}`, values }, ...heard];
+    }
+    case 'ballot-not-counted':
+    case 'epoch-not-newer':
+    case 'best-history':
+    case 'sync-cannot-go-back':
+    case 'sync-on-disk-first':
+    case 'disk-before-vote':
+    case 'ack-out-of-turn':
+    case 'forward-to-leader':
+    case 'read-locally':
+    case 'write-refused':
+    case 'not-serving':
+      return [{ id: `zookeeper.rule.${name}`, values }];
+    default:
+      return [];
+  }
+}
+
+/** The part of two votes that has decided between them, with the winner's value first. */
+function comparison(context: ServerStep, facts: Facts, isAdopted: boolean): readonly Sentence[] {
+  const { trace } = context;
+  const { config, rulesOff } = trace.setup;
+  const part = decidedBy(facts);
+  if (part === 'none') return sameVote(context);
+  const candidate = processId(Number(facts.theirLeader));
+  if (!isAdopted && weightOf(statesAround(context)?.[1].config ?? config, candidate) === 0)
+    return [why('noWeight', { leader: nameIn(trace, candidate) })];
+  if (isAdopted && Number(facts.ownLeader) < 0) return [why('noOwnVote')];
+  const compared = (key: string, field: string): readonly Sentence[] => {
+    const [theirs = null, own = null] = [facts[`their${field}`], facts[`own${field}`]];
+    return [why(key, isAdopted ? { larger: theirs, smaller: own } : { larger: own, smaller: theirs })];
+  };
+  if (config.variant === 'paper' || rulesOff.includes('most-recent-leads'))
+    return facts.theirLeader === facts.ownLeader ? [] : compared('onlyId', 'Leader');
+  if (part === 'peerEpoch') return compared('epoch', 'PeerEpoch');
+  return part === 'zxid' ? compared('zxid', 'Zxid') : compared('id', 'Leader');
+}
+
+function sameVote(context: ServerStep): readonly Sentence[] {
+  const election = statesAround(context)?.[1].election;
+  // The reason for a quorum has the same count.
+  if (election === undefined || outcomesOf(context.step).some(({ name }) => name === 'votes-quorum')) return [];
+  const facts = { leader: election.proposal.leader, supporters: supportersOfProposal(election) };
+  return [why('votes-quorum', readable(facts, context.trace))];
+}
+
+/** With groups or two sets of members, no single number makes a quorum. */
+function majority(context: ServerStep, quorum: Facts[string] = null): readonly Sentence[] {
+  const { groups, joint } = statesAround(context)?.[0].config ?? context.trace.setup.config;
+  return groups || joint ? [] : [why('majority', { quorum })];
+}

@@ -1,0 +1,54 @@
+import type { StepContext } from '../../../../engine/kernel/annotator';
+import type { Effect, Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { milestoneOf } from '../../../../engine/kernel/run';
+import type { Step } from '../../../../engine/kernel/trace';
+import { at } from '../../../../engine/kernel/vector';
+import { processOf } from '../../../../engine/kernel/world';
+import type { ServerContext, ZooKeeper } from '../../model/state';
+import { shortZxid } from '../../model/zxid';
+import { contextOf } from '../ensemble';
+
+export type ServerStep = StepContext<ZooKeeper>;
+
+/** A rule that has decided or a milestone that was reached, with its values. */
+export interface Outcome {
+  readonly name: string;
+  readonly facts: Facts;
+}
+
+export function outcomeOf<P extends ProtocolTypes>(effect: Effect<P>): Outcome | null {
+  if (effect.type === 'because') return { name: effect.rule, facts: effect.facts };
+  const reached = milestoneOf(effect);
+  return reached && { name: reached.milestone, facts: reached.facts };
+}
+
+export const outcomesOf = <P extends ProtocolTypes>({ effects }: Step<P>): readonly Outcome[] =>
+  effects.flatMap((effect) => outcomeOf(effect) ?? []);
+
+export const arrivalIn = ({ occurrence }: Step<ZooKeeper>) =>
+  occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event : null;
+
+/** What the server knows before and after its step. Null if it starts or exits in it. */
+export function statesAround(context: ServerStep): readonly [before: ServerContext, after: ServerContext] | null {
+  const [before, after] = [context.before(), context.after()].map((world) =>
+    contextOf(processOf(world, context.process)),
+  );
+  return before && after ? [before, after] : null;
+}
+
+/** A learner reaches no milestone when it commits or drops writes, so its states must tell. */
+export function logChangeIn(context: ServerStep): { readonly kind: 'commits' | 'drops'; readonly zxid: string } | null {
+  // The service has longer names for the commit of a reconfiguration.
+  if (!/^(COMMIT|INFORM|TRUNC)/.test(arrivalIn(context.step)?.message.type ?? '')) return null;
+  const [before, after] = statesAround(context) ?? [];
+  if (before === undefined || after === undefined) return null;
+  const [had, has] = [before.stable.history.length, after.stable.history.length];
+  if (has < had) return { kind: 'drops', zxid: rangeOf(before, has, had) };
+  if (after.committed <= before.committed) return null;
+  return { kind: 'commits', zxid: rangeOf(after, before.committed, after.committed) };
+}
+
+function rangeOf({ stable: { history } }: ServerContext, first: number, end: number): string {
+  const ends = [...new Set([first, end - 1])].flatMap((index) => at(history, index) ?? []);
+  return ends.map(({ zxid }) => shortZxid(zxid)).join('–');
+}
