@@ -90,6 +90,7 @@ const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, docum
   logs: (state) => showView(state, 'logs'),
   znodes: (state) => showView(state, 'znodes'),
   time: (state) => showView(state, 'time'),
+  messages: (state) => showView(state, 'messages'),
   fillScreen: () => setViewFull(!isViewFull()),
   logsOrTime: (state) => showView(state, chosenView(state.entry) === 'logs' ? 'time' : 'logs'),
   beside: (_, page) => page.getState().openDialog('beside'),

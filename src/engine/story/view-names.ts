@@ -1,5 +1,5 @@
 /** The views below the stage, in the order of their tabs. Links, embeds and lessons use these names. */
-export const viewNames = ['states', 'algorithm', 'logs', 'znodes', 'time'] as const;
+export const viewNames = ['states', 'algorithm', 'logs', 'znodes', 'time', 'messages'] as const;
 
 export type ViewName = (typeof viewNames)[number];
 

@@ -11,4 +11,6 @@ export interface ViewProps {
   readonly box: Box;
   /** Whether the user can change the run through the view. */
   readonly isEditable?: boolean | undefined;
+  /** Whether the view has taken the room of the stage. */
+  readonly isFull?: boolean | undefined;
 }

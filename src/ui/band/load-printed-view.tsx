@@ -38,6 +38,11 @@ export async function loadPrintedView(
     }
     case 'time':
       return (await import('../views/time/printed-time')).PrintedPast;
+    case 'messages': {
+      const { PrintedMessages } = await import('../views/messages/printed-messages');
+      const annotator = await entry.annotator?.();
+      return (props) => <PrintedMessages {...props} annotator={annotator} />;
+    }
     default:
       return unreachable(name);
   }

@@ -12,6 +12,8 @@ export interface PrintedViewProps {
   readonly trace: AnyTrace;
   readonly entry: ProtocolEntry;
   readonly now: Instant;
+  /** Messages then shows all that has happened since, in as many such elements as it needs. */
+  readonly since?: Instant;
   readonly width: number;
   readonly height: number;
   /** What the text beside it has in backticks. */

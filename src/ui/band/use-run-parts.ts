@@ -23,7 +23,8 @@ export function useRunParts(kind: Kind, hasTabs = true): Parts {
   const name = !hasTabs ? mainView : isClosed ? null : shown;
   const world = usePlayer((state) => (name === 'logs' ? currentTrace(state).head.world : null));
   const rows = useMemo(() => (world === null ? undefined : story.logs?.(world).rows.length), [story, world]);
-  const view = name === null ? null : { name, rows };
+  const lanes = usePlayer((state) => currentTrace(state).setup.processes.length);
+  const view = name === null ? null : { name, rows: name === 'messages' ? lanes : rows };
   const summary = useSummaryWidth();
   const full = useFullParts();
   if (full !== null && hasTabs) return full;

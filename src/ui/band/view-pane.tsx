@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import type { ViewName } from '../../engine/story/view-names';
+import { useIsViewFull } from '../../state/page/full-view';
 import type { Box, ViewProps } from './box';
 import { views } from './views';
 
@@ -13,9 +14,10 @@ const units = (length: number): string => `calc(${length} * var(--u))`;
 /** One view, in an element of the size of its box. */
 export function ViewPane({ view, box, isEditable, time }: ViewPaneProps): JSX.Element {
   const { Picture } = views[view];
+  const isFull = useIsViewFull();
   return (
     <div className="band-view" style={{ width: units(box.width), height: units(box.height) }}>
-      {view === 'time' && time ? time(box) : <Picture box={box} isEditable={isEditable} />}
+      {view === 'time' && time ? time(box) : <Picture box={box} isEditable={isEditable} isFull={isFull} />}
     </div>
   );
 }

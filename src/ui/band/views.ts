@@ -14,7 +14,7 @@ export interface View {
 }
 
 export const views: Readonly<Record<ViewName, View>> = {
-  // A run that was observed in real logs has no state machine.
+  // A run that was observed in real logs has no state machine and no messages.
   states: { Picture: StatesView, isOffered: ({ continued }) => continued === undefined },
   algorithm: {
     Picture: late(async () => (await import('../views/algorithm/algorithm-view')).AlgorithmView),
@@ -26,6 +26,10 @@ export const views: Readonly<Record<ViewName, View>> = {
     isOffered: ({ znodes }) => znodes !== undefined,
   },
   time: { Picture: TimeView, isOffered: () => true },
+  messages: {
+    Picture: late(async () => (await import('../views/messages/messages-view')).MessagesView),
+    isOffered: ({ continued }) => continued === undefined,
+  },
 };
 
 export const offeredViews = (entry: ProtocolEntry): readonly ViewName[] =>

@@ -8,6 +8,7 @@ const bindings = {
   3: 'logs',
   4: 'znodes',
   5: 'time',
+  6: 'messages',
   f: 'fillScreen',
   ' ': 'togglePlay',
   ArrowLeft: 'stepBack',

@@ -6,6 +6,8 @@ export type Heights = Readonly<Record<PartName | 'padding', number>>;
 /** The lanes of more processes share the room of this many. */
 export const usualLanes = 5;
 const logHeight = 32;
+/** A lane of Messages, in lines of text. */
+const laneLines = 1.7;
 /** The outline of a card reaches this far below it. */
 const cardBorder = 5;
 /** In lines of small text. */
@@ -72,9 +74,10 @@ function usualHeights(design: Design, parts: Parts): Heights {
 }
 
 /** With less, the view takes the room of other parts. On a phone, a diagram needs all that it can get. */
-function leastView({ kind }: Design, { view }: Parts): number {
+function leastView({ kind, fonts }: Design, { view }: Parts): number {
   if (!view || view.name === 'time') return 0;
   if (view.name === 'logs') return ((view.rows ?? 0) + 1) * logHeight;
+  if (view.name === 'messages' && kind !== 'phone') return ((view.rows ?? 0) + 1) * laneLines * fonts.row;
   return kind === 'phone' ? Number.POSITIVE_INFINITY : 0;
 }
 

@@ -38,6 +38,7 @@ const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageS
   logs: (page) => showView(page, 'logs'),
   znodes: (page) => showView(page, 'znodes'),
   time: (page) => showView(page, 'time'),
+  messages: (page) => showView(page, 'messages'),
   partition: (page) => page.getState().openDialog('partition'),
   beside: (page) => page.getState().openDialog('beside'),
   workbench: (page) => page.getState().setWorkbench(!page.getState().isWorkbench),

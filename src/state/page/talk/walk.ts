@@ -8,6 +8,7 @@ import { startOfComparison, stopAfter, stopBefore } from '../compare/stops';
 import type { PageStore } from '../contract';
 import { currentState, followCurrentRun, runsOf } from '../current-run';
 import { isChecker, isFindingTold, openerOf, returnToOpener } from '../way-back';
+import { viewStop } from './view-stops';
 
 /** Moves a talk from stop to stop. After an act, the run plays to the next one too. */
 export interface Walk {
@@ -59,6 +60,8 @@ export function walkOver(page: PageStore, isStill: () => boolean, limit: () => I
     on: () => {
       if (limit() === null && deliverOldest(currentState(page))) return;
       if (isFindingTold(page.getState())) return returnToOpener(page);
+      const ofView = viewStop(runsOf(page.getState()), 1);
+      if (ofView !== null) return arrive(ofView);
       if (isAligned()) return currentState(page).nextScene();
       const start = startOfComparison(pairOf(page));
       if (start !== null) return arrive(start);
@@ -76,6 +79,8 @@ export function walkOver(page: PageStore, isStill: () => boolean, limit: () => I
       }
     },
     back: () => {
+      const ofView = viewStop(runsOf(page.getState()), -1);
+      if (ofView !== null) return arrive(ofView);
       const earlier = stopBefore(runs());
       if (!isAligned())
         return earlier === null && isChecker(openerOf(page.getState().where)) ? returnToOpener(page) : arrive(earlier);

@@ -171,6 +171,8 @@ interface StillPictureProps {
   readonly isSealed: boolean;
 }
 
+const messageRow = { width: 1200, height: 300 };
+
 /** The end of a stretch. */
 function StillPicture({ stretch, picture, View, quotes, isSealed }: StillPictureProps): JSX.Element {
   const { entry, trace: past, to } = stretch;
@@ -189,7 +191,12 @@ function StillPicture({ stretch, picture, View, quotes, isSealed }: StillPicture
           <PrintedStage {...{ run, entry, trace }} now={to} title="" />
         </IsAsking>
       )}
-      {View && <PrintedBand View={View} run={run} entry={entry} trace={trace} now={to} quotes={quotes} />}
+      {View && picture === 'messages' && (
+        <View run={run} entry={entry} trace={trace} since={stretch.from} now={to} {...messageRow} />
+      )}
+      {View && picture !== 'messages' && (
+        <PrintedBand View={View} run={run} entry={entry} trace={trace} now={to} quotes={quotes} />
+      )}
     </>
   );
 }

@@ -99,7 +99,7 @@ function RunPicture({ stop, isTurned, kind, pointed = null, room, isFull, reset 
               {view === 'logs' ? (
                 <LogsPicture key={stop.id} marked={pointed} quotes={quotesIn(text, !isSealed)} />
               ) : (
-                <StopView name={view} />
+                <StopView name={view} isFull={hidesStage} />
               )}
             </IsAsking>
           </div>
@@ -125,7 +125,7 @@ function isCrowded(stop: PerformedStop, kind: Kind): boolean {
   if (kind === 'projector' && stop.kind === 'predict') return true;
   if (stop.picture === 'logs') return false;
   // The other views are taller. But a stop that asks for an act needs its cards.
-  return stop.kind !== 'try' && kind === 'phone';
+  return stop.kind !== 'try' && (kind === 'phone' || (kind === 'projector' && stop.picture === 'messages'));
 }
 
 /** The settings that only the second run of a comparison has on. Its headline may describe that run. */

@@ -7,7 +7,7 @@ import { useRoom } from '../../../../ui/layout/use-room';
 const textSize = 20;
 
 /** A view of the band, in the room that the rest of the stop leaves. */
-export function StopView({ name }: { readonly name: ViewName }): JSX.Element {
+export function StopView({ name, isFull }: { readonly name: ViewName; readonly isFull: boolean }): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const { Picture } = views[name];
@@ -15,7 +15,9 @@ export function StopView({ name }: { readonly name: ViewName }): JSX.Element {
   return (
     <div className="stop-box" data-testid={`stop-${name}`}>
       <div ref={frame} className="stop-ruler" style={{ fontSize: `calc(${textSize} * var(--u))` }} />
-      {room && <Picture box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }} />}
+      {room && (
+        <Picture isFull={isFull} box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }} />
+      )}
     </div>
   );
 }

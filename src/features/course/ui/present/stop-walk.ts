@@ -4,6 +4,7 @@ import type { Stretch } from '../../../../engine/lessons/staging';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { endOf } from '../../../../engine/runs/timeline';
 import { stopAfter, stopBefore } from '../../../../state/page/compare/stops';
+import { viewStop } from '../../../../state/page/talk/view-stops';
 import { walkOver } from '../../../../state/page/talk/walk';
 import { deliverOldest } from '../../../../state/player/by-hand';
 import type { PlayerState } from '../../../../state/player/contract';
@@ -70,7 +71,9 @@ export function walkStop(run: ShownRun, isStill: () => boolean): StopWalk {
       if (mayDeliver && (isOwn() || (lastMove !== 'showResult' && !isRecordedByHand(run))) && deliverOldest(now()))
         return true;
       const move = moveFor(press, situation);
-      if (move !== 'leave') make(move);
+      const ofView = press === 'previous' && move === 'previousSentence' ? viewStop([player], -1) : null;
+      if (ofView !== null) stopWithin(ofView);
+      else if (move !== 'leave') make(move);
       return move !== 'leave';
     },
     end: () => {

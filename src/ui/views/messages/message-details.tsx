@@ -1,0 +1,99 @@
+import type { JSX } from 'react';
+import type { Translate } from '../../../engine/i18n/translator';
+import { useWords } from '../../../engine/i18n/use-words';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { nameIn } from '../../../engine/kernel/world';
+import type { Exchange, Send } from '../../../engine/messages/exchange-types';
+import type { Scene } from '../../../engine/messages/scene-types';
+import { fieldsOfMessage } from '../../../engine/story/message-fields';
+import { usePlayer } from '../../../state/player/use-player';
+import { Button } from '../../controls';
+import type { Picked } from './pick';
+
+interface MessageDetailsProps {
+  readonly exchange: Exchange;
+  readonly picked: Picked;
+  close(): void;
+}
+
+/** The chosen message with its fields, and the marks of its step. */
+export function MessageDetails({ exchange, picked, close }: MessageDetailsProps): JSX.Element {
+  const t = useWords();
+  const entry = usePlayer((state) => state.entry);
+  const { setup } = exchange.trace;
+  const nameOf = (id: ProcessId): string => nameIn(exchange.trace, id);
+  const message = messageOf(exchange, picked, t);
+  return (
+    <div className="messages-details" data-testid="message-details">
+      <Button kind="quiet" aria-label={t('messages.close')} onClick={close}>
+        ×
+      </Button>
+      {message && (
+        <>
+          <strong>{t(message.send.label)}</strong>
+          <p>
+            {t('messages.route', {
+              from: nameOf(message.send.from),
+              to: message.to.map(nameOf).join(', '),
+              fate: message.fate,
+            })}
+          </p>
+          <dl>
+            {fieldsOfMessage(entry, message.content, setup).map(({ name, value }) => (
+              <div key={name}>
+                <dt>{name}</dt> <dd>{value}</dd>
+              </div>
+            ))}
+          </dl>
+        </>
+      )}
+      <p>
+        {[
+          t('messages.step', { step: picked.step + 1 }),
+          ...(exchange.steps[picked.step]?.marks ?? []).map(({ process, says }) => `${nameOf(process)} ${t(says)}`),
+        ].join(' · ')}
+      </p>
+    </div>
+  );
+}
+
+interface PickedMessage {
+  readonly send: Send;
+  readonly content: Send['messages'][number]['content'];
+  readonly to: readonly ProcessId[];
+  readonly fate: string;
+}
+
+function messageOf({ steps }: Exchange, { step, arrow, label }: Picked, t: Translate): PickedMessage | undefined {
+  const { arrivals = [], sends = [] } = steps[step] ?? {};
+  const arrival = arrivals.find(
+    ({ message }) => arrow === undefined || (message.content === arrow.content && message.to === arrow.to),
+  );
+  if (arrival !== undefined && label === undefined)
+    return { send: arrival.send, content: arrival.message.content, to: [arrival.message.to], fate: arrival.fate };
+  const send = sends.find((each) => t(each.label) === (label ?? arrow?.text)) ?? sends[0];
+  const messages = send?.messages.filter(({ to }) => arrow === undefined || to === arrow.to) ?? [];
+  return send && messages[0] && { send, content: messages[0].content, to: messages.map(({ to }) => to), fate: 'sent' };
+}
+
+/** What is in sight, in the order of the steps, for a screen reader. */
+export function SceneText({ scene: { lanes, boxes, arrows, breaks } }: { readonly scene: Scene }): JSX.Element {
+  const t = useWords();
+  const nameOf = (id: ProcessId): string => lanes.find(({ process }) => process === id)?.name ?? '';
+  const lines = [
+    ...breaks.map(({ step, text }) => ({ key: `wait ${step}`, step, text })),
+    ...arrows.map(({ key, from, to, fate, ended, text }) => ({
+      key: `arrow ${key}`,
+      step: ended ?? Number.MAX_SAFE_INTEGER,
+      text: `${t('messages.route', { from: nameOf(from), to: nameOf(to), fate })}: ${text}`,
+    })),
+    ...boxes.map(({ key, step, process, fullText }) => ({ key, step, text: `${nameOf(process)}: ${fullText}` })),
+  ].sort((a, b) => a.step - b.step);
+  return (
+    <ol className="visually-hidden" aria-label={t('story.view.messages')}>
+      {lines.map(({ key, text }) => (
+        <li key={key}>{text}</li>
+      ))}
+    </ol>
+  );
+}
