@@ -13,6 +13,7 @@ export const usualGroups = [
   'rules',
   'build',
   'frames',
+  'messages',
   'keys',
   'acts',
   'open',

@@ -23,6 +23,7 @@ import { lighthouseFigures } from './groups/lighthouse';
 import { loadingFigures } from './groups/loading';
 import { logFigures } from './groups/logs';
 import { memoryFigures } from './groups/memory';
+import { messageFigures } from './groups/messages';
 import { openFigures } from './groups/open';
 import { playFigures } from './groups/play';
 import { ruleFigures } from './groups/rules';
@@ -49,6 +50,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   build: buildFigures,
   frames: frameFigures,
   acts: actFigures,
+  messages: messageFigures,
   keys: keyFigures,
   open: openFigures,
   loading: loadingFigures,

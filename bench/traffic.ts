@@ -35,7 +35,7 @@ export async function linksTo(traffic: Traffic): Promise<TrafficLinks> {
   return { alone: await linkTo(first), pair: await linkTo(first, second) };
 }
 
-async function linkTo(run: MadeRun, beside: MadeRun | null = null): Promise<string> {
+export async function linkTo(run: MadeRun, beside: MadeRun | null = null): Promise<string> {
   const made = await linkOf(savedRunOf(run, { scenarios: [] }, beside), '');
   if (!made.ok) throw new Error(`a link to the traffic: ${made.problem.id}`);
   return made.link;

@@ -3,7 +3,7 @@ import { showView } from './ensemble-page';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-const everyView = ['states', 'algorithm', 'logs', 'znodes', 'time'];
+const everyView = ['states', 'algorithm', 'logs', 'znodes', 'time', 'messages'];
 const withLogs = ['states', 'algorithm', 'logs', 'time'];
 const withoutLogs = ['states', 'algorithm', 'time'];
 const runs = {

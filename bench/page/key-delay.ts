@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** The milliseconds from a key to the first painted frame in which the selector `shows` matches. It works once for each page. */
+/** The milliseconds from a key to the first painted frame in which the selector `shows` matches. */
 export async function delayOfKey(page: Page, key: string, shows: string): Promise<number> {
   await page.evaluate(noteDelay, shows);
   await page.keyboard.press(key);
@@ -9,6 +9,7 @@ export async function delayOfKey(page: Page, key: string, shows: string): Promis
 
 /** This runs in the page. It uses methods, because tsx adds a helper to inner functions that the page does not have. */
 function noteDelay(shows: string): void {
+  document.documentElement.removeAttribute('data-bench-delay');
   const watch = {
     pressed: 0,
     press({ timeStamp }: Event): void {

@@ -37,6 +37,11 @@ export const scenes: Readonly<Record<string, Scene>> = {
     for (const key of ['w', 'End', 'w', 'End', 'x', 'w', 'End', 'w', 'End', 'g']) await page.keyboard.press(key);
     await page.getByRole('table').waitFor();
   },
+  async messages(page) {
+    await showElection(page);
+    await page.getByTestId('view-messages').click();
+    await page.getByTestId('message-diagram').waitFor();
+  },
   async whiteboard(page) {
     await openAtEnd(page, 'main-job');
     await page.getByTestId('edit-start').click();
