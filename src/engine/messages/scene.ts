@@ -11,6 +11,7 @@ export interface Sight {
   /** The last step that has happened. */
   readonly playhead: number;
   readonly lanePitch?: number | undefined;
+  readonly boxHeight?: number;
 }
 
 /** From the top to the first lane, with room for the durations of breaks, and from the last lane to the bottom. */
@@ -93,7 +94,7 @@ function arrowOf({ tracks, options }: Sheet, flight: Flight, sight: Sight, head:
   const source = yOf(tracks.get(send.from)?.row ?? 0, sight);
   const target = yOf(tracks.get(message.to)?.row ?? 0, sight);
   // From the middle of its label, it would run under the next one of the lane.
-  const corner = box.process === send.from ? sizes.boxHeight / 2 - cornerInset : 0;
+  const corner = box.process === send.from ? (sight.boxHeight ?? sizes.boxHeight) / 2 - cornerInset : 0;
   const y1 = source + (target > source ? corner : -corner);
   const share = end === null ? (approach.share * (x2 - x1)) / (x2 - x1 + approach.width) : 1;
   const fate = end?.arrival.fate ?? 'flying';

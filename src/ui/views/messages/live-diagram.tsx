@@ -1,7 +1,7 @@
 import { type JSX, type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { causesOf } from '../../../engine/messages/causes';
-import { nextArrowStep } from '../../../engine/messages/layout';
+import { nextArrowStep, xOfStep } from '../../../engine/messages/layout';
 import { sceneOf } from '../../../engine/messages/scene';
 import type { Lane } from '../../../engine/messages/scene-types';
 import { currentTrace } from '../../../engine/runs/selectors';
@@ -17,7 +17,7 @@ import { ems, longestGlide, useGlide } from './use-glide';
 import { useLeftEdge } from './use-left-edge';
 import type { LaidOut } from './use-message-layout';
 import { useScrolling } from './use-scrolling';
-import { fitLanes, frontOf, headHeight, topOf } from './viewport';
+import { fitLanes, headHeight, topOf } from './viewport';
 
 interface LiveDiagramProps extends LaidOut {
   /** In the units of the diagram. One of them has `zoom` pixels. */
@@ -45,14 +45,14 @@ export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }
   const inSight = Math.max(1, width - names - (picked && isWide ? details.width : 0));
   const room = height - headHeight - (picked && !isWide ? details.height : 0);
   const lanes = fitLanes(laneCount, room);
-  const front = frontOf(layout, step);
-  const { left, scrollBy, holdFor } = useLeftEdge(front, step, inSight, usePlayer(isMoving));
+  const { left, scrollBy, holdFor } = useLeftEdge(layout, step, inSight, usePlayer(isMoving));
   const [from, drawnWidth] = [left - longestGlide, inSight + longestGlide];
   const scene = sceneOf(layout, {
     left: Math.max(0, from),
     right: left + inSight,
     playhead: step,
     lanePitch: lanes.pitch,
+    boxHeight: lanes.boxHeight,
   });
   const top = topOf(scene, lanes.pitch);
 
@@ -122,7 +122,11 @@ export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }
               style={{ width: ems(drawnWidth), height: ems(lanes.height) }}
               viewBox={`${from} ${top} ${drawnWidth} ${lanes.height}`}
             >
-              <path d={`M${front.playhead} ${top}v${lanes.height}`} stroke="var(--ink-dim)" strokeWidth={1.2} />
+              <path
+                d={`M${xOfStep(layout, step) + 3} ${top}v${lanes.height}`}
+                stroke="var(--ink-dim)"
+                strokeWidth={1.2}
+              />
               <LanesDrawing scene={scene} families={families} boxHeight={lanes.boxHeight} lit={lit} />
             </svg>
           </div>

@@ -70,7 +70,12 @@ function messageOf({ steps }: Exchange, { step, arrow, label }: Picked, t: Trans
     ({ message }) => arrow === undefined || (message.content === arrow.content && message.to === arrow.to),
   );
   if (arrival !== undefined && label === undefined)
-    return { send: arrival.send, content: arrival.message.content, to: [arrival.message.to], fate: arrival.fate };
+    return {
+      send: arrival.send,
+      content: arrival.message.content,
+      to: [arrival.message.to],
+      fate: arrival.fate === 'needless' ? 'ignored' : arrival.fate,
+    };
   const send = sends.find((each) => t(each.label) === (label ?? arrow?.text)) ?? sends[0];
   const messages = send?.messages.filter(({ to }) => arrow === undefined || to === arrow.to) ?? [];
   return send && messages[0] && { send, content: messages[0].content, to: messages.map(({ to }) => to), fate: 'sent' };

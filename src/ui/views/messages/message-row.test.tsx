@@ -45,10 +45,9 @@ it('leads from a label to its sending, and from an arrow to its arrival', () => 
   expect([pickAt(scene, 170, 40), pickAt(scene, 200, 140)]).toEqual([null, null]);
 });
 
-it('keeps the playhead in sight, and its labels if they fit', () => {
-  expect(followingLeft({ playhead: 50, end: 150 }, 300)).toBe(0);
-  expect(followingLeft({ playhead: 1000, end: 1100 }, 300) + 300).toBeGreaterThan(1100);
-  expect(followingLeft({ playhead: 1000, end: 1900 }, 300)).toBeLessThan(1000);
+it('scrolls only when the playhead would leave the view', () => {
+  expect(followingLeft(150, 300)).toBe(0);
+  expect(followingLeft(1100, 300)).toBe(818);
 });
 
 it('fits seven lanes into a low band, and lets 25 scroll', () => {

@@ -1,7 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Annotator } from '../../../engine/kernel/annotator';
-import { stepIndex } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { exchangeOf } from '../../../engine/messages/exchange';
 import { layOut, xOfStep } from '../../../engine/messages/layout';
@@ -11,7 +10,7 @@ import { stepAt } from '../../../engine/runs/timeline';
 import type { PrintedViewProps } from '../../band/printed-view';
 import { laneChoiceOf, shownLanes } from './lane-choice';
 import { MessageRow, namesWidth } from './message-row';
-import { fitLanes, followingLeft, frontOf, headHeight, leastPitch, topOf } from './viewport';
+import { fitLanes, followingLeft, headHeight, leastPitch, topOf } from './viewport';
 
 interface PrintedMessagesProps extends PrintedViewProps {
   readonly annotator: Annotator<ProtocolTypes> | undefined;
@@ -38,9 +37,12 @@ export function PrintedMessages({
   const zoom = Math.min(usualZoom, height / (headHeight + leastPitch * options.lanes.length));
   const inSight = width / zoom - namesWidth(trace.setup.processes);
   const step = stepAt(trace, now);
-  const left = followingLeft(frontOf(layout, step), inSight);
-  const from = since === undefined ? step : stepIndex(Math.min(step, stepAt(trace, since) + 1));
-  const rows = xOfStep(layout, from) < left ? rowsOf(exchange, options, { from, to: step, width: inSight }) : null;
+  const left = followingLeft(xOfStep(layout, step), inSight);
+  const from = stepAt(trace, since ?? now) + 1;
+  const rows =
+    since !== undefined && xOfStep(layout, from - 1) < left
+      ? rowsOf(exchange, options, { from, to: step, width: inSight })
+      : null;
   if (rows !== null)
     return (
       <>
@@ -58,7 +60,7 @@ export function PrintedMessages({
       </>
     );
   const { pitch, boxHeight } = fitLanes(options.lanes.length, height / zoom - headHeight);
-  const scene = sceneOf(layout, { left, right: left + inSight, playhead: step, lanePitch: pitch });
+  const scene = sceneOf(layout, { left, right: left + inSight, playhead: step, lanePitch: pitch, boxHeight });
   return (
     <svg
       role="presentation"

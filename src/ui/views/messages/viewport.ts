@@ -1,13 +1,4 @@
-import type { StepIndex } from '../../../engine/kernel/ids';
-import { type Layout, xOfStep } from '../../../engine/messages/layout';
-import { sceneOf } from '../../../engine/messages/scene';
 import { type Scene, sizes } from '../../../engine/messages/scene-types';
-
-/** The playhead, and the right end of the labels that reach beyond it. */
-export interface Front {
-  readonly playhead: number;
-  readonly end: number;
-}
 
 /** The row above the lanes, which has the durations. */
 export const headHeight = 20;
@@ -15,21 +6,9 @@ export const headHeight = 20;
 export const leastPitch = 20;
 const margin = 18;
 
-export function frontOf(layout: Layout, step: StepIndex): Front {
-  const playhead = xOfStep(layout, step);
-  const { boxes } = sceneOf(layout, { left: playhead, right: playhead + farthestLabel, playhead: step });
-  return { playhead, end: Math.max(playhead, ...boxes.map(({ x, width }) => x + width)) };
-}
-
-/** The labels of one step stand in a row, which can be long. */
-const farthestLabel = 4000;
-
-/** The left edge from which the newest label stands at the right end. */
-export const lastLeft = ({ end }: Front, width: number): number => Math.max(0, Math.ceil(end + margin - width));
-
-/** The left edge that shows the playhead, its labels, and as much of the past as fits. */
-export const followingLeft = (front: Front, width: number): number =>
-  Math.max(0, Math.min(lastLeft(front, width), Math.floor(front.playhead) - margin));
+/** The left edge that shows the playhead, and as much of the past as fits. */
+export const followingLeft = (playhead: number, width: number): number =>
+  Math.max(0, Math.ceil(playhead + margin - width));
 
 /** Shares a height among the lanes. If they need more, `height` says so. */
 export function fitLanes(count: number, room: number): Readonly<Record<'pitch' | 'boxHeight' | 'height', number>> {
