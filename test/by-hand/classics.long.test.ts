@@ -99,7 +99,7 @@ describe('the page', () => {
     choose('P1 propose x', 'deliver P1 -> A2');
     expect(currentScene(state()).claim.says).toEqual({
       id: 'story.byHand.delivers',
-      values: { what: 'Prepare', name: 'P1', to: 'A2', count: 1 },
+      values: { what: 'Prepare 1', name: 'P1', to: 'A2', count: 1 },
     });
   });
 

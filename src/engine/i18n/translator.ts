@@ -14,6 +14,7 @@ export type Translate = (said: string | Said, values?: Values) => string;
 interface Said {
   readonly id: string;
   readonly values: Values;
+  readonly parts?: Readonly<Record<string, Said>>;
   /** What to show if no catalogue has this id, such as the name of a field as the protocol writes it. */
   readonly defaultText?: string;
 }
@@ -64,7 +65,11 @@ export const withoutValues = (language: LanguageTag, said: Said): string =>
 
 function translatorWith(language: LanguageTag, insert: Insert): Translate {
   return (said, given = {}) => {
-    const { id, values, defaultText = id }: Said = typeof said === 'string' ? { id: said, values: given } : said;
+    const {
+      id,
+      values,
+      defaultText = id,
+    }: Said = typeof said === 'string' ? { id: said, values: given } : withParts(said, language);
     const texts = known.get(language);
     const text = texts?.byId.get(id);
     if (texts === undefined || text === undefined) return defaultText;
@@ -72,6 +77,12 @@ function translatorWith(language: LanguageTag, insert: Insert): Translate {
     const formatted = format(message, values, language, insert);
     return formatted.includes('$t(') ? withNested(message, values, language, id, insert) : formatted;
   };
+}
+
+function withParts(said: Said, language: LanguageTag): Said {
+  if (said.parts === undefined) return said;
+  const texts = Object.entries(said.parts).map(([name, part]) => [name, createTranslator(language)(part)]);
+  return { ...said, values: { ...said.values, ...Object.fromEntries(texts) } };
 }
 
 export const hasText = (language: LanguageTag, id: string): boolean => known.get(language)?.byId.has(id) === true;

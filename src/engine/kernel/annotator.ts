@@ -6,6 +6,8 @@ import type { World } from './world';
 
 /** The name of a message and the values that decide: "Promise 2, has 1: x". Every view and report takes this wording. */
 export interface MessageLabel extends Sentence {
+  /** Its values without words, for a place that is too narrow for the label: `t4 #3`. */
+  readonly brief?: string;
   readonly isRefusal?: boolean;
   /** A heartbeat, or an answer to one that is no refusal. */
   readonly isHeartbeat?: boolean;

@@ -73,6 +73,8 @@ export interface Explainer<P extends ProtocolTypes> {
 export interface Sentence {
   readonly id: string;
   readonly values: Facts;
+  /** Values that need a translation themselves, such as the label of a message. They replace `values` of the same name. */
+  readonly parts?: Readonly<Record<string, Sentence>>;
 }
 
 /** What a question is about. `whole` means the whole run. */
@@ -141,8 +143,6 @@ export interface MessageFigure {
   readonly family: string;
   /** A short text next to the name: a zxid or the vote. */
   readonly label: string;
-  /** What the page shows instead, if the label is a bare number that could be taken for another: `#3` for an index. */
-  readonly spelled?: string | undefined;
   readonly fields: Facts;
 }
 

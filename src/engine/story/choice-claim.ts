@@ -3,14 +3,17 @@ import type { Sentence } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Claim, Past } from '../kernel/story';
+import type { Claim, Past, Story } from '../kernel/story';
 import { last } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 
 export const choiceKind = 'choice';
 
 /** What the user has just chosen in a run by hand, or null. A protocol would tell the same act as a fault of the network or of a clock. */
-export function choiceClaim<P extends ProtocolTypes>({ steps, head: { world } }: Past<P>): Claim | null {
+export function choiceClaim<P extends ProtocolTypes>(
+  { steps, head: { world } }: Past<P>,
+  story: Pick<Story<P>, 'tokens'>,
+): Claim | null {
   const occurrence = isByHand(world) ? last(steps)?.occurrence : undefined;
   if (occurrence?.type !== 'act') return null;
   const { act } = occurrence;
@@ -22,7 +25,8 @@ export function choiceClaim<P extends ProtocolTypes>({ steps, head: { world } }:
   if (meant?.parcel.type !== 'message') return null;
   const receivers = chosen.filter(({ from }) => from === meant.from).map(({ to }) => to);
   const values = {
-    what: meant.parcel.message.type,
+    // A headline has room only for the beginning of the label.
+    what: story.tokens(meant.parcel.message, world)[0]?.name ?? meant.parcel.message.type,
     name: nameIn(world, meant.from),
     to: nameIn(world, meant.to),
     count: receivers.length,

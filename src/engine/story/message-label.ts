@@ -5,12 +5,12 @@ import type { Setup } from '../kernel/world';
 
 /** The wording of a message. A protocol that declares none gets the name and the label of its figure. */
 export function messageLabel<P extends ProtocolTypes>(
-  portrait: Portrait<P>,
+  portrait: Pick<Portrait<P>, 'label' | 'message' | 'quiet'>,
   message: P['message'],
   setup: Setup<P>,
 ): MessageLabel {
   if (portrait.label) return portrait.label(message, setup);
-  const { name, label, spelled, family } = portrait.message(message, setup);
-  const text = `${name} ${spelled ?? label}`.trim();
+  const { name, label, family } = portrait.message(message, setup);
+  const text = `${name} ${label}`.trim();
   return { id: 'story.plain', values: { text }, isHeartbeat: portrait.quiet.includes(family) };
 }

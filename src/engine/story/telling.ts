@@ -197,7 +197,7 @@ function withMoment<P extends ProtocolTypes>(before: Draft<P>, past: Past<P>, st
   const { world } = past.head;
   const step = (past.steps.length - 1) as StepIndex;
   const speech = speak(before.speech, story.claims(past), step);
-  const claim = speech.said?.tone === 'broken' ? speech.said : (choiceClaim(past) ?? speech.said);
+  const claim = speech.said?.tone === 'broken' ? speech.said : (choiceClaim(past, story) ?? speech.said);
   const { telling } = before;
   const scenes =
     claim === null || claim === before.speech.said

@@ -1,3 +1,4 @@
+import type { Annotator } from '../../engine/kernel/annotator';
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
 import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
@@ -11,15 +12,18 @@ import { threePhaseCommit, twoPhaseCommit } from './model/protocol';
 import type { AtomicCommit } from './model/state';
 
 const teller = withOwnRules({ story: withFaults(story, twoPhaseDialect, faults), portrait }, ownRules);
+const annotator = async (): Promise<Annotator<AtomicCommit>> => (await import('./explain/annotator')).annotator;
 
 export const twoPhaseEntry: ProtocolEntry<AtomicCommit> = {
   protocol: twoPhaseCommit,
   ...teller,
+  annotator,
   dialect: withCode(twoPhaseDialect, twoPhaseCommit),
 };
 export const threePhaseEntry: ProtocolEntry<AtomicCommit> = {
   protocol: threePhaseCommit,
   ...teller,
+  annotator,
   dialect: withCode(threePhaseDialect, threePhaseCommit),
 };
 export const entries = [entryOf(twoPhaseEntry), entryOf(threePhaseEntry)];

@@ -27,12 +27,14 @@ import type { Paxos } from './model/state';
 
 export const paxosEntry: ProtocolEntry<Paxos> = {
   protocol: paxos,
+  annotator: async () => (await import('./explain/annotators')).basicAnnotator,
   ...withOwnRules({ story: withFaults(story, dialect, basicFaults), portrait }, ownRules),
   dialect: withCode(dialect, paxos),
   answers: async () => (await import('./explain/answers/basic')).answers,
 };
 export const multiPaxosEntry: ProtocolEntry<MultiPaxos> = {
   protocol: multiPaxos,
+  annotator: async () => (await import('./explain/annotators')).multiAnnotator,
   portrait: multiPortrait,
   story: withFaults(multiStory, multiDialect, multiFaults),
   dialect: multiDialect,
@@ -40,12 +42,14 @@ export const multiPaxosEntry: ProtocolEntry<MultiPaxos> = {
 };
 export const fastPaxosEntry: ProtocolEntry<FastPaxos> = {
   protocol: fastPaxos,
+  annotator: async () => (await import('./explain/annotators')).fastAnnotator,
   portrait: fastPortrait,
   story: withFaults(fastStory, fastDialect, fastFaults),
   dialect: fastDialect,
 };
 export const paxosCommitEntry: ProtocolEntry<PaxosCommit> = {
   protocol: paxosCommit,
+  annotator: async () => (await import('./explain/annotators')).commitAnnotator,
   portrait: commitPortrait,
   story: withFaults(commitStory, commitDialect, commitFaults),
   dialect: commitDialect,

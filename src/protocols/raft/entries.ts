@@ -18,6 +18,7 @@ export const raftEntry: ProtocolEntry<Raft> = {
   ...withOwnRules({ story: withFaults(withTermColours(story), dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, raft),
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
+  annotator: async () => (await import('./explain/annotator')).annotator,
   answers: async () => (await import('./explain/answers')).answers,
 };
 export const entries = [entryOf(raftEntry)];

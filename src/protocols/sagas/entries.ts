@@ -8,5 +8,11 @@ import { protocols } from './model/protocol';
 
 export const entries = Object.values(protocols).map((protocol) => {
   const dialect = dialectOf(protocol);
-  return entryOf({ protocol, portrait, story: withFaults(story, dialect, faults), dialect });
+  return entryOf({
+    protocol,
+    portrait,
+    story: withFaults(story, dialect, faults),
+    dialect,
+    annotator: async () => (await import('./explain/annotator')).annotator,
+  });
 });

@@ -2,6 +2,7 @@ import type { Act } from '../../engine/kernel/act';
 import type { Portrait, Sentence } from '../../engine/kernel/describe';
 import type { Facts, ProcessEvent, ProtocolTypes } from '../../engine/kernel/protocol';
 import { actorOf, milestoneOf } from '../../engine/kernel/run';
+import { messageOf } from '../../engine/kernel/step-event';
 import type { Step, Trace } from '../../engine/kernel/trace';
 import { nameIn } from '../../engine/kernel/world';
 
@@ -11,14 +12,20 @@ export interface Deed {
   readonly name: string;
 }
 
+export interface DeedWithFacts extends Deed {
+  readonly facts: Facts;
+}
+
 /** How one protocol differs in its narration. */
-export interface Manner<P extends ProtocolTypes> {
+export interface Manner<P extends ProtocolTypes> extends Pick<Portrait<P>, 'label'> {
   /** Its sentences are `<catalogue>.because.<rule>` and `<catalogue>.milestone.<milestone>`. */
   readonly catalogue: string;
   /** Facts whose numbers are process ids. The page shows names instead. */
   readonly idFacts: ReadonlySet<string>;
   /** The importance of a decision or a milestone. The most important one comes first. */
   weight(deed: Deed): number;
+  /** The deeds of a step in the order of the paper, if its effects have another. */
+  inOrder?(deeds: readonly DeedWithFacts[]): readonly DeedWithFacts[];
   /** The request as a command of the scenario language. */
   request(request: P['request']): string;
   /** The text for any other fact that needs a special form, such as `T1`; null for the default. */
@@ -57,17 +64,37 @@ function told<P extends ProtocolTypes>(
   const { catalogue, weight } = manner;
   const actor = actorOf(step);
   const name = actor === null ? '' : nameIn(trace, actor);
-  const deeds = step.effects.flatMap((effect): readonly (Deed & { readonly facts: Facts })[] => {
+  const deeds = deedsIn(step);
+  const first = withLabel(opening(trace, step, name, manner), trace, step, manner);
+  const decisions = (
+    isInOrder ? (manner.inOrder?.(deeds) ?? deeds) : deeds.toSorted((a, b) => weight(b) - weight(a))
+  ).map((deed) => ({
+    id: deedTextId(catalogue, deed),
+    values: { name, ...readable(deed.facts, trace) },
+  }));
+  return isInOrder || step.occurrence.type === 'act' ? [first, ...decisions] : [...decisions, first];
+}
+
+export const deedsIn = <P extends ProtocolTypes>({ effects }: Step<P>): readonly DeedWithFacts[] =>
+  effects.flatMap((effect): readonly DeedWithFacts[] => {
     if (effect.type === 'because') return [{ type: 'rule', name: effect.rule, facts: effect.facts }];
     const reached = milestoneOf(effect);
     return reached === null ? [] : [{ type: 'milestone', name: reached.milestone, facts: reached.facts }];
   });
-  const first = opening(trace, step, name, manner);
-  const decisions = (isInOrder ? deeds : deeds.toSorted((a, b) => weight(b) - weight(a))).map((deed) => ({
-    id: `${catalogue}.${deed.type === 'rule' ? 'because' : 'milestone'}.${deed.name}`,
-    values: { name, ...readable(deed.facts, trace) },
-  }));
-  return isInOrder || step.occurrence.type === 'act' ? [first, ...decisions] : [...decisions, first];
+
+export const deedTextId = (catalogue: string, { type, name }: Deed): string =>
+  `${catalogue}.${type === 'rule' ? 'because' : 'milestone'}.${name}`;
+
+function withLabel<P extends ProtocolTypes>(
+  sentence: Sentence,
+  { setup }: Trace<P>,
+  step: Step<P>,
+  { label }: Manner<P>,
+): Sentence {
+  const message = messageOf(step);
+  return message === null || label === undefined
+    ? sentence
+    : { ...sentence, parts: { message: label(message, setup) } };
 }
 
 /** The event that caused the step. */

@@ -23,6 +23,7 @@ export function portraitOf<P extends Answering>(looks: Looks<P>): Portrait<P> {
   return {
     ...{ catalogue, process, request, diagrams, variant, quiet, outcome: outcomeFigure, ...narratorOf(looks) },
     ...(setting && { setting }),
+    ...(looks.label && { label: looks.label }),
     ownTexts: looks.ownTexts ?? noOwnTexts,
     message(message, setup) {
       const { type } = message;

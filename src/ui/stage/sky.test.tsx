@@ -93,8 +93,7 @@ it('a Raft entry and its answer have the same index in their names', () => {
   const names = ['run 1us', 'run until any sends Appended 2'].map((wait) => {
     const { entry, world } = runOf('raft', `${raftLed}; S1 set x 1; ${wait}`, three);
     const [{ parcel }] = inFlight(world).toSorted((a, b) => b.id - a.id);
-    const { name, spelled } = entry.portrait.message(parcel.message, world.setup);
-    return `${name} ${spelled}`;
+    return entry.portrait.label(parcel.message, world.setup).values.name;
   });
   expect(names).toEqual(['AppendEntries #2', 'Appended #2']);
 });

@@ -7,6 +7,7 @@ import { decisionIn, type LogRecord, type Stable } from '../model/records';
 import type { AtomicCommit, CommitContext, CoordinatorContext, ParticipantContext } from '../model/state';
 import { diagrams } from './diagrams';
 import { coordinatorId } from './dialect/setup-reader';
+import { label } from './label';
 import { manner } from './manner';
 import { ownTexts } from './own-texts';
 
@@ -23,6 +24,7 @@ const families: Readonly<Record<MessageType, string>> = {
 export const portrait = portraitOf<AtomicCommit>({
   ...{ ...manner, families, process: processFigure, details },
   ownTexts,
+  label,
   // Readers know the basic variant only by what it lacks.
   variant: ({ config: { variant, cooperation } }) => {
     const name = variant !== 'presumed-nothing' ? variant : cooperation ? 'asking' : 'alone';

@@ -149,7 +149,7 @@ describe('the page with two-phase commit', () => {
     };
     const sky = { ...parts, size: 28, wayOf: () => way, textOf: () => small };
     const hand = markupIn(page, <SkyHand flights={flightsIn(sky, world.now).crowd} losses={[]} sky={sky} />);
-    expect(hand).toContain('title="DECISION REQUEST “tell me the outcome” from P1 to C"');
+    expect(hand).toContain('title="DECISION-REQUEST “tell me the outcome” from P1 to C"');
   });
 
   it('has no column for acknowledgements in the table of a log', () => {

@@ -4,11 +4,13 @@ import { textOf } from '../model/ballots';
 import type { Paxos } from '../model/state';
 import { diagrams } from './diagrams';
 import { contextOf, hasRole, type Member, phaseOf, stableOf } from './group';
+import { label } from './label';
 import { detailsOf, manner, phases } from './looks';
 
 /** What all variants for one value share. */
 export const looks = {
   ...{ ...manner, families: { Propose: 'request', ...phases, Any: 'proposal' }, process: memberFigure },
+  label,
   details: detailsOf(['ballot', 'value', 'accepted', 'promised'], ['ballot', 'value']),
 };
 export const portrait = portraitOf<Paxos>({

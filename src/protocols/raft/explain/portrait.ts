@@ -3,6 +3,7 @@ import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/kern
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { mapEntries } from '../../../engine/kernel/persistent-map';
 import { nameIn, type Setup, type World } from '../../../engine/kernel/world';
+import type { DeedWithFacts } from '../../shared/narration';
 import { arrowTo, fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import { isWrite } from '../model/commands';
 import { agreeAt, entryAt, lastIndex, membersIn, termAt } from '../model/log';
@@ -11,6 +12,7 @@ import type { Raft, RaftContext } from '../model/state';
 import { contextOf, type Server, stableOf, stateOf } from './cluster';
 import { diagrams } from './diagrams';
 import { writeRequest } from './dialect/request-words';
+import { label } from './label';
 import { ownTexts } from './own-texts';
 import { committedIn, overviewOf } from './story/overview';
 
@@ -25,11 +27,22 @@ const families: Readonly<Record<RaftMessage['type'], string>> = {
 export const portrait = portraitOf<Raft>({
   ...{ catalogue: 'raft', request: writeRequest, families, process: serverFigure, details, quiet: ['ping'] },
   diagrams,
+  label,
+  inOrder,
   idFacts: new Set(['from', 'to', 'leader', 'votedFor', 'other', 'process', 'voters']),
   /** Milestones come before decisions, and the routine of a follower comes last. */
   weight: ({ type, name }) => (type === 'milestone' ? 2 : name === 'newer-term' || name === 'entries-taken' ? 0 : 1),
   ownTexts,
 });
+
+/** A follower deletes conflicting entries before it appends (figure 2 of the paper). The model does both in one write. */
+export function inOrder(deeds: readonly DeedWithFacts[]): readonly DeedWithFacts[] {
+  const dropped = deeds.find(({ name }) => name === 'truncated');
+  const added = deeds.findIndex(({ name }) => name === 'entries-taken');
+  return dropped === undefined || added < 0
+    ? deeds
+    : deeds.filter((deed) => deed !== dropped).toSpliced(added, 0, dropped);
+}
 
 function serverFigure(server: Server, world: World<Raft>): ProcessFigure {
   const context = contextOf(server);
@@ -104,18 +117,8 @@ function details(message: RaftMessage, setup: Setup<Raft>): Partial<MessageFigur
   return {
     ...(isHeartbeat ? { family: 'ping' } : {}),
     label: labelOf(message, setup),
-    spelled: indexesOf(message),
     fields: { term: message.term, ...fieldsOfMessage(message, setup) },
   };
-}
-
-/** A request and its answer name the same place in the log. */
-function indexesOf(message: RaftMessage): string | undefined {
-  if (message.type === 'Appended') return `#${message.match}`;
-  if (message.type === 'Refused') return message.previous === 0 ? `term ${message.term}` : `#${message.previous}`;
-  if (message.type !== 'AppendEntries' || message.entries.length === 0) return undefined;
-  const [first, last] = [message.previous.index + 1, message.previous.index + message.entries.length];
-  return first === last ? `#${first}` : `#${first}–${last}`;
 }
 
 function labelOf(message: RaftMessage, setup: Setup<Raft>): string {

@@ -4,6 +4,7 @@ import { last } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Running, type World } from '../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../shared/story';
 import type { Call, Database, Shop } from '../model/state';
+import { messageName } from './label';
 import { say, stateOf } from './situation';
 
 const eras: Readonly<Record<Call['type'], Era>> = {
@@ -33,8 +34,7 @@ const answerMark = (type: 'OK' | 'No'): Token => ({
 });
 
 export function tokens(message: Shop['message']): readonly Token[] {
-  const mark =
-    'amount' in message ? markOf(message.type, `${message.type} ${message.amount}`) : answerMark(message.type);
+  const mark = 'amount' in message ? markOf(message.type, messageName(message)) : answerMark(message.type);
   return [{ ...mark, wave: `${message.type} ${message.order}` }];
 }
 

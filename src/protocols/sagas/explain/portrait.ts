@@ -4,6 +4,7 @@ import { nameIn, type Process, type World } from '../../../engine/kernel/world';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import { recordsIn, type Shop } from '../model/state';
 import { diagrams } from './diagrams';
+import { label } from './label';
 import { stateOf, writeRequest } from './situation';
 
 export const portrait = portraitOf<Shop>({
@@ -25,6 +26,7 @@ export const portrait = portraitOf<Shop>({
     fields: { ...message },
   }),
   diagrams,
+  label,
   request: writeRequest,
   weight: ({ type }) => (type === 'milestone' ? 1 : 0),
   ownTexts: {

@@ -1,6 +1,7 @@
 import { type CSSProperties, type JSX, type SVGProps, use, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { nameIn } from '../../../engine/kernel/world';
+import { messageLabel } from '../../../engine/story/message-label';
 import { currentRun } from '../../../state/page/current-run';
 import { usePageStore } from '../../../state/page/use-page';
 import { deliverOldest } from '../../../state/player/by-hand';
@@ -28,14 +29,12 @@ export function LiveQueues({ scene }: { readonly scene: QueueScene }): JSX.Eleme
       key === 'PageDown' && !isTyping && currentRun(page.getState()) === player && deliverOldest(player.getState())
     );
   });
-  const nameOf = ({ from, to, parcel }: Waiting): string => {
-    const { name, label, spelled = label } = entry.portrait.message(parcel.message, world.setup);
-    return t('story.sky.message', {
-      what: `${name} ${spelled}`.trim(),
+  const nameOf = ({ from, to, parcel }: Waiting): string =>
+    t('story.sky.message', {
+      what: t(messageLabel(entry.portrait, parcel.message, world.setup)),
       from: nameIn(world, from),
       to: nameIn(world, to),
     });
-  };
   const titleOf = ({ messages: [first, ...more] }: Slot): string =>
     first && more.length === 0
       ? nameOf(first)

@@ -2,7 +2,8 @@ import { type WaitingMessage, waitingMessages } from '../../../engine/kernel/by-
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Era, Token } from '../../../engine/kernel/story';
 import { nameIn, positionOf } from '../../../engine/kernel/world';
-import { ballotTitle, isVote, shortLabel } from '../../../engine/story/ballot-text';
+import { isVote, shortLabel } from '../../../engine/story/ballot-text';
+import { messageLabel } from '../../../engine/story/message-label';
 import { textWidth } from '../../layout/text-width';
 import { paintOf } from '../../stage/era-colour';
 import type { Sky } from '../../stage/flights';
@@ -12,7 +13,7 @@ import { middleOf } from '../../stage/row';
 export type Waiting = WaitingMessage<ProtocolTypes>;
 export type QueueScene = Pick<Sky, 'world' | 'row' | 'entry' | 'measures' | 'size' | 'words'>;
 
-/** A place in a queue. It has one message, or all for which the sky has no room. `x` and `y` are its centre. */
+/** A place in a queue. It has one message, or the oldest ones, for which the sky has no room. `x` and `y` are its centre. */
 export interface Slot extends Look {
   readonly key: string;
   readonly messages: readonly Waiting[];
@@ -37,19 +38,20 @@ const smallestFont = 9;
 /** Above a narrower card, the sender gets a line of its own. */
 const oneLineWidth = 110;
 
-/** The waiting messages above their receivers. The oldest is next to the card. */
+/** The waiting messages above their receivers. The oldest is next to the card, and the newest are always in sight. */
 export function slotsIn(scene: QueueScene): readonly Slot[] {
   const { world, row, measures, size } = scene;
   const waiting = waitingMessages(world);
   return row.boxes.flatMap((box) => {
     const queue = waiting.filter(({ to }) => to === box.id);
     const isNarrow = box.width < oneLineWidth;
-    const hasTwoLines = queue.slice(0, mostSlots).some((each) => lookOf(each, scene, isNarrow).lines.length > 1);
+    const hasTwoLines = queue.slice(-mostSlots).some((each) => lookOf(each, scene, isNarrow).lines.length > 1);
     const [height, largest] = isNarrow ? [32, 14] : hasTwoLines ? [size * 1.35, size * 0.56] : [size + 2, size * 0.7];
     const padding = isNarrow ? 4 : size / 2 + 1;
     const room = Math.min(mostSlots, Math.max(1, Math.floor((row.top - gap - measures.sky.top) / (height + gap))));
-    return queue.slice(0, room).map((first, i): Slot => {
-      const messages = i === room - 1 ? queue.slice(i) : [first];
+    const hidden = Math.max(0, queue.length - room);
+    return queue.slice(hidden).map((first, i): Slot => {
+      const messages = i === 0 ? queue.slice(0, hidden + 1) : [first];
       const look = messages.length > 1 ? pileOf(messages) : lookOf(first, scene, isNarrow);
       const lines = look.lines.map((line) => shortened(line, box.width - padding));
       const length = Math.max(...lines.map((line) => textWidth(line, 1, true)));
@@ -78,40 +80,34 @@ const pileOf = ({ length }: readonly Waiting[]): Look => ({ lines: [`+${length}`
 
 /** Refusals, heartbeats and votes other than the best are hollow. */
 function lookOf({ from, parcel: { message } }: Waiting, scene: QueueScene, isNarrow: boolean): Look {
-  const { world, entry } = scene;
+  const { world, entry, row, size, words } = scene;
   const tokens = entry.story.tokens(message, world);
   const [first] = tokens;
-  const [sender, name] = [nameIn(world, from), first?.name ?? message.type];
-  if (first?.detail)
-    return {
-      lines: ballotLines(sender, first, first.detail, scene),
-      era: first.era,
-      isFilled: first.final || !isVote(first),
-    };
-  const cargo = cargoOf(tokens)
-    .map(({ label }) => label)
-    .filter((label) => label !== name && (label !== sender || name !== message.type))
-    .slice(0, 2)
-    .join(' ');
+  const label = messageLabel(entry.portrait, message, world.setup);
+  const sender = nameIn(world, from);
+  const room = (row.boxes[0]?.width ?? 0) - (isNarrow ? 4 : size / 2 + 1);
+  const fits = (line: string): boolean => textWidth(line, Math.max(13, size / 2), true) <= room;
+  const whole = waysToBreak(`${sender}: ${words(label)}`).find((lines) => lines.every(fits));
+  const name = first?.name ?? message.type;
+  const brief = label.brief ?? briefOf(tokens, name);
+  const short = first?.detail && isVote(first) ? [`${sender}: ${name}`, brief] : [`${sender}: ${brief}`.trim(), name];
   return {
-    lines: isNarrow ? [`${sender}: ${cargo}`.trim(), name] : [`${sender}: ${name} ${cargo}`.trim()],
+    lines: whole ?? short,
     era: paintOf(first),
-    isFilled: first !== undefined && first.form !== 'no',
+    isFilled: first !== undefined && first.form !== 'no' && (first.final || !isVote(first)),
   };
 }
 
-/** A ballot takes a second line before it shortens its detail. */
-function ballotLines(
-  sender: string,
-  token: Token,
-  { full, short }: NonNullable<Token['detail']>,
-  { row, size, words }: QueueScene,
-): readonly string[] {
-  const width = row.boxes[0]?.width ?? 0;
-  const [title, detail] = [`${sender}: ${ballotTitle(token)}`, words(full)];
-  const fits = (line: string): boolean => textWidth(line, Math.max(13, size / 2), true) <= width - size / 2;
-  const shortest = isVote(token)
-    ? [`${sender}: ${token.name}`, shortLabel(token)]
-    : [`${sender}: ${short}`, ballotTitle(token)];
-  return [[`${title} · ${detail}`], [title, detail]].find((lines) => lines.every(fits)) ?? shortest;
+/** A text in one line, and then in two. A break at a comma is better than one at a space. */
+function waysToBreak(text: string): readonly (readonly string[])[] {
+  const breaks = [/, |，/g, / /g].flatMap((separator) => [...text.matchAll(separator)].reverse());
+  return [[text], ...breaks.map((found) => [text.slice(0, found.index), text.slice(found.index + found[0].length)])];
 }
+
+/** What the marks of a message add to its name. */
+const briefOf = (tokens: readonly Token[], name: string): string =>
+  cargoOf(tokens)
+    .map(shortLabel)
+    .filter((label) => label.toLowerCase() !== name.toLowerCase())
+    .slice(0, 2)
+    .join(' ');

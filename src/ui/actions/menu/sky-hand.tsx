@@ -5,6 +5,7 @@ import type { MessageId } from '../../../engine/kernel/ids';
 import { findInFlight } from '../../../engine/kernel/intervene';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { messageLabel } from '../../../engine/story/message-label';
 import { prefersCalm } from '../../../state/page/prefers-calm';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
@@ -168,9 +169,9 @@ function useMessage(world: AnyWorld, target: Target | undefined) {
   const portrait = usePlayer(({ entry }) => entry.portrait);
   const item = target === undefined ? null : findInFlight(world, target.id);
   if (item?.parcel.type !== 'message') return { item: null, name: '', isStream: false };
-  const { name, label, spelled = label } = portrait.message(item.parcel.message, world.setup);
+  const label = messageLabel(portrait, item.parcel.message, world.setup);
   const says = target?.token.caption;
-  const what = [name, spelled, says && `“${t(says)}”`].filter(Boolean).join(' ');
+  const what = [t(label), says && `“${t(says)}”`].filter(Boolean).join(' ');
   return {
     item,
     name: t('story.sky.message', { what, from: nameIn(world, item.from), to: nameIn(world, item.to) }),

@@ -1,6 +1,7 @@
 import { type JSX, memo } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import { messageOf } from '../../../../engine/kernel/step-event';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, lowerBound } from '../../../../engine/kernel/vector';
 import { currentTrace } from '../../../../engine/runs/selectors';
@@ -12,7 +13,6 @@ import { timeText } from '../../../../ui/panels/time-text';
 import { TokenSign } from '../../../../ui/panels/token-sign';
 import { paintOf } from '../../../../ui/stage/era-colour';
 import { eraClass } from '../../../../ui/stage/mark';
-import { messageOf } from './step-summary';
 import { stepDeed, stepPlace, stepTitle } from './step-words';
 import { useSummaries } from './use-summaries';
 

@@ -1,5 +1,5 @@
 import type { Act } from '../../../../engine/kernel/act';
-import type { Portrait } from '../../../../engine/kernel/describe';
+import type { Portrait, Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProcessEvent, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { Occurrence, Step } from '../../../../engine/kernel/trace';
@@ -21,10 +21,12 @@ export interface StepSummary {
   readonly name: string;
   /** The text after the name: the zxid of a message, or the result of a connection. */
   readonly label: string;
+  /** What people read instead of the name and the label of a message. */
+  readonly wording?: Sentence | undefined;
 }
 
 export interface SummaryTools {
-  readonly portrait: Pick<Portrait<ProtocolTypes>, 'message' | 'request' | 'quiet'>;
+  readonly portrait: Pick<Portrait<ProtocolTypes>, 'message' | 'label' | 'request' | 'quiet'>;
   readonly setup: Setup<ProtocolTypes>;
   commandOf(act: Act<ProtocolTypes>): string;
 }
@@ -81,18 +83,12 @@ function messagePart(
   message: { readonly type: string },
   { portrait, setup }: SummaryTools,
 ): Omit<StepSummary, 'process'> {
-  const { family, name, label, spelled = label } = portrait.message(message, setup);
-  return { kind: 'message', family, from, name, label: spelled };
+  const { family, name, label } = portrait.message(message, setup);
+  return { kind: 'message', family, from, name, label, wording: portrait.label?.(message, setup) };
 }
 
 /** The process of an act, or both ends of its link. Empty for an act on a message or on all processes. */
 function endsOfAct(act: Act<ProtocolTypes>): Pick<StepSummary, 'process' | 'from'> {
   if ('process' in act) return { process: act.process, from: null };
   return 'from' in act ? { process: act.to, from: act.from } : { process: null, from: null };
-}
-
-/** The message that arrives or gets lost in a step. */
-export function messageOf({ occurrence }: Step<ProtocolTypes>): ProtocolTypes['message'] | null {
-  if (occurrence.type === 'lost') return occurrence.content;
-  return occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event.message : null;
 }

@@ -15,6 +15,7 @@ export function stepTitle(summary: StepSummary, t: Translate, portrait: Speaker)
   const { kind, name, label } = summary;
   switch (kind) {
     case 'message':
+      if (summary.wording) return t(summary.wording);
       return label === '' ? name : `${name} ${label}`;
     case 'timer':
       return t('events.timer', { timer: ownName(t, portrait, `timer.${name}`) });

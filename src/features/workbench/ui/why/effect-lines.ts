@@ -3,11 +3,12 @@ import { unreachable } from '../../../../engine/kernel/assert';
 import type { Portrait } from '../../../../engine/kernel/describe';
 import type { Effect, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
+import { messageLabel } from '../../../../engine/story/message-label';
 import { milestoneName, ownName } from '../../../../ui/own-name';
 
 interface Speech {
   readonly t: Translate;
-  readonly portrait: Pick<Portrait<ProtocolTypes>, 'message' | 'catalogue'>;
+  readonly portrait: Pick<Portrait<ProtocolTypes>, 'message' | 'label' | 'quiet' | 'catalogue'>;
   readonly setup: Setup<ProtocolTypes>;
 }
 
@@ -37,10 +38,8 @@ function textOf(
   const channel = 'channel' in effect ? ownName(t, portrait, `channel.${effect.channel}`) : '';
   const timer = 'timer' in effect ? ownName(t, portrait, `timer.${effect.timer}`) : '';
   switch (effect.type) {
-    case 'send': {
-      const { name, label, spelled = label } = portrait.message(effect.message, setup);
-      return `${label === '' ? name : `${name} ${spelled}`} → `;
-    }
+    case 'send':
+      return `${t(messageLabel(portrait, effect.message, setup))} → `;
     case 'persist':
     case 'hangUp':
     case 'reply':

@@ -1,9 +1,17 @@
 import type { Token } from '../../../../engine/kernel/story';
 import type { CommitMessage, LocalState } from '../../model/messages';
+import { messageName } from '../label';
 import { decisionToken, precommitToken, say, token } from './parts';
 
+/** Their marks are their names already. */
+const spelledOut: readonly CommitMessage['type'][] = ['CanCommit', 'PreCommit', 'COMMIT', 'Abort'];
+
 export const tokens = (message: CommitMessage): readonly Token[] => [
-  { ...tokenOf(message), wave: `${message.type} ${message.tx}` },
+  {
+    ...tokenOf(message),
+    ...(!spelledOut.includes(message.type) && { name: messageName(message) }),
+    wave: `${message.type} ${message.tx}`,
+  },
 ];
 
 function tokenOf(message: CommitMessage): Token {
@@ -13,12 +21,12 @@ function tokenOf(message: CommitMessage): Token {
     case 'CanCommit':
       return token('question', 'CanCommit?');
     case 'VOTE':
-      return message.vote === 'YES' ? token('yes', 'Yes', { name: 'Yes' }) : token('no', 'No', { name: 'No' });
+      return message.vote === 'YES' ? token('yes', 'Yes') : token('no', 'No');
     case 'PreCommit':
       return precommitToken;
     case 'ACK':
     case 'ACKNOWLEDGMENT':
-      return token('yes', 'ACK', { name: 'ACK' });
+      return token('yes', 'ACK');
     case 'COMMIT':
     case 'doCommit':
       return decisionToken('commit');
@@ -26,21 +34,21 @@ function tokenOf(message: CommitMessage): Token {
     case 'Abort':
       return decisionToken('abort');
     case 'DECISION-REQUEST':
-      return saying('question', '?', 'outcome', message.type);
+      return saying('question', '?', 'outcome');
     case 'UNCERTAIN':
-      return saying('notice', '–', 'uncertain', message.type);
+      return saying('notice', '–', 'uncertain');
     case 'TERMINATE':
-      return saying('notice', '!', 'lead', message.type);
+      return saying('notice', '!', 'lead');
     case 'STATE-REQUEST':
-      return saying('question', '?', 'state', message.type);
+      return saying('question', '?', 'state');
     case 'STATE':
       return stateToken(message.state);
   }
 }
 
 /** A sign that needs no language, and what the message says, in people's words. */
-const saying = (form: Token['form'], sign: string, says: string, name: string): Token =>
-  token(form, sign, { name, caption: say(`token.${says}`) });
+const saying = (form: Token['form'], sign: string, says: string): Token =>
+  token(form, sign, { caption: say(`token.${says}`) });
 
 /** An answer looks like the newest record of its sender. */
 function stateToken(state: LocalState): Token {
@@ -52,6 +60,6 @@ function stateToken(state: LocalState): Token {
     case 'aborted':
       return decisionToken('abort');
     default:
-      return saying('notice', '–', 'uncertain', 'UNCERTAIN');
+      return saying('notice', '–', 'uncertain');
   }
 }

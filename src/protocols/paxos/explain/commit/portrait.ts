@@ -3,6 +3,7 @@ import { nameIn, type World } from '../../../../engine/kernel/world';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../../shared/portrait';
 import type { CommitMessage, PaxosCommit, Vote } from '../../model/commit/state';
 import { textOf } from '../../model/commit/votes';
+import { commitLabel } from '../label';
 import { manner } from '../looks';
 import { diagrams } from './diagrams';
 import { contextOf, type Member, mainPlace, stableOf } from './group';
@@ -17,6 +18,7 @@ export const portrait = portraitOf<PaxosCommit>({
     ...{ Commit: 'commit', Abort: 'commit' },
   },
   diagrams,
+  label: commitLabel,
 });
 
 const votesText = (votes: readonly (Vote | null)[]): string => votes.map(textOf).join(', ');

@@ -3,6 +3,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import { named } from '../../../shared/story';
 import { firstBalance } from '../../model/commit/protocol';
 import type { CommitMessage, PaxosCommit, Votes } from '../../model/commit/state';
+import { messageName } from '../label';
 import { withBallotColours } from '../story/ballot-colours';
 import { commitFields } from '../story/fields';
 import { ballotToken, say, token } from '../story/parts';
@@ -14,7 +15,7 @@ import { decisionToken, place } from './place';
 import { tallies } from './tallies';
 
 /** Their marks are words already. */
-const spelledOut: readonly CommitMessage['type'][] = ['BeginCommit', 'Prepare', 'Commit', 'Abort'];
+const spelledOut: readonly CommitMessage['type'][] = ['BeginCommit', 'Commit', 'Abort'];
 
 const plain: Story<PaxosCommit> = {
   buttons,
@@ -23,7 +24,8 @@ const plain: Story<PaxosCommit> = {
   claims,
   place,
   tallies,
-  tokens: (message) => (spelledOut.includes(message.type) ? marksOf(message) : named(message.type, marksOf(message))),
+  tokens: (message) =>
+    spelledOut.includes(message.type) ? marksOf(message) : named(messageName(message), marksOf(message)),
   fields: commitFields,
   /** A participant follows the leader that it has asked last, and an acceptor the one that has its promise. */
   follows({ kind, state }) {
@@ -68,9 +70,7 @@ function marksOf(message: CommitMessage): readonly Token[] {
     case 'Prepare':
       return [token('question', 'commit?', 'none')];
     case 'Vote':
-      return named(message.value, [
-        message.value === 'prepared' ? token('yes', 'Yes', 'none') : token('no', 'No', 'none'),
-      ]);
+      return [message.value === 'prepared' ? token('yes', 'Yes', 'none') : token('no', 'No', 'none')];
     case 'Accepted':
       return reported(message.votes);
     case 'Finish':

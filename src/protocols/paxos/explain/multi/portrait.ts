@@ -4,6 +4,7 @@ import { arrowTo, fieldsOf, figureOf, portraitOf, tag } from '../../../shared/po
 import { textOf } from '../../model/ballots';
 import { voteIn, votesFrom } from '../../model/multi/slots';
 import type { MultiPaxos } from '../../model/multi/state';
+import { multiLabel } from '../label';
 import { detailsOf, manner, phases } from '../looks';
 import { contextOf, type Server, stableOf, stateOf } from './cluster';
 import { diagrams } from './diagrams';
@@ -14,6 +15,7 @@ export const portrait = portraitOf<MultiPaxos>({
   ...{ ...manner, families: { ...phases, Heartbeat: 'ping', HeartbeatReply: 'ping' }, quiet: ['ping'] },
   details: detailsOf(['ballot', 'slot', 'value'], ['slot', 'value']),
   diagrams,
+  label: multiLabel,
   process: serverFigure,
   variant: ({ config }) =>
     config.prepares === 'always' ? { id: 'paxos.variant.always', values: {}, name: 'paxos.variant.basic' } : null,

@@ -25,6 +25,7 @@ import type { MultiMessage, MultiPaxos } from '../../model/multi/state';
 import { doMeet } from '../../model/quorums';
 import { writeRequest } from '../dialect/request-words';
 import { inVain } from '../in-vain';
+import { messageName } from '../label';
 import { reachedBy } from '../reached-by';
 import { withBallotColours } from '../story/ballot-colours';
 import { multiFields } from '../story/fields';
@@ -68,7 +69,7 @@ const plain: Story<MultiPaxos> = {
   ring: (server, { setup }) => ringOf(server, 'silence', say('ring.silence'), setup.config.patience[1]),
   claims,
   place,
-  tokens: (message) => named(message.type, marksOf(message)),
+  tokens: (message) => named(messageName(message), marksOf(message)),
   tallies,
   fields: multiFields,
   follows: ({ state }) => state.context.leader,
@@ -182,7 +183,7 @@ function marksOf(message: MultiMessage): readonly Token[] {
   const { ballot } = message;
   switch (message.type) {
     case 'Prepare':
-      return named(`Prepare ${ballot}`, [token('question', `${ballot}?`, ballot)]);
+      return [token('question', `${ballot}?`, ballot)];
     case 'Promise': {
       const votes = message.votes.filter((vote) => vote !== null).slice(-2);
       return [ballotToken(ballot), ...votes.map((vote) => token('entry', vote.value, vote.ballot))];

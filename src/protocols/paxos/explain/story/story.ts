@@ -7,6 +7,7 @@ import { ballotAfter } from '../../model/ballots';
 import type { Paxos, PaxosMessage } from '../../model/state';
 import { contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
+import { messageName } from '../label';
 import { withBallotColours } from './ballot-colours';
 import { buttons, nextValue, values } from './buttons';
 import { claims, offer } from './claims';
@@ -39,7 +40,7 @@ export const plainStory: Story<Paxos> = {
   ring,
   claims,
   place,
-  tokens: (message) => named(message.type, marksOf(message)),
+  tokens: (message) => named(messageName(message), marksOf(message)),
   fields: basicFields,
   /** Nobody leads, but an acceptor is bound to the proposer that has its promise. */
   follows: ({ state }, world) => ownerOf(state.context.stable.promised, world),
@@ -105,7 +106,7 @@ function marksOf(message: PaxosMessage): readonly Token[] {
     case 'Propose':
       return [token('request', message.value, 'none')];
     case 'Prepare':
-      return named(`Prepare ${message.ballot}`, [token('question', `${message.ballot}?`, message.ballot)]);
+      return [token('question', `${message.ballot}?`, message.ballot)];
     case 'Promise':
       return [ballotToken(message.ballot), ...(message.accepted === null ? [] : [proposalToken(message.accepted)])];
     case 'Refused':
@@ -117,6 +118,6 @@ function marksOf(message: PaxosMessage): readonly Token[] {
     case 'Accepted':
       return [token('yes', '', message.ballot)];
     case 'Chosen':
-      return named(`Chosen ${message.value}`, [token('notice', message.value, 'none', true)]);
+      return [token('notice', message.value, 'none', true)];
   }
 }

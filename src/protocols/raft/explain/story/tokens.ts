@@ -7,6 +7,7 @@ import { type Entry, entryAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
 import { contextOf, isOpen } from '../cluster';
+import { messageName } from '../label';
 import { entryName } from './entry-name';
 import { say } from './say';
 
@@ -15,7 +16,7 @@ const mostEntries = 3;
 
 /** What a message will change on the card of its receiver. Most heartbeats change nothing. */
 export const tokens = (message: RaftMessage, world: World<Raft>): readonly Token[] =>
-  named(message.type, marksOf(message, world));
+  named(messageName(message), marksOf(message, world));
 
 function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
   const { term } = message;
@@ -33,12 +34,7 @@ function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
     }
     case 'Vote':
     case 'PreVoteReply':
-      return [
-        token(message.granted ? 'yes' : 'no', '', {
-          era: 'vacant',
-          name: `${message.type === 'Vote' ? 'Vote' : 'PreVote'}: ${message.granted ? 'yes' : 'no'}`,
-        }),
-      ];
+      return [token(message.granted ? 'yes' : 'no', '', { era: 'vacant' })];
     case 'AppendEntries': {
       const { entries } = message;
       const committed = entries.length === 0 ? newlyCommitted(message, world) : undefined;

@@ -1,0 +1,91 @@
+import type { Annotator, LaneMark, StepContext } from '../../../engine/kernel/annotator';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { timerOf } from '../../../engine/kernel/step-event';
+import { processOf } from '../../../engine/kernel/world';
+import { annotatorOf } from '../../shared/annotator';
+import { type DeedWithFacts, deedsIn } from '../../shared/narration';
+import { hasRecord, type LogRecord, type RecordType } from '../model/records';
+import type { AtomicCommit } from '../model/state';
+import { isTwoPhase } from '../model/variants';
+import { portrait } from './portrait';
+
+type Context = StepContext<AtomicCommit>;
+
+export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
+  marks: {
+    backupElected: 'role',
+    'asks-decision': 'waiting',
+    'repeats-decision': 'waiting',
+    'lock-held': 'waiting',
+    'votes-missing': 'note',
+    'recovers-decision': 'note',
+    'recovers-undecided': 'note',
+    'presumes-abort': 'note',
+    'presumes-commit': 'note',
+    'decides-alone': 'note',
+  },
+  reasons: ['all-voted-yes'],
+  obvious: [
+    'ack-counted',
+    'precommit-acknowledged',
+    'lock-taken',
+    'lock-released',
+    'decision-known',
+    'cannot-help',
+    'answers-decision',
+    'decision-before-ack',
+    'decision-before-sent',
+  ],
+  saidBy: {
+    voted: ['vote-yes', 'vote-no'],
+    inDoubt: ['asks-decision'],
+    ended: ['all-acknowledged', 'forgets'],
+    'backup-elected': ['backupElected'],
+  },
+  isTimeout: ({ step }) => ![null, 'send'].includes(timerOf(step)),
+  moreFacts,
+  moreMarks: (context) => [
+    ...savedRecords(context).map((record) => decisionMark('logs', { record })),
+    ...unsavedDecisions(context),
+  ],
+  moreSentences: (context) =>
+    savedRecords(context).map((record) => ({ id: 'atomic-commit.report.saved', values: { record } })),
+});
+
+function moreFacts({ name, facts }: DeedWithFacts, { trace }: Context): Facts {
+  const { config } = trace.setup;
+  if (name === 'all-voted-yes') return { isUnanimous: facts.yes === facts.of };
+  // In two-phase commit, the other participants can be in doubt too. Only the coordinator can always end it.
+  return name === 'asks-decision' ? { missing: isTwoPhase(config) ? [config.coordinator] : (facts.asked ?? []) } : {};
+}
+
+const decisionMark = (id: string, values: Facts): LaneMark => ({
+  kind: 'decision',
+  id: `atomic-commit.mark.${id}`,
+  values,
+});
+
+/** The records that decide what a process does after a crash. */
+const decisive: readonly RecordType[] = ['collecting', 'prepared', 'precommit', 'commit', 'abort'];
+
+/** A record counts only once the disk has it, because a crash loses it until then. */
+function savedRecords(context: Context): readonly RecordType[] {
+  const { occurrence } = context.step;
+  if (occurrence.type !== 'event' || occurrence.event.kind !== 'synced') return [];
+  const before = processOf(context.before(), context.process)?.disk.stable.log ?? [];
+  // Timeout-only 3PC promises with `redo` alone.
+  const shown = context.trace.setup.config.variant === 'book' ? [...decisive, 'redo'] : decisive;
+  const isNew = ({ type, tx }: LogRecord): boolean => shown.includes(type) && !hasRecord(before, tx, type);
+  return occurrence.event.stable.log.filter(isNew).map(({ type }) => type);
+}
+
+/** A decision that takes effect before it is on disk, or without any record, as in presumed abort. */
+const unsavedDecisions = (context: Context): readonly LaneMark[] =>
+  deedsIn(context.step).flatMap(({ name, facts }) => {
+    const decision = { decided: facts.decision, committed: 'commit', aborted: 'abort' }[name];
+    if (decision === undefined) return [];
+    const log = processOf(context.after(), context.process)?.disk.stable.log ?? [];
+    return log.some(({ type, tx }) => type === decision && tx === facts.tx)
+      ? []
+      : decisionMark('decides', { decision });
+  });

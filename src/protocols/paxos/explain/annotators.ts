@@ -1,0 +1,101 @@
+import type { Annotator, StepContext } from '../../../engine/kernel/annotator';
+import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
+import { timerOf } from '../../../engine/kernel/step-event';
+import { isRunning, processOf } from '../../../engine/kernel/world';
+import { type Annotations, annotatorOf, causeOf, hasDeed, recentlySent, signBetween } from '../../shared/annotator';
+import type { DeedWithFacts } from '../../shared/narration';
+import { textOf } from '../model/ballots';
+import type { PaxosCommit } from '../model/commit/state';
+import type { FastPaxos } from '../model/fast/state';
+import type { MultiPaxos } from '../model/multi/state';
+import type { Paxos } from '../model/state';
+import { portrait as commitPortrait } from './commit/portrait';
+import { portrait as fastPortrait } from './fast/portrait';
+import { portrait as multiPortrait } from './multi/portrait';
+import { portrait } from './portrait';
+
+/** The variants share their texts. Each uses only some of these rules and milestones. */
+const common = {
+  marks: {
+    learned: 'commit',
+    chosen: 'commit',
+    finished: 'commit',
+    leads: 'role',
+    steppedDown: 'role',
+    decided: 'decision',
+    collided: 'note',
+    'takes-newest-value': 'note',
+    'takes-possible-value': 'note',
+    'free-is-aborted': 'note',
+    asked: 'waiting',
+  },
+  reasons: [
+    'promises',
+    'accepts',
+    'refuses',
+    'takes-newest-value',
+    'takes-possible-value',
+    'value-is-free',
+    'quorum-accepted',
+    'quorum-promised',
+    'finishes-votes',
+    'collided',
+  ],
+  saidBy: {
+    promises: ['promised'],
+    'takes-newest-value': ['proposed'],
+    'takes-possible-value': ['proposed'],
+    'value-is-free': ['proposed'],
+    'finds-all-votes': ['proposed'],
+    'quorum-accepted': ['learned', 'chosen'],
+    'quorum-promised': ['leads'],
+    'opens-ballot': ['opened'],
+    'asks-next-leader': ['asked'],
+    'everything-chosen': ['decided'],
+  },
+  obvious: ['votes'],
+  ignoring: ['one-vote-a-ballot'],
+  isTimeout,
+  moreFacts: comparedPromise,
+} satisfies Annotations<Paxos>;
+
+export const basicAnnotator: Annotator<Paxos> = annotatorOf(portrait, { ...common, moreFacts: proposerFacts });
+export const fastAnnotator: Annotator<FastPaxos> = annotatorOf(fastPortrait, { ...common, moreFacts: proposerFacts });
+export const commitAnnotator: Annotator<PaxosCommit> = annotatorOf(commitPortrait, common);
+export const multiAnnotator: Annotator<MultiPaxos> = {
+  ...annotatorOf(multiPortrait, common),
+  /** A heartbeat is news if it announces a leader or a chosen slot. */
+  isNews(context, message, to) {
+    if (message.type !== 'Heartbeat') return false;
+    for (const earlier of recentlySent(context, to))
+      if (earlier.type === 'Heartbeat' || earlier.type === 'Accept')
+        return earlier.ballot !== message.ballot || earlier.open !== message.open;
+    return true;
+  },
+};
+
+/** The pause before the next ballot uses the same timer as the wait for answers. */
+function isTimeout<P extends ProtocolTypes>(context: StepContext<P>): boolean {
+  const timer = timerOf(context.step);
+  return timer !== null && timer !== 'heartbeat' && !hasDeed(causeOf(context), ['tries-again']);
+}
+
+function comparedPromise<P extends Paxos | FastPaxos | MultiPaxos | PaxosCommit>(
+  { name, facts }: DeedWithFacts,
+  context: StepContext<P>,
+): Facts {
+  if (!['promises', 'accepts', 'refuses'].includes(name)) return {};
+  const acceptor = facts.promised === undefined ? processOf(context.before(), context.process) : undefined;
+  const promised = isRunning(acceptor) ? acceptor.state.context.stable.promised : (facts.promised ?? 0);
+  return { promised, sign: signBetween(facts.ballot, promised) };
+}
+
+/** Who has promised, and what they have reported. */
+function proposerFacts<P extends Paxos | FastPaxos>(deed: DeedWithFacts, context: StepContext<P>): Facts {
+  if (deed.name !== 'takes-newest-value' && deed.name !== 'value-is-free') return comparedPromise(deed, context);
+  const proposer = processOf(context.after(), context.process);
+  const promises = isRunning(proposer) ? proposer.state.context.proposer.promises : [];
+  const reported = [...new Set(promises.flatMap(({ accepted }) => (accepted === null ? [] : textOf(accepted))))];
+  const isBlind = context.trace.setup.rulesOff.includes('takes-newest-value');
+  return { from: promises.map(({ from }) => from), reported, count: reported.length, isBlind };
+}

@@ -1,0 +1,49 @@
+import type { MessageLabel } from '../../../engine/kernel/annotator';
+import type { Facts } from '../../../engine/kernel/protocol';
+import type { RaftMessage } from '../model/messages';
+
+/** The beginning of a label. A message in flight has room only for this. */
+export const messageName = (message: RaftMessage): string =>
+  'granted' in message
+    ? `${message.type === 'Vote' ? 'Vote' : 'PreVote'}: ${message.granted ? 'yes' : 'no'}`
+    : message.type;
+
+/** Every label has the term of its message. A request and its answer name the same place in the log. */
+export function label(message: RaftMessage): MessageLabel {
+  const { term } = message;
+  const say = (id: string, place: string, values: Facts = {}): MessageLabel => ({
+    id: `raft.label.${id}`,
+    values: { name: `${messageName(message)} ${place}`.trim(), term, ...values },
+    brief: `t${term} ${place}`.trim(),
+  });
+  switch (message.type) {
+    case 'RequestVote':
+    case 'PreVote':
+      return say('candidacy', '', { index: message.last.index, lastTerm: message.last.term });
+    case 'Vote':
+    case 'PreVoteReply':
+      return { ...say('plain', ''), isRefusal: !message.granted };
+    case 'AppendEntries': {
+      const { previous, entries, commitIndex } = message;
+      const values = { index: previous.index, lastTerm: previous.term, commitIndex };
+      if (entries.length === 0) return { ...say('heartbeat', '', values), isHeartbeat: true };
+      return say('entries', indexRange(previous.index + 1, previous.index + entries.length), values);
+    }
+    case 'Appended':
+      return { ...say('plain', `#${message.match}`), isHeartbeat: message.count === 0 };
+    case 'Refused':
+      return {
+        ...say(message.previous === 0 ? 'plain' : 'mismatch', '', { index: message.previous }),
+        isRefusal: true,
+      };
+    case 'InstallSnapshot':
+      return say('plain', indexRange(1, message.snapshot.last.index));
+    case 'ReadIndexReply':
+      return say('plain', `#${message.index}`);
+    case 'TimeoutNow':
+    case 'ReadIndex':
+      return say('plain', '');
+  }
+}
+
+export const indexRange = (first: number, last: number): string => (first === last ? `#${first}` : `#${first}–${last}`);

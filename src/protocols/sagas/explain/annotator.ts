@@ -1,0 +1,32 @@
+import type { Annotator } from '../../../engine/kernel/annotator';
+import { timerOf } from '../../../engine/kernel/step-event';
+import { annotatorOf } from '../../shared/annotator';
+import type { Shop } from '../model/state';
+import { portrait } from './portrait';
+
+export const annotator: Annotator<Shop> = annotatorOf(portrait, {
+  marks: {
+    begun: 'decision',
+    confirming: 'decision',
+    cancelling: 'decision',
+    completed: 'decision',
+    cancelled: 'decision',
+    placed: 'commit',
+    placedAlone: 'commit',
+    queued: 'commit',
+    applied: 'commit',
+    compensated: 'commit',
+    tried: 'commit',
+    confirmed: 'commit',
+    released: 'commit',
+    refused: 'note',
+    empty: 'note',
+    late: 'note',
+    repeated: 'note',
+    delivered: 'note',
+    retries: 'waiting',
+  },
+  reasons: ['gives-up'],
+  saidBy: { idempotent: ['repeated'] },
+  isTimeout: ({ step }) => timerOf(step) !== null,
+});

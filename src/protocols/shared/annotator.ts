@@ -1,0 +1,110 @@
+import type { Annotator, LaneMark, StepContext } from '../../engine/kernel/annotator';
+import type { Portrait, Sentence } from '../../engine/kernel/describe';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { Facts, ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
+import { actorOf } from '../../engine/kernel/run';
+import type { Step } from '../../engine/kernel/trace';
+import { at } from '../../engine/kernel/vector';
+import { nameIn } from '../../engine/kernel/world';
+import { type DeedWithFacts, deedsIn, deedTextId, type Manner } from './narration';
+
+/** What the diagram and the report say of the rules and milestones of a protocol, by their names. */
+export interface Annotations<P extends ProtocolTypes> extends Pick<Manner<P>, 'inOrder'> {
+  /** These leave the text `mark.NAME` on their lane. */
+  readonly marks: Readonly<Record<string, LaneMark['kind']>>;
+  /** These have a reason with values, `why.NAME`. The reason of any other rule is its general text. */
+  readonly reasons: readonly string[];
+  /** The rules that need no reason. */
+  readonly obvious?: readonly RuleId[];
+  /** The report leaves out the sentence of a key if the step also has one of its values, which says the same. */
+  readonly saidBy: Readonly<Record<string, readonly string[]>>;
+  /** The rules by which a process discards a message. */
+  readonly ignoring?: readonly RuleId[];
+  /** Whether a wait runs out in this step. It gets the text `mark.timeout` if the process decides something. */
+  isTimeout(context: StepContext<P>): boolean;
+  /** Values for these texts that the model does not record. */
+  moreFacts?(deed: DeedWithFacts, context: StepContext<P>): Facts;
+  /** Marks that no single deed stands for. They come before those of the deeds. */
+  moreMarks?(context: StepContext<P>): readonly LaneMark[];
+  /** The same for the sentences of the report. */
+  moreSentences?(context: StepContext<P>): readonly Sentence[];
+}
+
+export function annotatorOf<P extends ProtocolTypes>(
+  { catalogue, readable }: Portrait<P>,
+  annotations: Annotations<P>,
+): Annotator<P> {
+  const { marks, reasons, obvious = [], saidBy, ignoring = [], inOrder = (deeds) => deeds } = annotations;
+  const say = (id: string, deed: DeedWithFacts, context: StepContext<P>): Sentence => {
+    const { trace, process } = context;
+    const facts = { ...deed.facts, ...annotations.moreFacts?.(deed, context) };
+    return { id, values: { name: nameIn(trace, process), ...readable(facts, trace) } };
+  };
+  const timeout: LaneMark = { kind: 'timeout', id: `${catalogue}.mark.timeout`, values: {} };
+  return {
+    marks(context) {
+      const deeds = inOrder(deedsIn(context.step));
+      const ofDeeds = deeds.flatMap((deed): readonly LaneMark[] => {
+        const kind = marks[deed.name];
+        // The user's code can overrule a decision that the step still records.
+        if (kind === undefined || (deed.type === 'rule' && isOverruled(context.step))) return [];
+        return [{ ...say(`${catalogue}.mark.${deed.name}`, deed, context), kind }];
+      });
+      const hasTimedOut = deeds.length > 0 && annotations.isTimeout(context);
+      return [...(hasTimedOut ? [timeout] : []), ...(annotations.moreMarks?.(context) ?? []), ...ofDeeds];
+    },
+    reception: ({ step }) => (hasDeed(step, ignoring) ? 'ignored' : null),
+    account(context) {
+      const { trace, step } = context;
+      if (trace.setup.code) return null;
+      const deeds = inOrder(deedsIn(step));
+      const told = deeds.filter(({ name }) => !hasDeed(step, saidBy[name] ?? []));
+      return {
+        what: [
+          ...(annotations.moreSentences?.(context) ?? []),
+          ...told.map((deed) => say(deedTextId(catalogue, deed), deed, context)),
+        ],
+        why: deeds.flatMap((deed) => {
+          if (reasons.includes(deed.name)) return say(`${catalogue}.why.${deed.name}`, deed, context);
+          return deed.type === 'rule' && !obvious.includes(deed.name)
+            ? say(`${catalogue}.rule.${deed.name}`, deed, context)
+            : [];
+        }),
+      };
+    },
+  };
+}
+
+const isOverruled = <P extends ProtocolTypes>({ effects }: Step<P>): boolean =>
+  effects.some((effect) => effect.type === 'call' && effect.call.differs);
+
+export const hasDeed = <P extends ProtocolTypes>(step: Step<P> | undefined, names: readonly string[]): boolean =>
+  step !== undefined && deedsIn(step).some(({ name }) => names.includes(name));
+
+/** The step that has sent the message of this one, or has started its timer. */
+export const causeOf = <P extends ProtocolTypes>({ trace, step }: StepContext<P>): Step<P> | undefined =>
+  step.cause === null ? undefined : at(trace.steps, step.cause);
+
+/** Several rounds of heartbeats in a large cluster. */
+const mostStepsBack = 1000;
+
+/** The recent steps of the same process, the newest first. Reading them is much cheaper than a replay. */
+export function* recentSteps<P extends ProtocolTypes>({ trace, step, process }: StepContext<P>): Generator<Step<P>> {
+  for (let index = step.index - 1; index >= Math.max(0, step.index - mostStepsBack); index--) {
+    const earlier = at(trace.steps, index);
+    if (earlier !== undefined && earlier.verdict !== 'lost' && actorOf(earlier) === process) yield earlier;
+  }
+}
+
+/** What these steps have sent to one receiver, the newest first. */
+export function* recentlySent<P extends ProtocolTypes>(
+  context: StepContext<P>,
+  to: ProcessId,
+): Generator<P['message']> {
+  for (const { effects } of recentSteps(context))
+    for (const effect of effects.toReversed()) if (effect.type === 'send' && effect.to === to) yield effect.message;
+}
+
+/** The sign between two numbers that a process has compared. */
+export const signBetween = (a: Facts[string] | undefined, b: Facts[string] | undefined): string =>
+  a === b ? '=' : Number(a) > Number(b) ? '>' : '<';
