@@ -2,14 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { instant, stepIndex } from '../kernel/ids';
 import { vectorOf } from '../kernel/vector';
 import type { AnyTrace } from './any-trace';
-import { beforeFirst, endOf, instantOf, lastStep, milestoneBefore, stepAt } from './timeline';
+import { beforeFirst, endOf, instantOf, lastStep, stepAt } from './timeline';
 
 /** The parts of a trace that a timeline reads. */
 const trace = {
   steps: vectorOf([10, 20, 30].map((at, index) => ({ index, at: instant(at) }))),
-  milestones: vectorOf([{ step: 0 }, { step: 2 }, { step: 2 }]),
 } as unknown as AnyTrace;
-const nothing = { steps: vectorOf([]), milestones: vectorOf([]) } as unknown as AnyTrace;
+const nothing = { steps: vectorOf([]) } as unknown as AnyTrace;
 
 describe('the timeline', () => {
   it('finds the last step at or before an instant', () => {
@@ -21,9 +20,5 @@ describe('the timeline', () => {
     expect(instantOf(trace, beforeFirst)).toBe(0);
     expect([endOf(trace), lastStep(trace)]).toEqual([30, 2]);
     expect([endOf(nothing), lastStep(nothing)]).toEqual([0, -1]);
-  });
-
-  it('finds the milestone before a step', () => {
-    expect([-1, 0, 1, 2].map((step) => milestoneBefore(trace, stepIndex(step)))).toEqual([null, null, 0, 0]);
   });
 });

@@ -22,9 +22,3 @@ export const lastStep = (trace: AnyTrace): StepIndex => stepIndex(trace.steps.le
 
 /** The instant of the last step so far. */
 export const endOf = (trace: AnyTrace): Instant => last(trace.steps)?.at ?? beginning;
-
-/** The previous step with a milestone, or null. */
-export function milestoneBefore(trace: AnyTrace, step: StepIndex): StepIndex | null {
-  const position = lowerBound(trace.milestones, (milestone) => milestone.step >= step);
-  return at(trace.milestones, position - 1)?.step ?? null;
-}

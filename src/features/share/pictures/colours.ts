@@ -1,6 +1,7 @@
 import { pageVariables } from './style-rules';
 
-export type PictureTheme = 'light' | 'dark';
+/** `white` is the light theme without its tinted grounds. */
+export type PictureTheme = 'light' | 'dark' | 'white';
 
 /** The colours that the style sheets of the story use, but do not define. */
 const inks = {
@@ -8,7 +9,7 @@ const inks = {
   dark: { '--ink': '#e9ecf1', '--ink-2': '#b8bfca', '--focus': '#7cb4f5' },
 } as const;
 
-export const variablesOf = (theme: PictureTheme, styles: string): Readonly<Record<string, string>> => ({
-  ...inks[theme],
-  ...pageVariables(styles, theme),
-});
+export const variablesOf = (theme: PictureTheme, styles: string): Readonly<Record<string, string>> =>
+  theme === 'white'
+    ? { ...variablesOf('light', styles), '--paper': '#ffffff', '--ground': '#ffffff' }
+    : { ...inks[theme], ...pageVariables(styles, theme) };

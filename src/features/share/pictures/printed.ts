@@ -1,6 +1,7 @@
 import { createElement, type ReactElement } from 'react';
 import type { Translate } from '../../../engine/i18n/translator';
 import { WordsContext } from '../../../engine/i18n/use-words';
+import type { Box } from '../../../ui/band/box';
 import { type PictureTheme, variablesOf } from './colours';
 import type { Easel } from './easel';
 import { paint } from './paint';
@@ -23,40 +24,53 @@ export interface PrintLook {
 export const fontFace = (font: string): string =>
   `@font-face { font-family: 'Source Sans 3'; src: url(${font}) format('woff2'); font-weight: 400 700; }`;
 
-/** Turns drawings of the page into SVG files that need no style sheet. Several drawings of one width stand below each other. */
-export function printer({ theme, t, font }: PrintLook, { render, storyStyles }: Pick<Easel, 'render' | 'storyStyles'>) {
+/** Several drawings of one width stand below each other. */
+type Drawing = ReactElement | ReactElement[];
+
+/** Turns drawings of the page into SVG files that need no style sheet. */
+export function printer(look: PrintLook, easel: Easel): (drawing: Drawing, width?: number) => string {
+  const painted = painter(look, easel);
+  return (drawing, width) => svgFile(painted(drawing), look.font, width);
+}
+
+/** Renders drawings, and turns their styles into attributes. */
+export function painter({ theme, t }: PrintLook, { render, storyStyles }: Easel): (drawing: Drawing) => SvgNode {
   const rules = readStyles(storyStyles);
   const variables = { ...variablesOf(theme, storyStyles), '--mono': mono };
-  const fonts = font ? [{ name: 'style', attributes: {}, children: [fontFace(font)] }] : [];
-  return (drawing: ReactElement | ReactElement[], width?: number): string => {
-    const read = (element: ReactElement): SvgNode =>
-      readMarkup(render(createElement(WordsContext, { value: t }, element)));
+  const read = (element: ReactElement): SvgNode =>
+    readMarkup(render(createElement(WordsContext, { value: t }, element)));
+  return (drawing) => {
     const markup = Array.isArray(drawing) ? stacked(read(createElement('svg', null, ...drawing))) : read(drawing);
-    const { name, attributes, children } = paint(markup, rules, variables);
-    const [ownWidth, ownHeight] = sizeOf(markup);
-    const scale = width === undefined ? 1 : width / ownWidth;
-    const size = { width: String(ownWidth * scale), height: String(Math.round(ownHeight * scale)) };
-    const page = {
-      xmlns: 'http://www.w3.org/2000/svg',
-      ...size,
-      role: 'img',
-      'font-family': narrowSans,
-      'text-rendering': 'geometricPrecision',
-    };
-    return `${writeMarkup({ name, attributes: { ...page, ...attributes }, children: [...children, ...fonts] })}\n`;
+    return paint(markup, rules, variables);
   };
 }
 
-function sizeOf({ attributes }: SvgNode): readonly [number, number] {
-  const [, , width = 0, height = 0] = attributes.viewBox?.split(' ').map(Number) ?? [];
-  return [width, height];
+export function svgFile(drawing: SvgNode, font?: PrintLook['font'], width?: number): string {
+  const { name, attributes, children } = drawing;
+  const fonts = font ? [{ name: 'style', attributes: {}, children: [fontFace(font)] }] : [];
+  const own = viewBoxOf(drawing);
+  const scale = width === undefined ? 1 : width / own.width;
+  const page = {
+    xmlns: 'http://www.w3.org/2000/svg',
+    width: String(own.width * scale),
+    height: String(Math.round(own.height * scale)),
+    role: 'img',
+    'font-family': narrowSans,
+    'text-rendering': 'geometricPrecision',
+  };
+  return `${writeMarkup({ name, attributes: { ...page, ...attributes }, children: [...children, ...fonts] })}\n`;
+}
+
+export function viewBoxOf({ attributes }: SvgNode): Box {
+  const [left = 0, top = 0, width = 0, height = 0] = attributes.viewBox?.split(' ').map(Number) ?? [];
+  return { left, top, width, height };
 }
 
 function stacked(whole: SvgNode): SvgNode {
   const parts = whole.children.filter((child) => typeof child !== 'string');
-  const topOf = (count: number): number => parts.slice(0, count).reduce((sum, part) => sum + sizeOf(part)[1], 0);
+  const topOf = (count: number): number => parts.slice(0, count).reduce((sum, part) => sum + viewBoxOf(part).height, 0);
   const children = parts.map((part, i) => {
-    const [width, height] = sizeOf(part);
+    const { width, height } = viewBoxOf(part);
     return { ...part, attributes: { ...part.attributes, y: `${topOf(i)}`, width: `${width}`, height: `${height}` } };
   });
   const title = parts[0]?.children.filter((child) => typeof child !== 'string' && child.name === 'title') ?? [];

@@ -120,9 +120,7 @@ it('the lanes name the ballots, so that they do not differ only by colour', () =
   player.getState().toEnd();
   page = createPage(player);
   const [run, trace] = [toldRun(player.getState()), currentTrace(player.getState())];
-  const markup = renderToStaticMarkup(
-    <PrintedTime {...{ run, trace }} entry={entries[0]} from={instant(0)} to={endOf(trace)} title="" />,
-  );
+  const markup = renderToStaticMarkup(<PrintedTime {...{ run, trace }} from={instant(0)} to={endOf(trace)} />);
   expect(markup).toMatch(/class="time-solid"[^>]*>1: x</);
 });
 

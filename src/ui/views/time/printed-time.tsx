@@ -1,6 +1,5 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import { at, slice } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
@@ -10,7 +9,6 @@ import type { Flight, Telling } from '../../../engine/story/telling';
 import type { ToldRun } from '../../../state/player/told-run';
 import type { PrintedViewProps } from '../../band/printed-view';
 import { measure } from '../../layout/measures';
-import { RulesOffBanner, useBanner } from '../../stage/rules-off';
 import { clearFlights } from './arrows';
 import { LaneWords } from './lane-words';
 import { MarkSign } from './mark-sign';
@@ -25,23 +23,19 @@ import type { TimeScale } from './time-scale';
 export interface PrintedTimeProps {
   readonly run: Pick<ToldRun, 'telling' | 'reading'>;
   readonly trace: AnyTrace;
-  readonly entry: ProtocolEntry;
   readonly from: Instant;
   readonly to: Instant;
-  readonly title: string;
 }
 
 const measures = measure({ width: 1440, height: 900 }, false);
 const { width, margin, time } = measures;
-const titleSize = 28;
-const titleHeight = 64;
 /** At this length, marks and arrows in a row have room. */
 const secondsInRow = 36;
 /** More would not fit on a page. The rows of a longer run are denser. */
 const mostRows = 8;
 
 /** The time line on a page of paper: in rows, like music. */
-export function PrintedTime({ title, entry, ...part }: PrintedTimeProps): JSX.Element {
+export function PrintedTime(part: PrintedTimeProps): JSX.Element {
   const { run, trace, from, to } = part;
   const [first, last] = [secondAt(run.reading, from), secondAt(run.reading, to)];
   const count = Math.min(mostRows, Math.max(1, Math.ceil((last - first) / secondsInRow)));
@@ -51,19 +45,10 @@ export function PrintedTime({ title, entry, ...part }: PrintedTimeProps): JSX.El
   const { pitch } = layoutAt(0);
   const height = time.head + names.length * pitch;
   const clear = clearOf(run.telling, endOf(trace));
-  const banner = useBanner({ portrait: entry.portrait, setup: trace.setup }, measures);
-  const head = titleHeight + banner.height;
-  const whole = head + count * height + margin / 2;
   return (
-    <svg className="story-time" viewBox={`0 0 ${width} ${whole}`}>
-      <title>{title}</title>
+    <svg className="story-time" role="presentation" viewBox={`0 0 ${width} ${count * height + margin / 2}`}>
       <HatchPatterns />
-      <rect className="time-ground" width={width} height={whole} />
-      <text className="time-name" x={margin} y={titleHeight - margin / 2} fontSize={titleSize}>
-        {title}
-      </text>
-      <RulesOffBanner banner={banner} top={titleHeight} />
-      {Array.from({ length: count }, (_, row) => head + row * height).map((top, row) => (
+      {Array.from({ length: count }, (_, row) => row * height).map((top, row) => (
         <Row key={top} {...part} layout={layoutAt(top)} seconds={[secondOf(row), secondOf(row + 1)]} clear={clear} />
       ))}
     </svg>
@@ -101,7 +86,7 @@ function clearOf({ scenes, flights }: Telling, end: Instant): readonly Flight[] 
   });
 }
 
-interface RowProps extends Omit<PrintedTimeProps, 'title' | 'entry' | 'from'> {
+interface RowProps extends Omit<PrintedTimeProps, 'from'> {
   readonly layout: ReturnType<typeof timeLayout>;
   readonly seconds: readonly [number, number];
   readonly clear: readonly Flight[];

@@ -11,6 +11,7 @@ import { shownTheme } from '../../../../ui/preferences';
 import type { SharePorts } from '../ports';
 import { ExportPanel } from './export-panel';
 import { type ExportChoice, exportChoices } from './kinds';
+import { PicturePanel } from './picture-panel';
 import type { ExportSettings } from './settings';
 import { type Exporter, useExport } from './use-export';
 import './export-dialog.css';
@@ -22,6 +23,11 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   const [settings, setSettings] = useState(() => settingsAtFirst(player.getState(), view));
   const [choice, choose] = useState<ExportChoice>('steps');
   const exporter = useExport(ports.link, settings);
+  const panel = {
+    exporter,
+    settings,
+    change: (part: Partial<ExportSettings>) => setSettings({ ...settings, ...part }),
+  };
   // Enter saves the step trace.
   useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-markdown]')?.focus(), []);
   return (
@@ -35,12 +41,9 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
         choose={choose}
         propsOf={(each) => ({ 'data-testid': `export-tab-${each}` })}
       />
-      <ExportPanel
-        choice={choice}
-        exporter={exporter}
-        settings={settings}
-        change={(part) => setSettings({ ...settings, ...part })}
-      />
+      <div id="export-panel" className="export-panel" role="tabpanel" aria-label={t(`export.choice.${choice}`)}>
+        {choice === 'picture' ? <PicturePanel {...panel} /> : <ExportPanel choice={choice} {...panel} />}
+      </div>
     </Dialog>
   );
 }
@@ -50,6 +53,8 @@ function settingsAtFirst(state: PlayerState, view: ViewName): ExportSettings {
     range: 'whole',
     from: 1,
     to: Math.max(1, currentTrace(state).steps.length),
+    figure: view,
+    isBlank: false,
     view,
     theme: shownTheme(),
     width: 960,

@@ -6,7 +6,7 @@ import { LookFields, RangeFields, type SettingsFieldsProps } from './settings-fi
 import type { Exporter } from './use-export';
 
 interface ExportPanelProps extends SettingsFieldsProps {
-  readonly choice: ExportChoice;
+  readonly choice: Exclude<ExportChoice, 'picture'>;
   readonly exporter: Exporter;
 }
 
@@ -14,21 +14,18 @@ interface ExportPanelProps extends SettingsFieldsProps {
 export function ExportPanel({ choice, exporter, ...fields }: ExportPanelProps): JSX.Element {
   const t = useWords();
   const { main, more, looks } = exportChoices[choice];
-  // A picture shows one moment. Only its time line has a range.
-  const isMoment = choice === 'picture';
   return (
-    <div id="export-panel" className="export-panel" role="tabpanel" aria-label={t(`export.choice.${choice}`)}>
+    <>
       <p>{t(`export.choice.${choice}.explanation`)}</p>
-      {!isMoment && <RangeFields {...fields} />}
+      <RangeFields {...fields} />
       {looks.length > 0 && <LookFields names={looks} {...fields} />}
       <FormatList exporter={exporter} kinds={main} usual={main[0]} />
       {more.length > 0 && (
         <details key={choice} className="export-more">
           <summary data-testid="export-more">{t('export.more')}</summary>
-          {isMoment && <RangeFields {...fields} />}
           <FormatList exporter={exporter} kinds={more} />
         </details>
       )}
-    </div>
+    </>
   );
 }

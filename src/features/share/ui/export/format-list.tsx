@@ -14,18 +14,6 @@ interface FormatListProps {
 /** Formats, each with a line on its use and its buttons. */
 export function FormatList({ exporter, kinds, usual }: FormatListProps): JSX.Element {
   const t = useWords();
-  const button = (kind: ExportKind, use: Use, look: ButtonKind): JSX.Element => (
-    <Button
-      kind={look}
-      data-testid={use === 'download' ? `export-${kind}` : `export-copy-${kind}`}
-      aria-label={t(`export.${use}Of`, { what: t(`export.${kind}`) })}
-      // Not `disabled`: the button must keep the focus during the export.
-      aria-disabled={exporter.state.type === 'busy'}
-      onClick={() => exporter.make(kind, use)}
-    >
-      {t(`export.${use}`)}
-    </Button>
-  );
   return (
     <ul>
       {kinds.map((kind) => (
@@ -34,10 +22,34 @@ export function FormatList({ exporter, kinds, usual }: FormatListProps): JSX.Ele
             <strong>{t(`export.${kind}`)}</strong>
             <p className="hint">{t(`export.${kind}.explanation`)}</p>
           </div>
-          {!isPicture(kind) && button(kind, 'copy', 'quiet')}
-          {button(kind, 'download', kind === usual ? 'primary' : 'plain')}
+          {!isPicture(kind) && <ExportButton exporter={exporter} kind={kind} use="copy" look="quiet" />}
+          <ExportButton exporter={exporter} kind={kind} use="download" look={kind === usual ? 'primary' : 'plain'} />
         </li>
       ))}
     </ul>
+  );
+}
+
+interface ExportButtonProps {
+  readonly exporter: Exporter;
+  readonly kind: ExportKind;
+  readonly use: Use;
+  readonly look: ButtonKind;
+  readonly text?: string;
+}
+
+export function ExportButton({ exporter, kind, use, look, text }: ExportButtonProps): JSX.Element {
+  const t = useWords();
+  return (
+    <Button
+      kind={look}
+      data-testid={use === 'download' ? `export-${kind}` : `export-copy-${kind}`}
+      aria-label={t(`export.${use}Of`, { what: t(`export.${kind}`) })}
+      // Not `disabled`: the button must keep the focus during the export.
+      aria-disabled={exporter.state.type === 'busy'}
+      onClick={() => exporter.make(kind, use)}
+    >
+      {text ?? t(`export.${use}`)}
+    </Button>
   );
 }

@@ -7,13 +7,13 @@ export const exportChoices = {
     more: ['scenario', 'mermaid', 'events', 'facts', 'shiviz', 'itf'],
     looks: [],
   },
-  picture: { main: ['stage-png', 'stage-svg'], more: ['time-png', 'time-svg'], looks: ['view', 'theme', 'width'] },
+  picture: { main: ['png', 'svg'], more: [], looks: [] },
   animation: { main: ['animation'], more: [], looks: ['view', 'theme', 'width', 'speed'] },
   handout: { main: ['handout'], more: [], looks: ['view'] },
 } as const;
 export type ExportChoice = keyof typeof exportChoices;
 
-const pictureKinds = ['stage-svg', 'stage-png', 'time-svg', 'time-png', 'animation', 'handout'] as const;
+const pictureKinds = ['svg', 'png', 'animation', 'handout'] as const;
 export type PictureKind = (typeof pictureKinds)[number];
 export type ExportKind = PictureKind | RunFormat | 'scenario';
 

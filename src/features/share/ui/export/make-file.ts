@@ -11,7 +11,7 @@ import type { MadeLink } from '../ports';
 import { exportedText } from './exported-text';
 import { type ExportKind, isPicture } from './kinds';
 import { fileOf, makePicture } from './make-picture';
-import { type ExportSettings, rangeOf } from './settings';
+import { type ExportSettings, hasRange, rangeOf } from './settings';
 
 /** A file, or the reason why there is none. */
 export type Made =
@@ -27,16 +27,20 @@ export interface Source {
   link(): Promise<MadeLink>;
 }
 
-export const refused = (reason: string, values: Facts = {}): Made => ({
+const refused = (reason: string, values: Facts = {}): Made => ({
   problem: { id: `export.problem.${reason}`, values },
 });
+
+/** Every error becomes a message, whether the browser or our code caused it. */
+export const failed = (error: unknown): Made =>
+  refused('failed', { reason: error instanceof Error ? error.message : String(error) });
 
 /** Exports the current branch. The modules for pictures load on demand. */
 export async function makeFile(kind: ExportKind, settings: ExportSettings, source: Source, work: Work): Promise<Made> {
   const { state, t } = source;
   // A picture of one moment shows no range, so a wrong one must not stop it.
-  const isMoment = kind === 'stage-png' || kind === 'stage-svg';
-  const range = rangeOf(isMoment ? { ...settings, range: 'whole' } : settings, currentTrace(state), state.step);
+  const isMoment = (kind === 'png' || kind === 'svg') && !hasRange(settings.figure);
+  const range = isMoment ? { from: state.step, to: state.step } : rangeOf(settings, currentTrace(state));
   const base = `ensemble-${fileNameOf(state)}`;
   if (kind === 'scenario') return fileOf(`${base}.txt`, [exportedText(state)], 'text/plain');
   if (range === null) return refused('range');

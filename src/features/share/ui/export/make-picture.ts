@@ -1,6 +1,4 @@
-import { stepIndex } from '../../../../engine/kernel/ids';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { instantOf } from '../../../../engine/runs/timeline';
 import { otherSide } from '../../../../engine/runs/two-runs';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 import { momentsIn } from '../../../../state/page/compare/lock-step';
@@ -12,7 +10,7 @@ import type { StagePart } from '../../pictures/stage-svg';
 import type { Work } from '../../pictures/work';
 import type { PictureKind } from './kinds';
 import type { Made, Source } from './make-file';
-import type { ExportSettings } from './settings';
+import { type ExportSettings, figureName, hasRange, widths } from './settings';
 
 export interface PictureWish {
   readonly settings: ExportSettings;
@@ -28,45 +26,48 @@ export const fileOf = (name: string, parts: readonly BlobPart[], type: string): 
   blob: new Blob([...parts], { type }),
 });
 
-/** The time line has small letters, so we paint it larger than its own size. */
-const timeScale = 2;
+/** A PNG must stay sharp on a slide and on paper. A coarse picture is enough to find its edges. */
+const scales = { png: 2, cropping: 0.5 };
 
 export async function makePicture(kind: PictureKind, wish: PictureWish, work: Work): Promise<Made> {
   const { settings, source, range, base, stem } = wish;
   const { state, t } = source;
   const pictures = await import('../../pictures');
-  const isStill = kind === 'stage-svg' || kind === 'stage-png';
+  const isStill = kind === 'svg' || kind === 'png';
   const viewFor = async ({ entry }: Pick<StagePart, 'entry'>): Promise<PrintedView | undefined> => {
     const view = offeredViews(entry).find((name) => name === settings.view) ?? entry.mainView;
     return view && pictures.loadPrintedView(view, entry, state.language, isStill ? () => state : undefined);
   };
-  const look = { theme: settings.theme, width: settings.width, t, font: await fontText(), View: await viewFor(state) };
+  const look = { theme: settings.theme, width: settings.width, t, font: await fontText() };
   const easel = pictures.openEasel(document);
-  const drawn = async (name: string, svg: string, scale: number): Promise<Made> =>
-    kind.endsWith('svg')
+  const drawn = async (name: string, svg: string): Promise<Made> =>
+    kind === 'svg'
       ? fileOf(`${name}.svg`, [svg], 'image/svg+xml')
-      : { name: `${name}.png`, blob: await pictures.rasterOf(document, scale).png(svg) };
+      : { name: `${name}.png`, blob: await pictures.rasterOf(document, scales.png).png(svg) };
   try {
     switch (kind) {
-      case 'stage-svg':
-      case 'stage-png': {
-        const svg = pictures.stagePainter(partOf(state), look, easel)(state.playhead);
-        return await drawn(`${base}.step-${state.step + 1}`, svg, 1);
-      }
-      case 'time-svg':
-      case 'time-png': {
-        const part = partOf(state);
-        const [from, to] = [
-          instantOf(part.trace, stepIndex(range.from - 1)),
-          instantOf(part.trace, stepIndex(range.to)),
-        ];
-        return await drawn(`${stem}.time`, pictures.timeFile({ ...part, from, to }, look, easel), timeScale);
+      case 'svg':
+      case 'png': {
+        const { figure } = settings;
+        const name = hasRange(figure) ? stem : `${base}.step-${state.step + 1}`;
+        if (figure === 'screen') {
+          const paint = pictures.stagePainter(
+            partOf(state),
+            { ...look, width: widths[0], View: await viewFor(state) },
+            easel,
+          );
+          return await drawn(name, paint(state.playhead));
+        }
+        const drawings = await pictures.figureOf(state, { figure, range });
+        const { pixels } = pictures.rasterOf(document, scales.cropping);
+        const svg = await pictures.figureFile(drawings, { ...look, title: figureName(figure, t) }, { easel, pixels });
+        return await drawn(`${name}.${figure}`, svg);
       }
       case 'animation': {
         const made = await pictures.animate(
           partOf(state),
           range,
-          { ...look, speed: settings.speed },
+          { ...look, speed: settings.speed, View: await viewFor(state) },
           { easel, document },
           work,
         );

@@ -1,9 +1,11 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
+import { toldRun } from '../../../../state/player/told-run';
 import { useStoredRun } from '../../../../state/player/use-player';
 import { offeredViews } from '../../../../ui/band/views';
 import { Button, Check, Field, Input, Select } from '../../../../ui/controls';
+import { chapterRanges } from '../../pictures/chapter-ranges';
 import { type ExportSettings, rangeOf, rangeTypes, speeds, widths } from './settings';
 
 export interface SettingsFieldsProps {
@@ -55,7 +57,13 @@ export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Elem
   const trace = useStoredRun(currentTrace);
   const step = useStoredRun((state) => state.step);
   const count = trace.steps.length;
-  const range = rangeOf(settings, trace, step);
+  const range = rangeOf(settings, trace);
+  const chapters = chapterRanges(useStoredRun(toldRun), trace);
+  const chooseChapterAt = (index: number): void => {
+    const { from = 0, to = count - 1 } = chapters.find((chapter) => index <= chapter.to) ?? {};
+    change({ range: 'chapter', from: from + 1, to: to + 1 });
+  };
+  const titles = new Map(chapters.map(({ from, title }, i) => [from, `${i + 1}. ${title ? t(title) : ''}`]));
   const values = range === null ? {} : { from: range.from + 1, to: range.to + 1, count: range.to - range.from + 1 };
   return (
     <fieldset className="export-range">
@@ -68,12 +76,22 @@ export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Elem
             name="export-range"
             data-testid={`export-range-${type}`}
             checked={settings.range === type}
-            onChange={() => change({ range: type })}
+            onChange={() => (type === 'chapter' ? chooseChapterAt(step) : change({ range: type }))}
           >
             {t(`export.range.${type}`, { count })}
           </Check>
         ))}
       </div>
+      {settings.range === 'chapter' && (
+        <Select
+          aria-label={t('export.chapter')}
+          data-testid="export-chapter"
+          value={settings.from - 1}
+          values={[...titles.keys()]}
+          say={(from) => titles.get(from) ?? ''}
+          choose={chooseChapterAt}
+        />
+      )}
       {settings.range === 'steps' && (
         <div className="field-row">
           {(['from', 'to'] as const).map((end) => (

@@ -1,33 +1,43 @@
-import type { StepIndex } from '../../../../engine/kernel/ids';
+import type { Translate } from '../../../../engine/i18n/translator';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
-import { milestoneBefore } from '../../../../engine/runs/timeline';
 import type { ViewName } from '../../../../engine/story/view-names';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 
-export const rangeTypes = ['whole', 'milestone', 'steps'] as const;
+export const rangeTypes = ['whole', 'chapter', 'steps'] as const;
 export const widths = [960, 1280, 1920] as const;
 export const speeds = [1, 2, 4] as const;
+
+/** What a picture shows. `screen` has the sentence, the cards and a view together. */
+export type Figure = ViewName | 'cards' | 'screen';
+
+export const figureName = (figure: Figure, t: Translate): string =>
+  t(figure === 'cards' || figure === 'screen' ? `export.figure.${figure}` : `story.view.${figure}`);
+
+/** The other figures show one moment. */
+export const hasRange = (figure: Figure): boolean => figure === 'time' || figure === 'messages';
 
 /** The settings for all exports. Steps count from 1, as everywhere on the page. */
 export interface ExportSettings {
   readonly range: (typeof rangeTypes)[number];
+  /** The steps of the chosen chapter, or the typed ones. */
   readonly from: number;
   readonly to: number;
+  readonly figure: Figure;
+  /** Messages has empty boxes, for an exam. */
+  readonly isBlank: boolean;
   /** What pictures have below the stage. */
   readonly view: ViewName | 'none';
   readonly theme: 'light' | 'dark';
-  /** Of a picture, in pixels. Its height follows from the stage. */
+  /** Of an animation, in pixels. Its height follows from the stage. */
   readonly width: (typeof widths)[number];
   readonly speed: (typeof speeds)[number];
 }
 
 /** The chosen steps. Null if there are none, or if the last is before the first. */
-export function rangeOf(settings: ExportSettings, trace: AnyTrace, step: StepIndex): StepRange | null {
+export function rangeOf(settings: ExportSettings, trace: AnyTrace): StepRange | null {
   const last = trace.steps.length - 1;
   if (last < 0) return null;
   if (settings.range === 'whole') return { from: 0, to: last };
-  if (settings.range === 'milestone')
-    return { from: Math.max(0, milestoneBefore(trace, step) ?? 0), to: Math.max(0, step) };
   const [from, to] = [settings.from - 1, Math.min(settings.to - 1, last)];
   return Number.isInteger(from) && Number.isInteger(to) && from >= 0 && from <= to ? { from, to } : null;
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { currentState } from '../../../../state/page/current-run';
@@ -6,7 +6,7 @@ import { usePageStore } from '../../../../state/page/use-page';
 import { copyText } from '../../../../ui/copy-text';
 import { saveFile } from '../../../../ui/files/save-file';
 import type { ExportKind } from './kinds';
-import { type Made, makeFile, refused, type Source } from './make-file';
+import { failed, type Made, makeFile, type Source } from './make-file';
 import type { ExportSettings } from './settings';
 
 /** The current export and its progress, or the result of the last one. */
@@ -18,6 +18,8 @@ export type Use = 'download' | 'copy';
 
 export interface Exporter {
   readonly state: ExportState;
+  /** The run as it is now. */
+  source(): Source;
   make(kind: ExportKind, use: Use): void;
   cancel(): void;
 }
@@ -29,6 +31,10 @@ export function useExport(link: Source['link'], settings: ExportSettings): Expor
   const [state, setState] = useState<ExportState>(saying('idle', 'idle'));
   const current = useRef<AbortController | null>(null);
   useEffect(() => () => current.current?.abort(), []);
+  const source = useCallback(
+    () => ({ state: currentState(page), where: page.getState().where, t, link }),
+    [page, t, link],
+  );
 
   const make = async (kind: ExportKind, use: Use): Promise<void> => {
     if (current.current !== null) return;
@@ -37,19 +43,15 @@ export function useExport(link: Source['link'], settings: ExportSettings): Expor
     current.current = controller;
     const report = (share: number): void => setState({ type: 'busy', kind, share });
     report(0);
-    const source = { state: currentState(page), where: page.getState().where, t, link };
-    // Every error becomes a message, whether the browser or our code caused it.
-    const making = makeFile(kind, settings, source, { report, signal }).catch((error: unknown) =>
-      refused('failed', { reason: error instanceof Error ? error.message : String(error) }),
-    );
-    const copying = use === 'copy' ? copied(making) : null;
+    const making = makeFile(kind, settings, source(), { report, signal }).catch(failed);
+    const copying = use === 'copy' ? copied(kind, making) : null;
     const made = await making;
     current.current = null;
     if (signal.aborted) setState(saying('done', 'cancelled'));
     else if ('problem' in made) setState({ type: 'failed', said: [made.problem] });
     else setState(await (copying ?? downloaded(made)));
   };
-  return { state, make, cancel: () => current.current?.abort() };
+  return { state, source, make, cancel: () => current.current?.abort() };
 }
 
 const saying = (type: 'idle' | 'done' | 'failed', key: string): ExportState => ({
@@ -65,8 +67,15 @@ function downloaded({ name, blob, said = [] }: Exclude<Made, { readonly problem:
 }
 
 /** Begins at once, during the click. If no file comes, the clipboard stays as it is. */
-const copied = (making: Promise<Made>): Promise<ExportState> =>
-  copyText(making.then((made) => ('problem' in made ? Promise.reject(made.problem) : made.blob.text()))).then(
-    () => saying('done', 'copied'),
-    () => saying('failed', 'problem.copy'),
-  );
+async function copied(kind: ExportKind, making: Promise<Made>): Promise<ExportState> {
+  const file = making.then((made) => ('problem' in made ? Promise.reject(made.problem) : made.blob));
+  // A browser without a clipboard for pictures never waits for the file. The caller reports its problem.
+  file.catch(() => {});
+  try {
+    if (kind === 'png') await navigator.clipboard.write([new ClipboardItem({ 'image/png': file })]);
+    else await copyText(file.then((blob) => blob.text()));
+    return saying('done', 'copied');
+  } catch {
+    return saying('failed', 'problem.copy');
+  }
+}
