@@ -39,6 +39,12 @@ export async function saved(page: Page, kind: string): Promise<SavedFile> {
   return readDownload(download);
 }
 
+/** Chooses what a picture shows: a view, `cards`, or `screen`. */
+export async function chooseFigure(page: Page, figure: string): Promise<void> {
+  await page.getByTestId('export-tab-picture').click();
+  await page.getByTestId('export-figure').selectOption(figure);
+}
+
 /** Starts a clock that runs only while the page or its workers use a processor. It tells seconds. */
 export async function processorClock(page: Page): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);

@@ -3,7 +3,16 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { command, exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
-import { chooseSteps, openExport, pngSize, processorClock, readGif, readSvg, saved } from './export-files';
+import {
+  chooseFigure,
+  chooseSteps,
+  openExport,
+  pngSize,
+  processorClock,
+  readGif,
+  readSvg,
+  saved,
+} from './export-files';
 import { openPair } from './pair-page';
 
 test.use(inWorkbench);
@@ -53,7 +62,8 @@ test('the stage exports as SVG and PNG, in both themes @quick', async ({ page })
   await toEnd(page);
   const step = (await stepNumber(page)) + 1;
   await openExport(page);
-  const light = await saved(page, 'stage-svg');
+  await chooseFigure(page, 'screen');
+  const light = await saved(page, 'svg');
   expect(light.name).toBe(`ensemble-main-job.step-${step}.svg`);
   const { texts, error } = await readSvg(page, light.text);
   expect(error).toBe('');
@@ -62,12 +72,11 @@ test('the stage exports as SVG and PNG, in both themes @quick', async ({ page })
   expect(light.text).not.toMatch(/var\(|class=|style=|https?:(?!\/\/www\.w3\.org\/2000\/svg)/);
   expect(light.text).toContain("@font-face { font-family: 'Source Sans 3'; src: url(data:");
   await page.getByTestId('export-theme').selectOption('dark');
-  const dark = await saved(page, 'stage-svg');
+  const dark = await saved(page, 'svg');
   expect(dark.text).toContain('#161b22');
   expect(dark.text).not.toContain('#fffefb');
-  await page.getByTestId('export-width').selectOption('1280');
-  const image = await saved(page, 'stage-png');
-  expect(pngSize(image.bytes)[0]).toBe(1280);
+  const image = await saved(page, 'png');
+  expect(pngSize(image.bytes)[0]).toBe(1920);
   expect(image.bytes.length).toBeGreaterThan(10_000);
 });
 
@@ -77,6 +86,7 @@ test('pictures and handouts have the view on the screen, or any other', async ({
   await page.getByTestId('view-znodes').click();
   await openExport(page);
   expect((await saved(page, 'handout')).text.match(/>zookeeper</g)).toHaveLength(6);
+  await chooseFigure(page, 'screen');
   const signs = {
     states: 'discovery',
     algorithm: ', on ',
@@ -86,7 +96,7 @@ test('pictures and handouts have the view on the screen, or any other', async ({
   };
   for (const view of [...Object.keys(signs), 'none']) {
     await page.getByTestId('export-view').selectOption(view);
-    const { text } = await saved(page, 'stage-svg');
+    const { text } = await saved(page, 'svg');
     const { texts, error } = await readSvg(page, text);
     expect(error).toBe('');
     expect(text).not.toMatch(/var\(|class=|="NaN/);
@@ -99,15 +109,57 @@ test('the time line of the chosen steps exports as SVG and PNG', async ({ page }
   await openPage(page);
   await toEnd(page);
   await openExport(page);
+  await chooseFigure(page, 'time');
   await chooseSteps(page, 10, 60);
-  const drawing = await saved(page, 'time-svg');
+  const drawing = await saved(page, 'svg');
   expect(drawing.name).toBe('ensemble-main-job.10-60.time.svg');
   const { texts, error } = await readSvg(page, drawing.text);
   expect(error).toBe('');
   for (const name of ['S1', 'S2', 'S3', 'S4', 'S5']) expect(texts).toContain(name);
   const [, width] = /width="([\d.]+)"/.exec(drawing.text) ?? [];
-  const [painted] = pngSize((await saved(page, 'time-png')).bytes);
+  const [painted] = pngSize((await saved(page, 'png')).bytes);
   expect(painted).toBe(Math.round(2 * Number(width)));
+});
+
+test('the preview is the figure of the view on the screen, on white, and the user can copy it', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await openPage(page);
+  await toEnd(page);
+  await page.getByTestId('view-logs').click();
+  await openExport(page);
+  const [width, height] = pngSize((await saved(page, 'png')).bytes);
+  // Five logs fill less than half of their room.
+  expect(height / 2).toBeLessThan(600);
+  await expect(page.getByRole('img', { name: 'Preview: Logs' })).toHaveJSProperty('naturalWidth', width / 2);
+  await page.getByTestId('export-copy-png').click();
+  await expect(page.getByTestId('export-said')).toHaveText('Copied.');
+  const copied = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    const image = await createImageBitmap(await item.getType('image/png'));
+    const canvas = new OffscreenCanvas(1, 1).getContext('2d');
+    canvas.drawImage(image, 0, 0);
+    return { width: image.width, corner: [...canvas.getImageData(0, 0, 1, 1).data] };
+  });
+  expect(copied).toEqual({ width, corner: [255, 255, 255, 255] });
+
+  await chooseFigure(page, 'messages');
+  await page.getByTestId('export-range-chapter').check();
+  await page.getByTestId('export-chapter').selectOption({ index: 0 });
+  expect((await saved(page, 'svg')).text).toContain('>vote S5');
+  await page.getByTestId('export-blank').check();
+  const blank = await saved(page, 'svg');
+  expect(blank.name).toMatch(/\.1-\d+\.messages\.blank\.svg$/);
+  expect(blank.text).not.toContain('vote S5');
+  await page.getByTestId('export-tab-handout').click();
+  await page.getByTestId('export-view').selectOption('messages');
+  expect((await saved(page, 'handout')).text.match(/<figure>/g)).toHaveLength(1);
+  await chooseFigure(page, 'messages');
+  await chooseSteps(page, 9, 2);
+  await expect(page.getByTestId('export-preview')).toContainText('Choose two steps');
 });
 
 test('an animation has the announced frames, shows progress, and can be cancelled', async ({ page }) => {
@@ -210,9 +262,10 @@ test('the range of steps starts at the playhead, and a wrong one shows an error'
   await page.getByTestId('export-csv').click();
   await expect(page.getByRole('alert')).toContainText('Choose two steps of this run');
   // A picture of one moment has no range.
-  expect((await saved(page, 'stage-svg')).name).toContain('.step-');
+  await chooseFigure(page, 'cards');
+  expect((await saved(page, 'svg')).name).toContain('.step-');
   await page.getByTestId('export-tab-steps').click();
-  await page.getByTestId('export-range-milestone').check();
+  await page.getByTestId('export-range-chapter').check();
   await expect(page.getByTestId('export-range-note')).toContainText(`to ${step}`);
 });
 

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { inWorkbench, openPage, toEnd } from './ensemble-page';
-import { openExport, readSvg, saved } from './export-files';
+import { chooseFigure, openExport, readSvg, saved } from './export-files';
 
 test.use(inWorkbench);
 
@@ -27,6 +27,7 @@ test('the page names an unclear encoding, opens a file in GBK, and draws its con
   await expect(page.getByText('三台').first()).toBeVisible();
   await toEnd(page);
   await openExport(page);
-  const { texts, error } = await readSvg(page, (await saved(page, 'stage-svg')).text);
+  await chooseFigure(page, 'screen');
+  const { texts, error } = await readSvg(page, (await saved(page, 'svg')).text);
   expect([error, texts.join(' ')]).toEqual(['', expect.stringMatching(/S9.*c\ufffdd|c\ufffdd.*S9/s)]);
 });

@@ -56,6 +56,10 @@ export interface Box {
   readonly isRefusal: boolean;
 }
 
+/** Whether a box is a mark that follows from the messages. Requests, faults and timeouts lead to them. */
+export const isOutcome = (kind: Box['kind']): boolean =>
+  ['role', 'commit', 'decision', 'waiting', 'note', 'answer', 'error'].includes(kind);
+
 export interface Arrow {
   readonly key: string;
   /** The key of the box that it leaves, and the wording of its message. */

@@ -4,14 +4,14 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { nameIn, type Setup } from '../kernel/world';
 import { type BoxText, boxText } from './box-text';
 import type { Arrival, Life, Send, SentMessage } from './exchange-types';
-import type { Box, Break } from './scene-types';
+import { type Box, type Break, isOutcome } from './scene-types';
 
 export interface LayoutOptions {
   /** The processes that are shown, from the top. */
   readonly lanes: readonly ProcessId[];
   readonly showsAll: boolean;
   readonly t: Translate;
-  /** One width for the labels of all messages, so that an empty box gives nothing away. */
+  /** One width for all labels and outcomes, so that an empty box gives nothing away. */
   readonly labelWidth?: number | undefined;
 }
 
@@ -156,7 +156,7 @@ export function addBox(sheet: Sheet, track: Track, { kind, step, words, send, fo
     step,
     process,
     x: Math.max(sheet.x, track.free),
-    width: (send && sheet.options.labelWidth) ?? words.width,
+    width: send || isOutcome(kind) ? (sheet.options.labelWidth ?? words.width) : words.width,
     text: words.text,
     fullText: words.fullText,
     family: send?.family ?? null,

@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import type { Translate } from '../../../engine/i18n/translator';
 import { stepIndex } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
@@ -12,6 +13,8 @@ import { measure } from '../../../ui/layout/measures';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
 import { RulesOffBanner, useBanner } from '../../../ui/stage/rules-off';
 import { PrintedTime } from '../../../ui/views/time/printed-time';
+import { MessageFigure, MessageKey } from './message-figure';
+import { loadExchange, messageRows } from './message-rows';
 
 /** The room for the views of one moment. It is ample, so that little is folded. Cropping removes the rest. */
 const rooms = {
@@ -25,10 +28,19 @@ export interface FigureWish {
   readonly figure: ViewName | 'cards';
   /** Only Time and Messages show a range. The others show the playhead. */
   readonly range: StepRange;
+  readonly isBlank: boolean;
+  readonly t: Translate;
 }
 
-/** The drawings that make the figure of one view, or of the cards. The protocol must offer that view. */
-export async function figureOf(state: PlayerState, { figure, range }: FigureWish): Promise<readonly JSX.Element[]> {
+/** Labels are still legible if a row fills a slide. */
+const rowWidth = 1100;
+
+/** The drawings that make the figure of one view, or of the cards, or why there are none. The protocol must offer that view. */
+export async function figureOf(
+  state: PlayerState,
+  { figure, range, isBlank, t }: FigureWish,
+  signal: AbortSignal,
+): Promise<readonly JSX.Element[] | 'tooLong' | 'noMessages'> {
   const { entry, title, playhead, language } = state;
   const [run, trace] = [toldRun(state), currentTrace(state)];
   const moment = { run, trace, entry, now: playhead };
@@ -38,6 +50,13 @@ export async function figureOf(state: PlayerState, { figure, range }: FigureWish
   if (figure === 'time') {
     const [from, to] = [instantOf(trace, stepIndex(range.from - 1)), instantOf(trace, stepIndex(range.to))];
     return [banner, <PrintedTime key="view" run={run} trace={trace} from={from} to={to} />];
+  }
+  if (figure === 'messages') {
+    const rows = messageRows(await loadExchange(moment, range, signal), range, { width: rowWidth, isBlank, t });
+    if (rows === null) return 'tooLong';
+    if (rows.length === 0) return 'noMessages';
+    const diagram = { rows, families: entry.portrait.families, hasLabels: !isBlank };
+    return [banner, <MessageFigure key="view" {...diagram} />, <MessageKey key="key" {...diagram} />];
   }
   const View = await loadPrintedView(figure, entry, language, () => state);
   return [banner, <View key="view" {...moment} {...rooms[figure]} />];

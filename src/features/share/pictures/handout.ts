@@ -8,6 +8,7 @@ import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { withFullStop } from '../../../state/player/own-acts';
 import { inParts } from '../../../ui/in-parts';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
+import type { ChapterDiagram } from './chapter-diagrams';
 import type { Easel } from './easel';
 import { type Sheet, sheetOf } from './handout-sheet';
 import type { OtherBranch, TypedLink } from './handout-texts';
@@ -22,6 +23,8 @@ export interface HandoutInput extends StagePart, Sheet {
   readonly typed: TypedLink | null;
   readonly others: readonly OtherBranch[];
   readonly range: StepRange;
+  /** They divide the handout into chapters, and replace the view below its key moments. */
+  readonly diagrams?: readonly ChapterDiagram[] | undefined;
 }
 
 /** An HTML file to print, with the key moments of a run. It loads no files and runs no scripts. */
@@ -29,7 +32,7 @@ export const handout = (input: HandoutInput, easel: Easel, work: Work): Promise<
   inParts(writeHandout(input, easel, work), work.signal);
 
 function* writeHandout(input: HandoutInput, easel: Easel, work: Work): Generator<void, readonly string[]> {
-  const { run, trace, entry, range, title, summary, typed, others, t } = input;
+  const { run, trace, entry, range, title, summary, typed, others, diagrams, t } = input;
   const { say, print, viewAt, head, tallyOf, keyOf, termsOf, foot } = sheetOf(input, easel);
   const told = ({ says, because }: Omit<Line, 'step'>): string => `<b>${say(says)}</b> ${say(because)}`;
   const course = (label: 'first' | 'then' | null, lines: readonly Line[], after: number, before: number): string => {
@@ -50,28 +53,35 @@ function* writeHandout(input: HandoutInput, easel: Easel, work: Work): Generator
     const world = worldOf(part.trace, stepAt(part.trace, now));
     // At an alarm, the count that caused it is over, and the next one would seem to contradict it.
     const tally = tone === 'broken' ? '' : tallyOf(part.entry.story.tallies(world), world, claim);
-    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${tally}${viewAt(part, now)}`;
+    return `<section>\n${heading}\n${before}<p>${text}</p>\n${picture}${tally}`;
   };
   const chapters = chaptersIn(run, range);
   const heads = chapters.map(({ title }) => `<li>${say(title)}</li>`);
   const lines = linesOf(input);
-  const stepOf = (i: number): number => moments[i]?.scene.step ?? range.to + 1;
   const parts = [
     head(title),
     `${summary === '' ? '' : `<p>${escaped(summary)}</p>\n`}<ol>${heads.join('')}</ol>\n`,
-    `${course('first', lines, range.from - 1, stepOf(0))}<main>\n`,
+    '<main>\n',
   ];
-  for (const [i, moment] of moments.entries()) {
-    const { claim } = moment.scene;
-    const part = { run, trace, entry, title: t(claim.says) };
-    parts.push(
-      section(part, moment.now, claim, say(claim.because)),
-      i === keys.findIndex(Boolean) ? (keys[i] ?? '') : '',
-      course('then', lines, stepOf(i), stepOf(i + 1)),
-      sectionEnd,
-    );
-    work.report((i + 1) / moments.length);
-    yield;
+  for (const { from, to, html } of diagrams ?? [{ ...range, html: '' }]) {
+    // The first moment can have begun before the range.
+    const own = moments.filter(({ scene }) => Math.max(range.from, scene.step) >= from && scene.step <= to);
+    const stepOf = (i: number): number => own[i]?.scene.step ?? to + 1;
+    parts.push(html, course(diagrams ? null : 'first', lines, from - 1, stepOf(0)));
+    for (const [i, moment] of own.entries()) {
+      const { claim } = moment.scene;
+      const part = { run, trace, entry, title: t(claim.says) };
+      const position = moments.indexOf(moment);
+      parts.push(
+        section(part, moment.now, claim, say(claim.because)),
+        diagrams ? '' : viewAt(part, moment.now),
+        position === keys.findIndex(Boolean) ? (keys[position] ?? '') : '',
+        course('then', lines, stepOf(i), stepOf(i + 1)),
+        sectionEnd,
+      );
+      work.report((position + 1) / moments.length);
+      yield;
+    }
   }
   const claims = chapters.flatMap(({ scenes }) => scenes.map(({ claim }) => claim));
   parts.push('</main>\n', termsOf(claims, worlds));
@@ -96,7 +106,7 @@ function* writeHandout(input: HandoutInput, easel: Easel, work: Work): Generator
       point === undefined
         ? course(null, lines, other.after, step)
         : `${course(null, lines, other.after, point.step)}${picture}${viewAt(other, point.at)}${course('then', lines, point.step, step)}`;
-    parts.push(section(other, other.end.at, claim, told(claim), before), sectionEnd);
+    parts.push(section(other, other.end.at, claim, told(claim), before), viewAt(other, other.end.at), sectionEnd);
     yield;
   }
   return [...parts, foot];

@@ -2,6 +2,7 @@
 export { headingOf } from '../../../state/player/own-acts';
 export { loadPrintedView } from '../../../ui/band/load-printed-view';
 export { animate } from './animation';
+export { chapterDiagrams } from './chapter-diagrams';
 export { openEasel } from './easel';
 export { figureOf } from './figure';
 export { figureFile } from './figure-file';

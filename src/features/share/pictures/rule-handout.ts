@@ -15,6 +15,7 @@ import { pageSizes } from '../../../ui/layout/designs';
 import { layoutOf } from '../../../ui/layout/layout-of';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
 import { toldTallies } from '../../compare/ui/told-tallies';
+import type { ChapterDiagram } from './chapter-diagrams';
 import type { Easel } from './easel';
 import { type Sheet, sheetOf } from './handout-sheet';
 import { escaped } from './svg-node';
@@ -27,7 +28,12 @@ const half = layoutOf({
 }).stage;
 
 /** The handout of two runs that differ only in a rule: the stops of a talk in two columns, with pictures of the key moments. */
-export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly string[] {
+export function ruleHandout(
+  pair: Pair,
+  sheet: Sheet,
+  easel: Easel,
+  diagrams: readonly (readonly ChapterDiagram[])[] = [],
+): readonly string[] {
   const { t, entry } = sheet;
   const runs = pair.runs.map((run) => run.getState());
   const { rulesOff } = currentTrace(pair.runs[0].getState()).setup;
@@ -78,6 +84,7 @@ export function ruleHandout(pair: Pair, sheet: Sheet, easel: Easel): readonly st
     `<table>\n<thead>${sideBySide(titles)}</thead>\n${body}</table>\n`,
     `<p>${key.join(' ')}</p>\n`,
     termsOf(claims.flat(), worlds),
+    ...diagrams.flatMap((own, side) => [`<h1>${titles[side]}</h1>\n`, ...own.map(({ html }) => html)]),
     foot,
   ];
 }

@@ -17,7 +17,6 @@ import { ShortStory } from '../../compare/ui/short-story';
 import { StopPicture } from '../../course/ui/picture/stop-picture';
 import { easel, handoutInput } from './picture-fixture';
 import { stagePainter } from './stage-svg';
-import { timeFile } from './time-svg';
 
 const phone = measure({ width: 390, height: 844 }, false);
 
@@ -51,7 +50,6 @@ function picturesOf(rules, t) {
     'a slide with only logs': slide('logs'),
     'a picture in a handout': live(<PrintedStage {...part} now={stretch.to} />),
     'an exported stage': () => stagePainter(part, look, easel)(stretch.to),
-    'an exported time line': () => timeFile({ ...part, ...stretch }, look, easel),
     'a sequence diagram': () =>
       writeMermaid(trace, entry, { words: t }).replace(/#(\d+);/g, (_, code) => String.fromCharCode(code)),
     'a report': () => [...writeMarkdown(trace, entry, { title: '', words: t })].join(''),

@@ -33,7 +33,6 @@ export function PicturePanel({
         </Field>
         {figure === 'messages' && (
           <Check
-            type="checkbox"
             data-testid="export-blank"
             checked={settings.isBlank}
             onChange={({ target }) => change({ isBlank: target.checked })}

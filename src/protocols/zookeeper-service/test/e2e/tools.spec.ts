@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { inWorkbench, stage, toEnd } from '../../../../../e2e/ensemble-page';
-import { openExport, saved } from '../../../../../e2e/export-files';
+import { chooseFigure, openExport, saved } from '../../../../../e2e/export-files';
 
 test.use(inWorkbench);
 
@@ -113,7 +113,8 @@ test('an exported picture has the tree, and the colours of the cards', async ({ 
   await expect(stage(page)).toBeVisible();
   await toEnd(page);
   await openExport(page);
-  const { text } = await saved(page, 'stage-svg');
+  await chooseFigure(page, 'screen');
+  const { text } = await saved(page, 'svg');
   expect(text).toContain('>zookeeper');
   // Without its style sheet, a card has no fill, and SVG paints it black.
   expect(text).not.toMatch(/<rect(?![^>]* fill=)/);

@@ -1,0 +1,87 @@
+import type { JSX } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { type Arrow, type Box, type Scene, sizes } from '../../../engine/messages/scene-types';
+import { textWidth } from '../../../engine/text/text-width';
+import { baseline, LanesDrawing, MessageRow, namesWidth } from '../../../ui/views/messages/message-row';
+
+interface MessageFigureProps {
+  readonly rows: readonly Scene[];
+  readonly families: readonly string[];
+  readonly hasLabels: boolean;
+}
+
+const rowGap = 24;
+
+/** Rows below each other, with a line between them. */
+export function MessageFigure({ rows, ...look }: MessageFigureProps): JSX.Element {
+  const width = Math.max(...rows.map(({ lanes, right }) => namesWidth(lanes) + right));
+  const topOf = (count: number): number => rows.slice(0, count).reduce((sum, { height }) => sum + height + rowGap, 0);
+  return (
+    <svg role="presentation" viewBox={`0 0 ${width} ${topOf(rows.length) - rowGap}`}>
+      {rows.map((scene, i) => (
+        <g key={topOf(i)} transform={`translate(0 ${topOf(i)})`}>
+          {i > 0 && <path d={`M0 ${-rowGap / 4}H${width}`} stroke="var(--ink-dim)" strokeWidth={0.8} />}
+          <MessageRow scene={scene} {...look} />
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+const sample = { width: 36, height: 16, gap: 10 };
+const keyHeight = 24;
+
+/** Explains the signs that these rows have. On paper, nobody can point at an arrow to ask. */
+export function MessageKey({ rows, ...look }: MessageFigureProps): JSX.Element {
+  const t = useWords();
+  let right = 2;
+  const entries = samplesIn(rows, look.hasLabels).map(({ name, scene }) => {
+    const [left, text] = [right, t(`export.key.${name}`)];
+    right += sample.width + textWidth(text, sizes.fontSize) + 4 * sample.gap;
+    return (
+      <g key={name} transform={`translate(${left} ${keyHeight / 2})`}>
+        <LanesDrawing scene={scene} boxHeight={sample.height} {...look} />
+        <text x={sample.width + sample.gap} y={baseline} fontSize={sizes.fontSize} fill="var(--ink-2)">
+          {text}
+        </text>
+      </g>
+    );
+  });
+  return (
+    <svg role="presentation" viewBox={`0 0 ${right} ${entries.length > 0 ? keyHeight : 0}`}>
+      {entries}
+    </svg>
+  );
+}
+
+const emptyScene: Scene = {
+  left: 0,
+  right: sample.width,
+  height: keyHeight,
+  lanes: [],
+  lines: [],
+  breaks: [],
+  arrows: [],
+  boxes: [],
+};
+
+/** The first of each kind of sign, in small. */
+function samplesIn(rows: readonly Scene[], hasLabels: boolean): readonly { name: string; scene: Scene }[] {
+  const arrow = (fate: Arrow['fate']): Scene | undefined => {
+    const found = rows.flatMap(({ arrows }) => arrows).find((each) => each.fate === fate);
+    return found && { ...emptyScene, arrows: [{ ...found, isRefusal: false, x1: 0, y1: 0, x2: sample.width, y2: 0 }] };
+  };
+  const box = (isSample: (box: Box) => boolean): Scene | undefined => {
+    const found = rows.flatMap(({ boxes }) => boxes).find(isSample);
+    return found && { ...emptyScene, boxes: [{ ...found, x: 0, y: 0, width: sample.width, text: '', fullText: '' }] };
+  };
+  const samples = {
+    lost: arrow('lost'),
+    ignored: arrow('ignored'),
+    flying: arrow('flying'),
+    continued: box(({ kind }) => kind === 'continued'),
+    refusal: box(({ kind, isRefusal }) => hasLabels && kind === 'message' && isRefusal),
+    outcome: box(({ kind }) => !hasLabels && kind === 'waiting'),
+  };
+  return Object.entries(samples).flatMap(([name, scene]) => (scene ? [{ name, scene }] : []));
+}

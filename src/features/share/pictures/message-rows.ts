@@ -1,0 +1,64 @@
+import type { Translate } from '../../../engine/i18n/translator';
+import { exchangeOf } from '../../../engine/messages/exchange';
+import type { Exchange } from '../../../engine/messages/exchange-types';
+import { rowsOf } from '../../../engine/messages/rows';
+import { type Box, isOutcome, type Scene } from '../../../engine/messages/scene-types';
+import type { StepRange } from '../../../engine/trace-formats/step-range';
+import { inParts } from '../../../ui/in-parts';
+import { laneChoiceOf, shownLanes } from '../../../ui/views/messages/lane-choice';
+import type { StagePart } from './stage-svg';
+
+const stepsAtOnce = 500;
+
+/** Reads the messages of a run up to the end of a range, while the page responds. */
+export async function loadExchange(
+  { trace, entry }: Pick<StagePart, 'trace' | 'entry'>,
+  { to }: StepRange,
+  signal: AbortSignal,
+): Promise<Exchange> {
+  const annotator = await entry.annotator?.();
+  function* read(): Generator<void, Exchange> {
+    for (let length = stepsAtOnce; length <= to; length += stepsAtOnce) {
+      exchangeOf(trace, entry.portrait, annotator, length);
+      yield;
+    }
+    return exchangeOf(trace, entry.portrait, annotator, to + 1);
+  }
+  return inParts(read(), signal);
+}
+
+interface RowLook {
+  readonly width: number;
+  readonly isBlank: boolean;
+  readonly t: Translate;
+}
+
+/** Room to write by hand. */
+const blankWidth = 150;
+
+/** The rows of a range, with the lanes and the switch that the view has. Empty if nothing happens, and null if too much does. */
+export function messageRows(
+  exchange: Exchange,
+  { from, to }: StepRange,
+  { width, isBlank, t }: RowLook,
+): readonly Scene[] | null {
+  const { setup } = exchange.trace;
+  const choice = laneChoiceOf(setup);
+  const options = {
+    lanes: shownLanes(setup, choice),
+    showsAll: choice.showsAll,
+    t,
+    labelWidth: isBlank ? blankWidth : undefined,
+  };
+  const rows = rowsOf(exchange, options, { from, to, width })?.filter(({ boxes }) => boxes.length > 0);
+  if (rows === undefined) return null;
+  return isBlank ? rows.map((row) => ({ ...row, boxes: row.boxes.map((box) => withoutAnswer(box, t)) })) : rows;
+}
+
+/** The drawing empties the labels. But “learns x” and a folded retry would tell what they said. */
+function withoutAnswer(box: Box, t: Translate): Box {
+  // All outcomes take the one look that is light enough to write on.
+  if (isOutcome(box.kind)) return { ...box, kind: 'waiting', text: '', fullText: '' };
+  const isRetry = box.kind === 'fold' && box.family !== null;
+  return isRetry ? { ...box, text: t('export.blank.retries'), fullText: t('export.blank.retries') } : box;
+}
