@@ -26,9 +26,9 @@ function problemsOf(text: string, schemaName: string): unknown {
 }
 
 /** Runs the same scenario on the command line, in Node. */
-function inNode(scenario: string): string {
+function inNode(scenario: string, options = ['--format', 'trace']): string {
   const tsx = 'node_modules/tsx/dist/cli.mjs';
-  const result = spawnSync(process.execPath, [tsx, 'src/cli/main.ts', 'run', scenario, '--format', 'trace'], {
+  const result = spawnSync(process.execPath, [tsx, 'src/cli/main.ts', 'run', scenario, ...options], {
     encoding: 'utf8',
     maxBuffer: 64_000_000,
   });
@@ -41,6 +41,17 @@ test('a scenario gives exactly the same run in Chromium and in Node', async ({ p
   await pick(page, 'rec-3-survives');
   const trace = await exported(page, 'trace');
   expect(trace.text).toBe(inNode('rec-3-survives'));
+});
+
+test('the report is that of the command line, and can have every step', async ({ page }) => {
+  await openPage(page);
+  await pick(page, 'rec-3-survives');
+  await openExport(page);
+  const folded = (await saved(page, 'markdown')).text;
+  expect(folded).toBe(inNode('rec-3-survives', ['--format', 'markdown']));
+  expect(folded).toContain('Steps left out');
+  await page.getByTestId('export-every-step').check();
+  expect((await saved(page, 'markdown')).text).not.toContain('Steps left out');
 });
 
 test('the exported scenario gives the same run', async ({ page }, info) => {

@@ -16,6 +16,7 @@ export type Format = (typeof formats)[number];
 export interface Showing {
   readonly format: Format;
   readonly steps: StepRange;
+  readonly hasEveryStep?: boolean;
   readonly language: LanguageTag;
 }
 
@@ -94,6 +95,7 @@ const options = {
   seed: { type: 'string' },
   format: { type: 'string' },
   steps: { type: 'string' },
+  'every-step': { type: 'boolean' },
   topic: { type: 'string' },
   count: { type: 'string' },
   language: { type: 'string' },
@@ -157,6 +159,7 @@ const takers: Readonly<Record<string, readonly string[]>> = {
   topic: ['ask'],
   count: ['ask'],
   steps: ['run', 'replay'],
+  'every-step': ['run', 'replay'],
   ...Object.fromEntries(Object.keys(checkOptions).map((name) => [name, ['check']])),
   ...Object.fromEntries(Object.keys(serveOptions).map((name) => [name, ['serve']])),
   output: printing,
@@ -206,7 +209,9 @@ function readCommand(
   if (steps === undefined) return misuse('badSteps', String(values.steps));
   const format = formats.find((name) => name === (values.format ?? (command === 'run' ? 'transcript' : 'facts')));
   if (format === undefined) return misuse('badFormat', String(values.format));
-  const showing = { format, steps, language };
+  const hasEveryStep = values['every-step'] === true;
+  if (hasEveryStep && format !== 'markdown') return misuse('optionOfRun', '--every-step', '--format markdown');
+  const showing = { format, steps, language, ...(hasEveryStep && { hasEveryStep }) };
   return command === 'run' ? { type: 'run', file, seed, ...showing } : { type: 'replay', file, ...showing };
 }
 

@@ -25,7 +25,11 @@ export async function run({ file, seed, ...showing }: Extract<Request, { readonl
   if (performance.refused !== null) return refusal([placed(performance.refused, words)]);
   const errors = failures(script, performance, words);
   const title = nameOf(script, { ...showing, words }) || file;
-  const output = shownRun(performance.trace, script.entry, { ...showing, title, scenes: { script, performance } });
+  const output = await shownRun(performance.trace, script.entry, {
+    ...showing,
+    title,
+    scenes: { script, performance },
+  });
   const notes = [
     ...(source.source.text.trim() === '' ? [words('cli.fileEmpty', { file })] : []),
     ...(await impossibleNotes(script, words)),

@@ -16,11 +16,11 @@ export interface Shown<P extends ProtocolTypes> extends Showing {
   readonly scenes: { readonly script: Script<P>; readonly performance: Performance<P> } | null;
 }
 
-export function* shownRun<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  entry: ProtocolEntry<P>,
-  { format, steps, language, title, scenes }: Shown<P>,
-): Generator<string> {
+export async function shownRun(
+  trace: Trace<ProtocolTypes>,
+  entry: ProtocolEntry,
+  { format, steps, hasEveryStep = false, language, title, scenes }: Shown<ProtocolTypes>,
+): Promise<Iterable<string>> {
   const words = createTranslator(language);
   if (format !== 'transcript') {
     const notes =
@@ -30,12 +30,17 @@ export function* shownRun<P extends ProtocolTypes>(
             ...note,
             text: inLanguage(note.text, { language, words }),
           }));
-    return yield* writeRun(format, trace, entry, { title, words, range: steps, notes });
+    const annotator = await entry.annotator?.();
+    return writeRun(format, trace, entry, { title, words, range: steps, notes, annotator, hasEveryStep });
   }
   const lines =
     scenes !== null && steps === wholeRun
       ? transcript(scenes.script, scenes.performance, { language, words }, harmIn(trace, entry, words))
       : stepLines(trace, clipped(trace, steps), entry, words);
+  return withLineEnds(lines);
+}
+
+function* withLineEnds(lines: Iterable<string>): Generator<string> {
   for (const line of lines) yield `${line}\n`;
 }
 

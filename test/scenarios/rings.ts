@@ -4,8 +4,8 @@ import { isToken } from '../../src/engine/kernel/story';
 import { at } from '../../src/engine/kernel/vector';
 import { processOf } from '../../src/engine/kernel/world';
 import { worldOf } from '../../src/engine/runs/selectors';
+import { facesIn } from '../../src/engine/story/faces-in';
 import { ringsIn, shareOf } from '../../src/engine/story/rings';
-import { facesIn } from '../../src/ui/stage/faces-in';
 
 const lookedAt = 150;
 const translators = languages.map((language) => createTranslator(language));

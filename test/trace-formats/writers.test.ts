@@ -7,6 +7,7 @@ import { mostCharacters, mostMessages } from '../../src/engine/trace-formats/wri
 import { type RunFormat, runFormats, writeRun } from '../../src/engine/trace-formats/write-run';
 import { english, entry, performanceOf } from '../scenarios/entry';
 import { itfComplaint } from './itf-rules';
+import { stepRowsOf } from './report-parts';
 import { type Run, runOf, runs, shippedIds, shippedRun } from './runs';
 import { shivizComplaint, shivizEvents } from './shiviz-rules';
 
@@ -134,43 +135,38 @@ describe('a Mermaid diagram', () => {
 });
 
 describe('a report', () => {
-  it.each(runs)('has a row of four cells for each step, in both languages: %s', (_, trace) => {
+  it.each(runs)('can have a row of six cells for each step but the choices, in both languages: %s', (_, trace) => {
+    const isChoice = ({ occurrence }) => ['deliverNow', 'timer'].includes(occurrence.act?.type);
+    const numbers = toArray(trace.steps).flatMap((step) => (isChoice(step) ? [] : step.index + 1));
     for (const language of ['en', 'zh-CN'] as const) {
-      const text = write('markdown', trace, undefined, createTranslator(language));
-      const rows = text.split('\n').filter((text) => text.startsWith('| '));
-      expect(rows).toHaveLength(trace.steps.length + 2);
-      for (const row of rows) expect(row.match(/(?<!\\)\|/g)).toHaveLength(5);
+      const options = { title: '', words: createTranslator(language), hasEveryStep: true };
+      const text = [...writeRun('markdown', trace, entry, options)].join('');
+      expect(stepRowsOf(text).map(([step]) => Number(step))).toEqual(numbers);
+      for (const row of stepRowsOf(text)) expect(row).toHaveLength(6);
       expect(text).not.toMatch(/export\.report|\{\w+\}|(?:zookeeper|happened|act|milestones|invariant)\.\w+/);
     }
   });
 
-  it('names the winner at the end of each election, and tells a cause before its effect', () => {
-    const text = write('markdown', performanceOf('---\nservers: 3\n---\nrun settled').trace);
-    for (const name of ['S1', 'S2', 'S3'])
-      expect(text).toContain(`at ${name}: ${name} has counted enough votes for S3.`);
-    expect(text).toContain('| NOTIFICATION from S3 arrives. S2 now votes for S3');
-    expect(text).not.toMatch(/\. \w+ from S\d arrives\./);
-  });
-
-  it('shows text from the user unchanged', () => {
-    const text = write('markdown', runOf('requests'));
-    expect(text).toContain('# A \\*\\`run\\`\\*\n');
-    expect(text).toContain('\\|\\#;\\<b\\>');
-    expect(text.split('\n').filter((line) => /^#+ /.test(line))).toHaveLength(6);
-  });
-
-  it('counts steps from 1 everywhere, like the page', () => {
-    const { interventions, steps } = runOf('lives');
-    const text = write('markdown', runOf('lives'));
-    expect(text).toContain(`Steps 1 to ${steps.length} of ${steps.length}.`);
-    expect(text).toMatch(/\n\| 1 \| 0\./);
-    expect(text).toContain(`step ${Number(toArray(interventions)[0]?.step) + 1}: die`);
+  it('tells faults as things that happen', () => {
+    const told = (name) => stepRowsOf(write('markdown', runOf(name))).map((row) => row[3]);
+    expect(told('network')).toEqual(
+      expect.arrayContaining([
+        'Messages from S1 no longer reach S3.',
+        'Messages between S1 and S3 now take 5–9 ms.',
+        'The network splits: S1 S2 / S3 S4 / S5.',
+        'The network heals for S1.',
+      ]),
+    );
+    expect(told('messages')).toContainEqual(expect.stringMatching(/^“PROPOSAL 1\.1.*” from S5 to S1 is 2 ms late\.$/));
   });
 
   it('names the step that broke an invariant', () => {
     const text = write('markdown', runOf('broken'));
     const [first] = toArray(runOf('broken').violations);
     expect(text).toContain(`: broken in step ${Number(first?.step) + 1}`);
+    const around = (from: number) => write('markdown', runOf('broken'), { from, to: from });
+    expect(around(Number(first?.step) - 1)).not.toContain('broken in step');
+    expect(around(Number(first?.step) + 1)).toContain(`broken in step ${Number(first?.step) + 1}`);
   });
 });
 

@@ -5,6 +5,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import { stepIndex } from '../../engine/kernel/ids';
 import { nameIn } from '../../engine/kernel/world';
 import type { Measured } from '../../engine/runs/counted-write';
+import { ownName } from '../../engine/story/own-name';
 import { costsId } from '../../features/search/model/tools';
 import { currentState } from '../../state/page/current-run';
 import { isStartByHand } from '../../state/page/open-and-play';
@@ -14,7 +15,6 @@ import { titlesOf } from '../../ui/builder/titles-of';
 import { Tabs } from '../../ui/controls';
 import { useMeasures } from '../../ui/layout/measures';
 import { Cover } from '../../ui/modal/cover';
-import { ownName } from '../../ui/own-name';
 import { countIn, type Size, sizes, useCounts } from './use-counts';
 import './costs.css';
 

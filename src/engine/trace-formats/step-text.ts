@@ -63,7 +63,7 @@ export const milestoneSentence = <P extends ProtocolTypes>(
 });
 
 /** Type and label of a message. */
-export function messageText<P extends ProtocolTypes>(
+function messageText<P extends ProtocolTypes>(
   { setup }: Pick<Trace<P>, 'setup'>,
   message: P['message'],
   { portrait }: Describer<P>,

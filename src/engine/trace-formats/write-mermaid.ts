@@ -1,46 +1,51 @@
+import type { Translate } from '../i18n/translator';
+import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
-import type { Facts, ProtocolTypes } from '../kernel/protocol';
+import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, milestoneOf } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
 import { slice } from '../kernel/vector';
+import { exchangeOf } from '../messages/exchange';
+import type { Arrival } from '../messages/exchange-types';
+import type { AnyTrace } from '../runs/any-trace';
 import { rulesOffText } from '../story/rules-off';
-import type { Describer } from './entry';
-import { clipped, type StepRange, wholeRun } from './step-range';
-import { actText, messageText, milestoneSentence } from './step-text';
+import { actSentence } from './report/act-sentence';
+import type { ReportedRun } from './report/reported-run';
+import { clipped, wholeRun } from './step-range';
+import { milestoneSentence } from './step-text';
+import type { WriteOptions } from './write-options';
 
 /** A longer diagram is unreadable. */
 export const mostMessages = 400;
 /** Mermaid rejects a text with more than 50,000 characters (`maxTextSize`). */
 export const mostCharacters = 48_000;
 /** Longer labels are cut off. A request can contain a megabyte. */
-const longestLabel = 60;
+const longestLabel = 90;
 
-/** Returns the text with an id, such as `zookeeper.milestone.committed`. */
-export type Words = (id: string, values?: Facts) => string;
-
-/** Writes a Mermaid sequence diagram. Lost messages have a cross, and acts and milestones are notes. */
-export function writeMermaid<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  describer: Describer<P>,
-  { range = wholeRun, words }: { readonly range?: StepRange | undefined; readonly words: Words },
+/** Writes a Mermaid sequence diagram. Lost messages have a cross. Faults, requests and milestones are notes. */
+export function writeMermaid(
+  trace: AnyTrace,
+  entry: ProtocolEntry,
+  { range = wholeRun, words, annotator }: Omit<WriteOptions, 'title'>,
 ): string {
   const { from, to } = clipped(trace, range);
-  const rulesOff = rulesOffText({ portrait: describer.portrait, setup: trace.setup }, words);
+  const rulesOff = rulesOffText({ portrait: entry.portrait, setup: trace.setup }, words);
   const heads = [
     ...participants(trace),
     ...(rulesOff === '' ? [] : [`Note over ${over(trace, null)}: ${escaped(rulesOff)}`]),
   ];
   const lines: string[] = [];
   let [drawn, all, room] = [0, 0, mostCharacters - lengthOf(heads)];
+  const exchange = exchangeOf(trace, entry.portrait, annotator, to + 1);
   for (const step of slice(trace.steps, from, to + 1)) {
-    const arrow = arrowOf(trace, step, describer);
-    if (arrow !== null) all++;
+    const arrivals = exchange.steps[step.index]?.arrivals.filter(isDrawn) ?? [];
+    all += arrivals.length;
     // The diagram is full. Count the remaining messages anyway.
     if (room < 0) continue;
-    const added = [...(arrow === null ? [] : [arrow]), ...notes(trace, step, describer, words)];
-    room = arrow !== null && drawn === mostMessages ? -1 : room - lengthOf(added);
+    const added = [...arrivals.map((arrival) => arrow(arrival, words)), ...notes({ trace, entry, words }, step)];
+    room = drawn + arrivals.length > mostMessages ? -1 : room - lengthOf(added);
     if (room < 0) continue;
-    if (arrow !== null) drawn++;
+    drawn += arrivals.length;
     lines.push(...added);
   }
   const said = drawn < all ? `the first ${drawn} of ${all} messages` : `all ${all} messages`;
@@ -58,43 +63,24 @@ const participant = (id: ProcessId): string => `p${id}`;
 const participants = <P extends ProtocolTypes>({ setup }: Trace<P>): readonly string[] =>
   setup.processes.map(({ id, name }) => `participant ${participant(id)} as ${escaped(name)}`);
 
-/** The arrow for a message that arrives in this step, or null. */
-function arrowOf<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  { occurrence }: Step<P>,
-  describer: Describer<P>,
-): string | null {
-  const { portrait } = describer;
-  const isQuiet = (message: P['message']): boolean =>
-    portrait.quiet.includes(portrait.message(message, trace.setup).family);
-  if (occurrence.type === 'lost') {
-    const { from, process, content } = occurrence;
-    return isQuiet(content) ? null : arrow(from, '--x', process, messageText(trace, content, describer));
-  }
-  if (occurrence.type !== 'event' || occurrence.event.kind !== 'message') return null;
-  const { from, message } = occurrence.event;
-  return isQuiet(message) ? null : arrow(from, '->>', occurrence.process, messageText(trace, message, describer));
-}
+const isDrawn = ({ send, isKept }: Arrival): boolean => isKept || send.folded !== 'heartbeat';
 
-const arrow = (from: ProcessId, sign: string, to: ProcessId, text: string): string =>
-  `${participant(from)}${sign}${participant(to)}: ${label(text)}`;
+const arrow = ({ send, message, fate }: Arrival, words: Translate): string =>
+  `${participant(send.from)}${fate === 'lost' ? '--x' : '->>'}${participant(message.to)}: ${label(words(send.label))}`;
 
-function notes<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  step: Step<P>,
-  describer: Describer<P>,
-  words: Words,
-): readonly string[] {
+function notes(run: ReportedRun, step: Step<ProtocolTypes>): readonly string[] {
+  const { trace, entry, words } = run;
+  const { occurrence, effects, index } = step;
   const actor = actorOf(step);
+  // The arrow of a dropped message has a cross already.
   const act =
-    step.occurrence.type === 'act'
-      ? [`Note over ${over(trace, actor)}: ${label(actText(trace, step.occurrence.act, describer))}`]
-      : [];
-  const reached = step.effects
+    occurrence.type === 'act' && occurrence.act.type !== 'drop' ? actSentence(run, occurrence.act, index) : null;
+  const reached = effects
     .flatMap((effect) => milestoneOf(effect) ?? [])
-    .map((each) => milestoneSentence(trace, actor, each, describer))
-    .map(({ id, values }) => `Note over ${over(trace, actor)}: ${label(words(id, values))}`);
-  return [...act, ...reached];
+    .map((each) => milestoneSentence(trace, actor, each, entry));
+  return [...(act ? [act] : []), ...reached].map(
+    (sentence) => `Note over ${over(trace, actor)}: ${label(words(sentence))}`,
+  );
 }
 
 /** Places a note over its process, or across all of them. */

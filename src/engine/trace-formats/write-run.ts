@@ -1,14 +1,12 @@
-import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import type { Trace } from '../kernel/trace';
-import type { SaidNote } from '../story/notes';
-import type { Describer } from './entry';
-import type { StepRange } from './step-range';
+import type { ProtocolEntry } from '../kernel/entry';
+import type { AnyTrace } from '../runs/any-trace';
 import { writeCsv } from './write-csv';
 import { writeEvents } from './write-events';
 import { writeFacts } from './write-facts';
 import { writeItf } from './write-itf';
 import { writeMarkdown } from './write-markdown';
 import { writeMermaid } from './write-mermaid';
+import type { WriteOptions } from './write-options';
 import { writeShiviz } from './write-shiviz';
 import { storyOf, writeStory } from './write-story';
 import { tracePieces } from './write-trace';
@@ -28,19 +26,11 @@ export const runFormats = {
 } as const;
 export type RunFormat = keyof typeof runFormats;
 
-export interface WriteOptions {
-  readonly title: string;
-  readonly words: (id: string, values?: Facts) => string;
-  readonly range?: StepRange | undefined;
-  /** The notes of the scenario, for a story. */
-  readonly notes?: readonly SaidNote[];
-}
-
 /** Writes a run, piece by piece. */
-export function* writeRun<P extends ProtocolTypes>(
+export function* writeRun(
   format: RunFormat,
-  trace: Trace<P>,
-  describer: Describer<P>,
+  trace: AnyTrace,
+  describer: ProtocolEntry,
   options: WriteOptions,
 ): Generator<string> {
   const { range } = options;

@@ -6,10 +6,11 @@ import type { Trace } from '../kernel/trace';
 import { last, slice, vectorOf } from '../kernel/vector';
 import { chaptersOf } from '../story/chapters';
 import { type SaidNote, withNotes } from '../story/notes';
-import { tell } from '../story/telling';
+import { type Telling, tell } from '../story/telling';
+import { withoutHandling } from '../story/without-handling';
 import type { Describer } from './entry';
 import { clipped, wholeRun } from './step-range';
-import type { WriteOptions } from './write-run';
+import type { WriteOptions } from './write-options';
 
 /** A run as the page tells it. `public/schema/story-1.json` describes this. Times are in microseconds. */
 export interface StoryFile {
@@ -33,6 +34,7 @@ export function storyOf<P extends ProtocolTypes>(
   trace: Trace<P>,
   { story, dialect }: Describer<P>,
   { words, notes, range = wholeRun }: Omit<Options, 'title'>,
+  abridge: (telling: Telling) => Telling = (telling) => telling,
 ): StoryFile {
   const say = ({ id, values }: Sentence): string => words(id, values);
   const said = ({ says, because }: { says: Sentence; because: Sentence | null }): Said => ({
@@ -45,7 +47,7 @@ export function storyOf<P extends ProtocolTypes>(
     tell(shown, story),
     notes.filter(({ step }) => step <= to),
   );
-  const scenes = vectorOf([...slice(told.scenes)].filter(({ step }) => step >= from || from === 0));
+  const scenes = vectorOf([...slice(abridge(told).scenes)].filter(({ step }) => step >= from || from === 0));
   const chapters = chaptersOf(scenes);
   const end = shown.head.world.now;
   const final = last(scenes);
@@ -66,7 +68,7 @@ export function* writeStory<P extends ProtocolTypes>(
   describer: Describer<P>,
   options: Options,
 ): Generator<string> {
-  const { chapters } = storyOf(trace, describer, options);
+  const { chapters } = storyOf(trace, describer, options, withoutHandling);
   yield `${options.title}\n`;
   for (const { title, from, to, claims } of chapters) {
     yield `\n${title}${title === '' ? '' : '  '}(${time(from)} - ${time(to)} ms)\n`;

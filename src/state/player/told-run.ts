@@ -11,7 +11,8 @@ import { type Chapter, chaptersOf } from '../../engine/story/chapters';
 import { type SaidNote, withNotes } from '../../engine/story/notes';
 import { type PacedReading, type Reading, readingOf, usualLatency } from '../../engine/story/reading';
 import { type Scene, type Telling, tell } from '../../engine/story/telling';
-import { noteFor } from './branches';
+import { withoutHandling } from '../../engine/story/without-handling';
+import { noteFor, sharedSteps } from './branches';
 import type { Language, PlayerState } from './contract';
 import { toldTrace } from './partly-told';
 import { usedLast } from './used-last';
@@ -36,15 +37,17 @@ interface Known extends PacedRun {
   readonly trace: AnyTrace;
   readonly notes: readonly Note[];
   readonly language: Language;
+  readonly scriptEnd: number;
 }
 /** One entry for each of two runs. */
 let known: readonly Known[] = [];
 
 export function toldRun(state: Told): PacedRun {
   const trace = toldTrace(state);
-  const { notes, language } = state;
-  const isKnown = (one: Known): boolean => one.trace === trace && one.notes === notes && one.language === language;
-  const found = known.find(isKnown) ?? { trace, notes, language, ...told(state, trace) };
+  const { notes, language, scriptEnd } = state;
+  const isKnown = (one: Known): boolean =>
+    one.trace === trace && one.notes === notes && one.language === language && one.scriptEnd === scriptEnd;
+  const found = known.find(isKnown) ?? { trace, notes, language, scriptEnd, ...told(state, trace) };
   known = usedLast(known, found);
   return found;
 }
@@ -54,7 +57,9 @@ function told(state: Told, trace: AnyTrace): PacedRun {
   // In the Workbench, the run ends with the last act. What happens to its messages decides how the stage shows them.
   const whole = state.isWorkbench ? foresee(trace, entry) : trace;
   const notes = saidIn(language, notesOf(state));
-  const telling = withNotes(tell(whole, entry.story), isFull(trace) ? [...notes, lastNote(trace, language)] : notes);
+  const noted = withNotes(tell(whole, entry.story), isFull(trace) ? [...notes, lastNote(trace, language)] : notes);
+  // The author of a scenario or a stop has made its choices, and not the user.
+  const telling = withoutHandling(noted, sharedSteps(state));
   return {
     telling,
     chapters: chaptersOf(telling.scenes),

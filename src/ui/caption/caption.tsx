@@ -1,8 +1,8 @@
 import type { JSX, PropsWithChildren } from 'react';
+import type { RunHeading } from '../../engine/story/run-heading';
 import { useStoryMeasures } from '../use-story';
 import { NoticeLine, useIsNoticed } from './notice-line';
 import { ProtocolName } from './protocol-name';
-import type { RunHeading } from './run-heading';
 import './caption.css';
 
 /** The line above the claim: the protocol, and either the name of the run or a question. */

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { Translate } from '../../engine/i18n/translator';
 import type { Era } from '../../engine/kernel/story';
-import { ownName, type Speaker } from '../own-name';
+import { ownName, type Speaker } from '../../engine/story/own-name';
 import { eraColour, eraInk } from '../stage/era-colour';
 
 export interface KeyMark {

@@ -1,11 +1,9 @@
 import type { JSX } from 'react';
-import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
-import type { AnyTrace } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
+import { type Named, protocolNameIn } from '../../engine/story/protocol-name';
+import { type RunHeading, withoutRepeats } from '../../engine/story/run-heading';
 import { usePlayer } from '../../state/player/use-player';
-import { type RunHeading, withoutRepeats } from './run-heading';
 
 /** The protocol, its variant and the title of the run. */
 export function useRunHeading(): RunHeading {
@@ -28,22 +26,9 @@ export function ProtocolName({ heading }: { readonly heading?: RunHeading | unde
   );
 }
 
-interface Named {
-  readonly name: string;
-  readonly variant: string;
-}
-
 export function useProtocolName(): Named {
   const t = useWords();
   const entry = usePlayer((state) => state.entry);
   const trace = usePlayer(currentTrace);
   return protocolNameIn(entry, trace, t);
-}
-
-export function protocolNameIn({ portrait, protocol }: ProtocolEntry, { setup }: AnyTrace, t: Translate): Named {
-  const variant = portrait.variant(setup);
-  return {
-    name: t(variant?.name ?? `${portrait.catalogue}.name.${protocol.id}`),
-    variant: variant === null ? '' : t(variant),
-  };
 }

@@ -5,12 +5,12 @@ import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Face, Place, Story } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
+import { facesIn } from '../../engine/story/faces-in';
 import type { Lane } from '../../engine/story/telling';
 import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
 import type { CardsProps } from './cards';
-import { facesIn } from './faces-in';
 import { useRings } from './ring';
 
 interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'sizes'> {

@@ -5,11 +5,11 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/describe';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import type { Cell, Place, StorySentence, Token } from '../../../engine/kernel/story';
+import { statusOf } from '../../../engine/story/faces-in';
 import { cardClass } from '../../../ui/stage/card';
 import { entryOf } from '../../../ui/stage/card-disk';
 import { describeCard } from '../../../ui/stage/describe-card';
 import { paintOf } from '../../../ui/stage/era-colour';
-import { statusOf } from '../../../ui/stage/faces-in';
 import { eraClass, Mark, markWidth } from '../../../ui/stage/mark';
 import './run-list.css';
 

@@ -21,13 +21,13 @@ import { nameIn } from '../../../engine/kernel/world';
 import { foresee } from '../../../engine/runs/foresee';
 import { openScenario } from '../../../engine/runs/opening';
 import { describeDisk } from '../../../engine/story/describe-disk';
+import { describeStatus } from '../../../engine/story/describe-status';
 import { tell } from '../../../engine/story/telling';
 import { actClaims } from '../../../protocols/shared/act-claims';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf } from '../../../state/player/player-fixture';
 import { markupIn } from '../../../ui/page-fixture';
-import { describeStatus } from '../../../ui/stage/describe-card';
 import { RunList } from './run-list';
 
 let page: PageStore;

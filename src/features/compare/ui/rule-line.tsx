@@ -3,11 +3,11 @@ import { rulesText } from '../../../engine/findings/check-words';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Cell } from '../../../engine/kernel/story';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
+import { protocolNameIn } from '../../../engine/story/protocol-name';
 import type { Pair } from '../../../state/page/compare/pair';
 import { useRun } from '../../../state/player/use-player';
 import { type KeyMark, keyMarks } from '../../../ui/caption/key-marks';
 import { KeyList } from '../../../ui/caption/marks-key';
-import { protocolNameIn } from '../../../ui/caption/protocol-name';
 import { paintOf } from '../../../ui/stage/era-colour';
 
 /** Narrow cards have no room to name their lower half. */

@@ -11,6 +11,7 @@ import type { MadeRun } from '../../../engine/runs/made-run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
 import { tell } from '../../../engine/story/telling';
+import { withoutHandling } from '../../../engine/story/without-handling';
 import { type Speech, type Wording, worded } from '../../practice/model/exercise';
 import { type LiveExercise, type LiveRun, liveExercise } from '../../practice/model/live';
 import type { LectureStop } from './lecture';
@@ -31,7 +32,7 @@ export function stretchUpTo(run: MadeRun, from: Instant): Stretch {
 
 /** What the story says at the end of a stretch. */
 export function headlineAt({ entry, trace }: Stretch, words: Speech['words']): string {
-  const scene = last(tell(trace, entry.story).scenes);
+  const scene = last(withoutHandling(tell(trace, entry.story)).scenes);
   return scene ? words(scene.claim.says) : '';
 }
 

@@ -3,6 +3,7 @@ import type { Sentence } from '../../../engine/kernel/describe';
 import { at, last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { currentTrace } from '../../../engine/runs/selectors';
+import { protocolNameIn } from '../../../engine/story/protocol-name';
 import type { Scene } from '../../../engine/story/telling';
 import type { Whereabouts } from '../../../state/page/contract';
 import { originOf } from '../../../state/page/way-back';
@@ -10,7 +11,6 @@ import { sharedSteps } from '../../../state/player/branches';
 import type { PlayerState } from '../../../state/player/contract';
 import { actsAfter } from '../../../state/player/own-acts';
 import { sceneAt, toldRun } from '../../../state/player/told-run';
-import { protocolNameIn } from '../../../ui/caption/protocol-name';
 import { isLocal } from '../../../ui/files/is-local';
 
 /** Leaves out notes such as “Now it is your turn: kill the leader.” Nobody can do that on paper. */

@@ -10,6 +10,7 @@ import { type Chapter, chaptersOf } from '../../../engine/story/chapters';
 import { isNote } from '../../../engine/story/notes';
 import { instantAt, secondAt } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
+import { withoutHandling } from '../../../engine/story/without-handling';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { sceneAt, type ToldRun } from '../../../state/player/told-run';
 import type { StagePart } from './stage-svg';
@@ -24,8 +25,10 @@ export interface KeyMoment {
 const mostMoments = 6;
 
 /** The chapters that a range of steps touches. */
-export const chaptersIn = (run: ToldRun, { from, to }: StepRange): readonly Chapter[] =>
-  chaptersOf(vectorOf([...slice(run.telling.scenes, sceneAt(run, from), sceneAt(run, to) + 1)]));
+export function chaptersIn(told: ToldRun, { from, to }: StepRange): readonly Chapter[] {
+  const run = { ...told, telling: withoutHandling(told.telling) };
+  return chaptersOf(vectorOf([...slice(run.telling.scenes, sceneAt(run, from), sceneAt(run, to) + 1)]));
+}
 
 /**
  * Chooses the moments for a handout. Broken properties, the point of the run, its end and faults come first. If there is
@@ -79,7 +82,8 @@ export interface Line extends Pick<Claim, 'says' | 'because'> {
 }
 
 /** A run in short: every act, the key sentences, and one sentence of each chapter. */
-export function linesOf({ run: { chapters }, trace, entry }: StagePart): readonly Line[] {
+export function linesOf({ run, trace, entry }: StagePart): readonly Line[] {
+  const chapters = chaptersOf(withoutHandling(run.telling).scenes);
   const scenes = chapters.flatMap((chapter) => chapter.scenes);
   const [heads, isFirst] = [headsOf(chapters, trace), isFirstIn(scenes)];
   const acts = [...slice(trace.interventions)];

@@ -9,6 +9,7 @@ import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import type { Picture, Stretch } from '../../../../engine/lessons/staging';
 import { phrasesOfStop } from '../../../../engine/lessons/stop-text';
 import { madeRunOf } from '../../../../engine/runs/made-run';
+import { lastStep } from '../../../../engine/runs/timeline';
 import type { Shown } from '../../../../state/page/study-player';
 import { usePage } from '../../../../state/page/use-page';
 import { toldRun } from '../../../../state/player/told-run';
@@ -179,7 +180,7 @@ function StillPicture({ stretch, picture, View, quotes, isSealed }: StillPicture
   const language = usePage((page) => page.language);
   const trace = shownTrace(stretch, isSealed);
   const run = useMemo(
-    () => toldRun({ ...madeRunOf(trace, entry, ''), language, isWorkbench: false }),
+    () => toldRun({ ...madeRunOf(trace, entry, ''), scriptEnd: lastStep(trace), language, isWorkbench: false }),
     [trace, entry, language],
   );
   return (

@@ -51,6 +51,7 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
 function settingsAtFirst(state: PlayerState, view: ViewName): ExportSettings {
   return {
     range: 'whole',
+    hasEveryStep: false,
     from: 1,
     to: Math.max(1, currentTrace(state).steps.length),
     figure: view,

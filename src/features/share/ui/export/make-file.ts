@@ -6,6 +6,7 @@ import { runFormats, writeRun } from '../../../../engine/trace-formats/write-run
 import { fileNameOf } from '../../../../state/page/checking';
 import type { Whereabouts } from '../../../../state/page/contract';
 import type { PlayerState } from '../../../../state/player/contract';
+import { notesOf, saidIn } from '../../../../state/player/told-run';
 import { gathered, type Work } from '../../pictures/work';
 import type { MadeLink } from '../ports';
 import { exportedText } from './exported-text';
@@ -48,7 +49,14 @@ export async function makeFile(kind: ExportKind, settings: ExportSettings, sourc
   const stem = isWhole ? base : `${base}.${range.from + 1}-${range.to + 1}`;
   if (isPicture(kind)) return makePicture(kind, { settings, source, range, base, stem }, work);
   const { extension, mediaType } = runFormats[kind];
-  const options = { title: state.title, words: t, range: isWhole ? undefined : range };
+  const options = {
+    title: state.title,
+    words: t,
+    range: isWhole ? undefined : range,
+    notes: saidIn(state.language, notesOf(state)),
+    annotator: kind === 'markdown' || kind === 'mermaid' ? await state.entry.annotator?.() : undefined,
+    hasEveryStep: settings.hasEveryStep,
+  };
   const pieces = await gathered(writeRun(kind, currentTrace(state), state.entry, options), work);
   // Without this mark, Excel reads the file in the code page of the system.
   return fileOf(`${stem}.${extension}`, kind === 'csv' ? ['\ufeff', ...pieces] : pieces, mediaType);

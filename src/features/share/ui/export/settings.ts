@@ -25,6 +25,8 @@ export interface ExportSettings {
   readonly figure: Figure;
   /** Messages has empty boxes, for an exam. */
   readonly isBlank: boolean;
+  /** Whether the report folds nothing. */
+  readonly hasEveryStep: boolean;
   /** What pictures have below the stage. */
   readonly view: ViewName | 'none';
   readonly theme: 'light' | 'dark';

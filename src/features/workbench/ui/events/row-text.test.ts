@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { instant, processId } from '../../../../engine/kernel/ids';
+import { ownName } from '../../../../engine/story/own-name';
 import { portrait } from '../../../../protocols/zookeeper/explain/portrait';
-import { ownName } from '../../../../ui/own-name';
 import { timeText } from '../../../../ui/panels/time-text';
 import type { StepSummary } from './step-summary';
 import { searchText, stepTitle } from './step-words';

@@ -5,7 +5,7 @@ import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { Step, Trace } from '../../../../engine/kernel/trace';
 import { lowerBound, slice } from '../../../../engine/kernel/vector';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
-import { milestoneName, ownName, type Speaker } from '../../../../ui/own-name';
+import { milestoneName, ownName, type Speaker } from '../../../../engine/story/own-name';
 import type { StepSummary } from './step-summary';
 
 type Speech = { readonly t: Translate; readonly portrait: Speaker };

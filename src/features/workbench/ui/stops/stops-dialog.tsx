@@ -1,10 +1,10 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
+import { milestoneName } from '../../../../engine/story/own-name';
 import { readableCondition } from '../../../../state/player/readable-condition';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { Button, Check, Select } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
-import { milestoneName } from '../../../../ui/own-name';
 import { ConditionForm } from './condition-form';
 import './stops.css';
 

@@ -4,7 +4,7 @@ import type { Portrait } from '../../../../engine/kernel/describe';
 import type { Effect, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { messageLabel } from '../../../../engine/story/message-label';
-import { milestoneName, ownName } from '../../../../ui/own-name';
+import { milestoneName, ownName } from '../../../../engine/story/own-name';
 
 interface Speech {
   readonly t: Translate;

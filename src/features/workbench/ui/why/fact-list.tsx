@@ -3,8 +3,8 @@ import type { Translate } from '../../../../engine/i18n/translator';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { currentTrace } from '../../../../engine/runs/selectors';
+import { ownName } from '../../../../engine/story/own-name';
 import { usePlayer } from '../../../../state/player/use-player';
-import { ownName } from '../../../../ui/own-name';
 import { compareFacts } from './compare-facts';
 
 interface FactsProps {

@@ -6,7 +6,7 @@ import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
 import { isEventful } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice, toArray } from '../../../../engine/kernel/vector';
-import { facesIn } from '../../../../ui/stage/faces-in';
+import { facesIn } from '../../../../engine/story/faces-in';
 import { run, withOneWayCuts } from '../../../shared/test/chaos';
 import { diceOf } from '../../../shared/test/dice';
 import { wrongLabels } from '../../../shared/test/labels';

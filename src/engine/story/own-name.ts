@@ -1,4 +1,4 @@
-import type { Translate } from '../engine/i18n/translator';
+import type { Translate } from '../i18n/translator';
 
 /** The protocol whose texts to use. Pass its portrait, not its id: several protocols can share a catalogue. */
 export interface Speaker {

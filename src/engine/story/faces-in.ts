@@ -1,16 +1,19 @@
-import type { Sentence } from '../../engine/kernel/describe';
-import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { type Face, isDown, isToken, type Place, type Story } from '../../engine/kernel/story';
-import { lowerBound, take } from '../../engine/kernel/vector';
-import { isRunning } from '../../engine/kernel/world';
-import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
-import { instantOf } from '../../engine/runs/timeline';
+import type { Sentence } from '../kernel/describe';
+import type { ProtocolTypes } from '../kernel/protocol';
+import { type Face, isDown, isToken, type Place, type Story } from '../kernel/story';
+import type { Trace } from '../kernel/trace';
+import { lowerBound, take } from '../kernel/vector';
+import { isRunning, type World } from '../kernel/world';
 
 /** What the card of each process says, in a world of this trace. */
-export function facesIn(world: AnyWorld, story: Story<ProtocolTypes>, trace: AnyTrace): readonly Face[] {
+export function facesIn(
+  world: World<ProtocolTypes>,
+  story: Story<ProtocolTypes>,
+  trace: Trace<ProtocolTypes>,
+): readonly Face[] {
   const reached = take(
     trace.milestones,
-    lowerBound(trace.milestones, ({ step }) => instantOf(trace, step) > world.now),
+    lowerBound(trace.milestones, ({ at }) => at > world.now),
   );
   return world.processes.map((process) => {
     const place = story.place(process, world);

@@ -1,0 +1,68 @@
+import type { Act } from '../../kernel/act';
+import type { Sentence } from '../../kernel/describe';
+import type { ProcessId, StepIndex } from '../../kernel/ids';
+import { inFlight } from '../../kernel/intervene';
+import type { Facts, ProtocolTypes } from '../../kernel/protocol';
+import { worldAt } from '../../kernel/run';
+import { nameIn, processOf, sidesOf } from '../../kernel/world';
+import { messageLabel } from '../../story/message-label';
+import type { ReportedRun } from './reported-run';
+
+/** A fault, a repair or a request, as something that happens. Null if the act only chooses what comes next. */
+export function actSentence(
+  { trace, entry: { portrait }, words }: ReportedRun,
+  act: Act<ProtocolTypes>,
+  step: StepIndex,
+): Sentence | null {
+  const nameOf = (id: ProcessId): string => nameIn(trace, id);
+  const names = {
+    ...('process' in act && { name: nameOf(act.process) }),
+    ...('from' in act && { name: nameOf(act.from), from: nameOf(act.from), to: nameOf(act.to) }),
+  };
+  const usual = (values: Facts = {}): Sentence => ({ id: `story.act.${act.type}`, values: { ...names, ...values } });
+  const own = (values: Facts): Sentence => ({ id: `export.report.${act.type}`, values: { ...names, ...values } });
+  switch (act.type) {
+    case 'byHand':
+    case 'deliverNow':
+    case 'timer':
+      return null;
+    case 'crash':
+    case 'pause':
+    case 'resume':
+    case 'wipe':
+      return usual();
+    case 'die':
+      return usual({ kind: 'last' });
+    case 'start':
+      return usual({ isAgain: Number(processOf(worldAt(trace, step), act.process)?.incarnation) > 1 });
+    case 'cut':
+      return usual({ count: 1, kind: act.bothWays ? 'both' : 'oneWay' });
+    case 'loss':
+      return usual({ percent: Number((act.share * 100).toFixed(4)) });
+    case 'latency':
+      return usual({ time: `${[...new Set(act.range)].map((time) => time / 1000).join('–')} ms` });
+    case 'slowDisk':
+    case 'skew':
+      return usual({ factor: act.factor, kind: act.factor === 1 ? 'normal' : act.factor > 1 ? 'slow' : 'fast' });
+    case 'slowLink':
+      return own({ factor: act.factor });
+    case 'request':
+      return own({ request: portrait.request(act.request) });
+    case 'heal':
+      return own({ count: act.who.length, who: act.who.map(nameOf) });
+    case 'partition': {
+      const sides = sidesOf(worldAt(trace, step));
+      const groups = [...new Set(sides)].map((side) => trace.setup.processes.filter((_, i) => sides[i] === side));
+      return own({ groups: groups.map((group) => group.map(({ name }) => name).join(' ')).join(' / ') });
+    }
+    case 'drop':
+    case 'delay':
+    case 'duplicate': {
+      const packet = inFlight(worldAt(trace, step - 1)).find(({ id }) => id === act.message);
+      if (packet === undefined) return null;
+      const { parcel, from, to } = packet;
+      const label = parcel.type === 'message' ? words(messageLabel(portrait, parcel.message, trace.setup)) : 'TCP';
+      return own({ label, from: nameOf(from), to: nameOf(to), ms: 'by' in act ? act.by / 1000 : 0 });
+    }
+  }
+}

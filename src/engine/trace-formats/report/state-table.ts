@@ -1,0 +1,113 @@
+import type { Translate } from '../../i18n/translator';
+import { isToken, type LogEntry, type LogRow, type Logs, type Place } from '../../kernel/story';
+import { nameIn } from '../../kernel/world';
+import type { AnyWorld } from '../../runs/any-trace';
+import { describePart } from '../../story/describe-disk';
+import { statusParts } from '../../story/describe-status';
+import { facesIn } from '../../story/faces-in';
+import { escaped, row, tableHead } from './markdown';
+import type { ReportedRun } from './reported-run';
+
+/** A log is repeated after each chapter, so only its end is. */
+const mostEntries = 16;
+/** Older entries have only their labels, once they are committed. */
+const entriesInFull = 2;
+
+interface Column {
+  readonly title: string;
+  /** One for each process, as Markdown. */
+  readonly cells: readonly string[];
+}
+
+/** The state of each process. Those that are alike share a row. */
+export function stateTable(run: ReportedRun, world: AnyWorld, title: string): string {
+  const { trace, entry, words } = run;
+  const faces = facesIn(world, entry.story, trace);
+  const states = placesIn(run, world).map((place, i) => listed(statusParts(place, words, faces[i]), words));
+  const columns = filled([
+    { title: words('export.report.state'), cells: states },
+    ...diskColumns(run, world, mostEntries),
+  ]);
+  const alike = new Map<string, readonly string[]>();
+  for (const [i, { id }] of world.processes.entries()) {
+    const cells = cellsAt(columns, i).join(' | ');
+    alike.set(cells, [...(alike.get(cells) ?? []), nameIn(world, id)]);
+  }
+  return headOf(title, columns) + [...alike].map(([cells, names]) => row([listed(names, words), cells])).join('');
+}
+
+/** A row for each disk, with its whole log. */
+export function diskTable(run: ReportedRun, world: AnyWorld, title: string): string {
+  const columns = filled(diskColumns(run, world, Number.POSITIVE_INFINITY));
+  const rows = world.processes.flatMap(({ id }, i) =>
+    cellsAt(columns, i).join('') === '' ? [] : row([escaped(nameIn(world, id)), ...cellsAt(columns, i)]),
+  );
+  return rows.length === 0 ? '' : headOf(title, columns) + rows.join('');
+}
+
+const placesIn = ({ entry }: ReportedRun, world: AnyWorld): readonly Place[] =>
+  world.processes.map((process) => entry.story.place(process, world));
+const filled = (columns: readonly Column[]): readonly Column[] => columns.filter(({ cells }) => cells.join('') !== '');
+const cellsAt = (columns: readonly Column[], i: number): readonly string[] =>
+  columns.map(({ cells }) => cells[i] ?? '');
+const headOf = (title: string, columns: readonly Column[]): string =>
+  tableHead([title, ...columns.map((column) => column.title)]);
+const listed = (parts: readonly string[], words: Translate): string => escaped(words('story.plain', { text: parts }));
+
+function diskColumns(run: ReportedRun, world: AnyWorld, most: number): readonly Column[] {
+  const { entry, words } = run;
+  const places = placesIn(run, world);
+  const logs = entry.story.logs?.(world);
+  const disks = places.map(({ kept }) =>
+    listed(
+      (kept ?? []).map((part) => describePart(isToken(part) ? part : { ...part, id: part.listId ?? part.id }, words)),
+      words,
+    ),
+  );
+  const log = logs
+    ? logColumn(logs, world, most, words)
+    : { title: words('export.report.log'), cells: places.map((place) => recordsText(place, words)) };
+  return [{ title: words('export.report.disk'), cells: disks }, log];
+}
+
+/** The records of a protocol without a replicated log. */
+function recordsText({ cells, earlier }: Place, words: Translate): string {
+  const records = cells
+    .filter(({ where }) => where !== 'missing')
+    .map(({ label, where }) => (where === 'memory' ? words('story.stage.unsaved', { label }) : label));
+  return listed(earlier > 0 ? ['…', ...records] : records, words);
+}
+
+function logColumn({ rows, labelId, committedName }: Logs, world: AnyWorld, most: number, words: Translate): Column {
+  const hasBold = rows.some(({ entries }) => entries.some((entry) => entry?.committed));
+  const label = words(labelId, { label: '' }).trim();
+  return {
+    title: words('export.report.entries', { label, hasBold, committed: words(committedName) }),
+    cells: world.processes.map(({ id }) => {
+      const log = rows.find((each) => each.id === id);
+      return log ? logText(log, most, words) : '';
+    }),
+  };
+}
+
+/** Committed entries are bold, and a hole is a dash. */
+function logText({ snapshot, entries }: LogRow, most: number, words: Translate): string {
+  const shown = entries.filter((entry) => entry?.where !== 'missing');
+  const texts = shown.slice(-most).map((entry, i, all) => {
+    if (entry === null) return '–';
+    const edge = (neighbour: number): string => (entry.committed && !all[neighbour]?.committed ? '**' : '');
+    const isOld = Number.isFinite(most) && entry.committed && i < all.length - entriesInFull;
+    return `${edge(i - 1)}${escaped(isOld ? entry.label : entryText(entry, words))}${edge(i + 1)}`;
+  });
+  return [
+    ...(snapshot ? [words('export.report.snapshot', { count: snapshot.length })] : []),
+    ...(shown.length > most ? [words('export.report.earlier', { count: shown.length - most })] : []),
+    ...texts,
+  ].join(' ');
+}
+
+function entryText({ label, command, called, isNoOp, where }: LogEntry, words: Translate): string {
+  const content = isNoOp ? '' : called ? words(called) : command;
+  const text = content === '' || content === label ? label : `${label} (${content})`;
+  return where === 'memory' ? words('story.stage.unsaved', { label: text }) : text;
+}

@@ -1,0 +1,74 @@
+import { isSave, worldAt } from '../../kernel/run';
+import { slice } from '../../kernel/vector';
+import { exchangeOf } from '../../messages/exchange';
+import type { FoldReason } from '../../messages/exchange-types';
+import { contextsOf } from '../../messages/step-context';
+import type { StepRange } from '../step-range';
+import type { WriteOptions } from '../write-options';
+import type { ChapterRange } from './chapter-ranges';
+import { heading, paragraph, tableHead } from './markdown';
+import type { ReportedRun } from './reported-run';
+import { stateTable } from './state-table';
+import { merged, rowText, type StepRow, stepRow } from './step-row';
+
+const columns = ['step', 'time', 'who', 'what', 'why', 'sends'];
+
+/** Each chapter has its steps, the number of folded ones, and the state at its end. One without a row joins the next. */
+export function* writeChapters(
+  run: ReportedRun,
+  chapters: readonly ChapterRange[],
+  options: WriteOptions,
+): Generator<string> {
+  const { trace, words } = run;
+  const titles = columns.map((id) => words(`export.report.${id}`));
+  const folded = new Map<FoldReason, number>();
+  for (const chapter of chapters) {
+    const title = heading(words(chapter.title ?? 'export.report.steps'));
+    let hasRows = false;
+    for (const row of rowsIn(run, chapter, options)) {
+      if (typeof row === 'string') folded.set(row, (folded.get(row) ?? 0) + 1);
+      else {
+        if (!hasRows) yield title + tableHead(titles, 2);
+        hasRows = true;
+        yield rowText(run, row);
+      }
+    }
+    if (!hasRows && chapter !== chapters.at(-1)) continue;
+    if (!hasRows) yield title;
+    const kinds = [...folded].map(([reason, count]) => words('export.report.fold', { reason, count }));
+    folded.clear();
+    if (kinds.length > 0) yield paragraph(words('export.report.folded', { kinds }));
+    yield stateTable(run, worldAt(trace, chapter.to), words('export.report.after', { step: String(chapter.to + 1) }));
+  }
+}
+
+/** The rows in their order, and the reason of each folded step. */
+function* rowsIn(
+  run: ReportedRun,
+  { from, to }: StepRange,
+  { annotator, hasEveryStep = false }: WriteOptions,
+): Generator<StepRow | FoldReason> {
+  const { trace, entry } = run;
+  const exchange = exchangeOf(trace, entry.portrait, annotator, to + 1);
+  const contextOf = contextsOf(trace);
+  let open: StepRow | null = null;
+  for (const step of slice(trace.steps, from, to + 1)) {
+    const exchanged = exchange.steps[step.index];
+    if (exchanged === undefined || exchanged.folded === 'handling') continue;
+    // A leader counts its own disk. That needs no arrow, but without its row the counts would not add up.
+    const decides = isSave(step) && step.effects.some(({ type }) => type === 'because' || type === 'reach');
+    if (exchanged.folded !== null && !hasEveryStep && !decides) {
+      yield exchanged.folded;
+      continue;
+    }
+    const context = contextOf(step);
+    // The reasons of the shipped rules would be untrue of a rule that the user has written.
+    const account = context && !trace.setup.code ? annotator?.account?.(context) : null;
+    const row = stepRow(run, step, exchanged, account ?? null);
+    if (row === null) continue;
+    const both: StepRow | null = open && !hasEveryStep ? merged(open, row) : null;
+    if (open !== null && both === null) yield open;
+    open = both ?? row;
+  }
+  if (open !== null) yield open;
+}

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { toArray } from '../../src/engine/kernel/vector';
+import { wholeRun } from '../../src/engine/trace-formats/step-range';
+import { stretchPlayer } from '../../src/features/course/ui/picture/stretch-player';
+import { headlineAt, stretchUpTo } from '../../src/features/lecture/model/new-stops';
+import { chaptersIn } from '../../src/features/share/pictures/key-moments';
+import { deliverOldest } from '../../src/state/player/by-hand';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { toldRun } from '../../src/state/player/told-run';
+import { whiteboard } from './whiteboard';
+
+const t = createTranslator('en');
+const handling = /^You |by itself|at once|new time/;
+const handlingIn = (scenes) => scenes.map(({ claim }) => t(claim.says)).filter((text) => handling.test(text));
+const scenesOf = (state) => toArray(toldRun(state).telling.scenes);
+
+it.each([
+  ['raft', 'timer S1 electionTimeout in 0ms'],
+  ['paxos', 'P1 propose x'],
+  ['two-phase-commit', 'C transfer 10'],
+  ['zookeeper', 'run 1ms'],
+])('only the user who makes a choice is told of it, and no stop or handout: %s', (protocol, command) => {
+  const { state, choose } = whiteboard(`protocol: ${protocol}`);
+  choose(command);
+  deliverOldest(state());
+  expect(handlingIn(scenesOf(state())).length).toBeGreaterThan(1);
+  expect(handlingIn(chaptersIn(toldRun(state()), wholeRun).flatMap(({ scenes }) => scenes))).toEqual([]);
+
+  const stretch = stretchUpTo(state(), 0);
+  const stop = stretchPlayer(stretch, false, { language: 'en', clock: stillClock() }).getState;
+  expect(headlineAt(stretch, t)).not.toMatch(handling);
+  expect(handlingIn(scenesOf(stop()))).toEqual([]);
+  deliverOldest(stop());
+  expect(handlingIn(scenesOf(stop()))).toHaveLength(1);
+});

@@ -1,0 +1,145 @@
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
+import { mathFromMarkdown } from 'mdast-util-math';
+import { gfmTable } from 'micromark-extension-gfm-table';
+import { math } from 'micromark-extension-math';
+import { describe, expect, it } from 'vitest';
+import { entries } from '../../src/cli/entries';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { perform } from '../../src/engine/scenario/play';
+import { fingerprint } from '../../src/engine/sharing/fingerprint';
+import type { WriteOptions } from '../../src/engine/trace-formats/write-options';
+import { type RunFormat, writeRun } from '../../src/engine/trace-formats/write-run';
+import { scriptOf } from '../../src/protocols/shared/test/script';
+import { answerTo } from '../command-line';
+import { duelByHand, electionByHand, figure7 } from './lecture-runs';
+import { scenarioOf, stepRowsOf } from './report-parts';
+
+const traceOf = (scenario: string) => perform(scriptOf(scenario, entries)).trace;
+
+async function piecesOf(scenario: string, format: RunFormat, more: Partial<WriteOptions> = {}) {
+  const script = scriptOf(scenario, entries);
+  const options = {
+    title: 'A run',
+    words: createTranslator('en'),
+    annotator: await script.entry.annotator?.(),
+    ...more,
+  };
+  return [...writeRun(format, perform(script).trace, script.entry, options)];
+}
+const written = async (...args: Parameters<typeof piecesOf>) => (await piecesOf(...args)).join('');
+const shipped = async (...args: readonly string[]) => (await answerTo(['run', '--format', 'markdown', ...args])).output;
+const idle = '---\nservers: 3\n---\nrun 60s';
+
+describe('a report', () => {
+  it('says why S4 wins', async () => {
+    const report = await shipped('main-leader-dies');
+    expect(report).toMatch(
+      /^# ZooKeeper: What if the leader dies\?\n\nFive servers, with empty disks\.\n\n## Who leads\?/,
+    );
+    expect(stepRowsOf(report)).toContainEqual([
+      '176',
+      '278.3',
+      'S3',
+      expect.stringMatching(/^Gets “vote S4, zxid 1\.1” from S4\. .+ S4/),
+      'Equal epoch and zxid, and id 4 > 3.',
+      '“vote S4, zxid 1.1” to S1, S2, S4',
+    ]);
+  });
+
+  it('begins with the protocol and each prepared log, and ends each chapter with all states', async () => {
+    const [start, ...chapters] = (await written(figure7, 'markdown')).split('\n## ');
+    expect(start).toMatch(/^# Raft: A run\n\nSeven servers\./);
+    expect(start?.match(/^\| S\d /gm)).toHaveLength(7);
+    expect(start).toContain('| S7 | term 7 | 1 1 1 2 2 2 3 3 3 3 3 |');
+    expect(chapters.map((text) => text.split('\n')[0])).toEqual(['An election', 'S1 leads', 'Invariants', 'Scenario']);
+    expect(chapters[0]).toMatch(/\| S1 \| candidate.* \| 1 1 1 4 4 5 5 6 6 6 \|/);
+    expect(chapters[1]).toMatch(/\| S2, S3, S6, S7 \| follower.* \| \*\*1 1 1 4 4 5 5 6 6 6 8\*\* \|/);
+  });
+
+  it('counts each step that it folds', async () => {
+    const report = await written(idle, 'markdown');
+    const counts =
+      report
+        .match(/^Steps left out.*/gm)
+        ?.join()
+        .match(/\d+/g) ?? [];
+    expect(report).toMatch(/heartbeats \(\d{3}\)/);
+    expect(report).not.toContain('PING');
+    expect(counts.reduce((sum, count) => sum + Number(count), stepRowsOf(report).length)).toBe(
+      traceOf(idle).steps.length,
+    );
+  });
+
+  it('comes in small pieces', async () => {
+    const pieces = await piecesOf(idle, 'markdown', { hasEveryStep: true });
+    expect(pieces.length).toBeGreaterThan(traceOf(idle).steps.length);
+    expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(1000);
+  });
+
+  it('has one row for a broadcast in several steps, but not with --every-step', async () => {
+    expect(stepRowsOf(await shipped('cell-c3a')).find(([step]) => step === '32–35')?.[5]).toMatch(/to P1, P2, P3$/);
+    const numbers = stepRowsOf(await shipped('cell-c3a', '--every-step')).map(([step]) => Number(step));
+    expect(numbers).toEqual(Array.from({ length: 48 }, (_, i) => i + 1));
+  });
+
+  it('is the only format that takes --every-step', async () => {
+    const { status, errors } = await answerTo(['run', 'cell-c3a', '--format', 'csv', '--every-step']);
+    expect([status, errors.join()]).toEqual([2, expect.stringContaining('--every-step belongs to --format markdown')]);
+  });
+
+  it('begins a range with the state before it', async () => {
+    const report = await shipped('cell-c3a', '--steps', '23..25', '--every-step');
+    expect(report).toMatch(/Steps 23 to 25 of 48\.\n\n\| after step 22 .*\n.*\n\| C \| dead \| commit \|/);
+    expect(stepRowsOf(report).map(([step]) => step)).toEqual(['23', '24', '25']);
+    expect(report.match(/^## .*/gm)).toEqual(['## C dies', '## Invariants', '## Scenario']);
+  });
+
+  it.each(Object.entries({ figure7, duelByHand, electionByHand }))(
+    'ends with a scenario that repeats %s',
+    async (_, text) => {
+      const again = traceOf(scenarioOf(await written(text, 'markdown')));
+      expect(fingerprint(again.steps)).toEqual(fingerprint(traceOf(text).steps));
+    },
+  );
+
+  it('shows text from the user as text', async () => {
+    const value = '<b>|*a* [l](u) ``` $x$ &lt; #';
+    const scenario = `---\nservers: 1\n---\nrun settled\nS1 create /_a_<i> "${value}"\nrun settled`;
+    const tree = fromMarkdown(await written(scenario, 'markdown', { title: `x\n\`\`\`\n${value}` }), {
+      extensions: [gfmTable(), math()],
+      mdastExtensions: [gfmTableFromMarkdown(), mathFromMarkdown()],
+    });
+    const within = (node) => [node, ...(node.children ?? []).flatMap(within)];
+    const nodes = within(tree);
+    expect(new Set(nodes.map(({ type }) => type))).toEqual(
+      new Set('root heading paragraph text table tableRow tableCell strong list listItem code'.split(' ')),
+    );
+    expect(nodes.filter((node) => node.value?.includes(value)).map(({ type }) => type)).toEqual([
+      'text',
+      'text',
+      'code',
+    ]);
+  });
+});
+
+describe('a run by hand', () => {
+  it.each(['markdown', 'mermaid', 'story'] as const)('is told without its handling as %s', async (format) => {
+    for (const scenario of [duelByHand, electionByHand]) {
+      const [text] = (await written(scenario, format, { hasEveryStep: true })).split('## Scenario');
+      expect(text).toMatch(/P2 proposes|S3 leads/);
+      expect(text).not.toMatch(/You |deliver|by hand|by itself|new time|at once/);
+    }
+  });
+
+  it('keeps all its claims in the story for programs', async () => {
+    expect(await written(duelByHand, 'story-json')).toContain('You decide what happens next.');
+  });
+
+  it('has the labels of the report in Mermaid, and a cross for a dropped message', async () => {
+    const diagram = (await written(duelByHand, 'mermaid')).replaceAll('#58;', ':');
+    const labels = [...(await written(duelByHand, 'markdown')).matchAll(/“([^”]+)” from/g)].map(([, label]) => label);
+    expect([...diagram.matchAll(/(?:->>|--x)p\d: (.*)/g)].map(([, label]) => label)).toEqual(labels);
+    expect(diagram).toContain('p1--xp4: Accept 1: x');
+  });
+});
