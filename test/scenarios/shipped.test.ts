@@ -20,6 +20,7 @@ import { problemsOfAnswers, problemsOfDecisions } from './answers';
 import { problemsOfDiagrams } from './diagrams';
 import { plain } from './entry';
 import { problemsOfLogs } from './logs';
+import { problemsOfMessages } from './messages';
 import { problemsOfRings } from './rings';
 import { expectWholeSentences, playerOver } from './sentences';
 import { differencesFromXState, loggingInto } from './xstate-steps';
@@ -139,6 +140,9 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
     expect(problemsOfToldSteps(performance.trace)).toEqual([]));
 
   it('has rings that agree with its timers', () => expect(problemsOfRings(performance.trace, entry)).toEqual([]));
+
+  it('has a message diagram in which no labels overlap, and every arrow has one', async () =>
+    expect(await problemsOfMessages(performance.trace, entry)).toEqual([]));
 
   it('changes states only along the arrows of its diagrams', () =>
     expect(problemsOfDiagrams(performance.trace, entry)).toEqual([]));
