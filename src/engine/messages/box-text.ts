@@ -1,5 +1,6 @@
 import type { Translate } from '../i18n/translator';
 import type { Sentence } from '../kernel/describe';
+import { oncePer } from '../kernel/once-per';
 import { printableLine } from '../text/printable';
 import { cutTo, textWidth } from '../text/text-width';
 import { type Box, sizes } from './scene-types';
@@ -19,8 +20,13 @@ export const measured = (text: string, fullText: string = text): BoxText => ({
   width: Math.ceil(widthOf(text)) + 2 * padding,
 });
 
+const textsIn = oncePer((t: Translate) => oncePer((sentence: Sentence) => fitted(sentence, t)));
+
+/** A sentence as it stands in a box. Rows and frames ask for the same one many times. */
+export const boxText = (sentence: Sentence, t: Translate): BoxText => textsIn(t)(sentence);
+
 /** It clips long values first, so that the numbers behind them stay. */
-export function boxText(sentence: Sentence, t: Translate): BoxText {
+function fitted(sentence: Sentence, t: Translate): BoxText {
   const withValuesOf = (length: number): string => printableLine(t(clipValues(sentence, length)).replace(/\s+/g, ' '));
   const fullText = withValuesOf(longestValue);
   let text = fullText;
