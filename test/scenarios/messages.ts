@@ -24,15 +24,22 @@ export async function problemsOfMessages(trace: AnyTrace, entry: ProtocolEntry):
     return sceneOf(layout, { left: 0, right: layout.width, playhead: exchange.length });
   });
   const rows = rowsOf(exchange, options, range) ?? [];
-  const problems = [folded, everything, ...rows].flatMap((scene) => [...problemsOfBoxes(scene), ...problemsOfArrows(scene)]);
+  const problems = [folded, everything, ...rows].flatMap((scene) => [
+    ...problemsOfBoxes(scene),
+    ...problemsOfArrows(scene),
+  ]);
   if (rows.some(({ right }) => right > range.width)) problems.push('a row is too wide');
   if (endedArrows(rows) !== endedArrows([folded])) problems.push('the rows have other arrows than the view');
   return [...new Set([...problems, ...problemsOfFlights(exchange, everything)])];
 }
 
 const endedArrows = (scenes: readonly Scene[]): string =>
-  scenes.flatMap(({ arrows }) => arrows).filter(({ ended }) => ended !== null && ended <= range.to)
-    .map(({ sent, ended, text, fate }) => `${sent} ${ended} ${text} ${fate}`).sort().join();
+  scenes
+    .flatMap(({ arrows }) => arrows)
+    .filter(({ ended }) => ended !== null && ended <= range.to)
+    .map(({ sent, ended, text, fate }) => `${sent} ${ended} ${text} ${fate}`)
+    .sort()
+    .join();
 
 function* problemsOfBoxes({ boxes }: Scene): Generator<string> {
   const sorted = boxes.toSorted((a, b) => a.y - b.y || a.x - b.x);
@@ -63,6 +70,8 @@ function* problemsOfArrows({ arrows, boxes, lanes }: Scene): Generator<string> {
 /** The arrows that have not ended must be the messages that the world still has. */
 function problemsOfFlights({ trace }: Exchange, { arrows }: Scene): readonly string[] {
   const drawn = arrows.filter(({ fate }) => fate === 'flying').map(({ sent, to }) => `${sent} to ${to}`);
-  const real = undelivered(trace.head.world).filter(({ parcel }) => parcel.type === 'message').map(({ cause, to }) => `${cause} to ${to}`);
+  const real = undelivered(trace.head.world)
+    .filter(({ parcel }) => parcel.type === 'message')
+    .map(({ cause, to }) => `${cause} to ${to}`);
   return drawn.sort().join() === real.sort().join() ? [] : [`in flight: ${drawn}, but the world has ${real}`];
 }

@@ -7,7 +7,7 @@ import { hasArrow, placeArrival } from './place-arrival';
 import { addBox, addFlight, addLabel, gaps, interrupt, rightOf, type Sheet, type Track } from './sheet';
 
 /** A wait is long if it takes this time, and also this many of the slowest messages. */
-const longWait = { time: milliseconds(100), messages: 4 } as const;
+const longWait = { time: milliseconds(40), messages: 4 } as const;
 
 const showsMark = ({ tracks, options }: Sheet, { process, isRepeated }: Mark): boolean =>
   tracks.has(process) && (options.showsAll || !isRepeated);

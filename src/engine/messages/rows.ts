@@ -1,5 +1,5 @@
 import type { Instant, ProcessId } from '../kernel/ids';
-import type { Exchange, ExchangeStep, Life, Send, SentMessage } from './exchange-types';
+import type { Exchange, ExchangeStep, Life, Mark, Send, SentMessage } from './exchange-types';
 import { firstIndex } from './first-index';
 import { hasArrow } from './place-arrival';
 import { placeStep, showsStep } from './place-step';
@@ -11,7 +11,10 @@ import { addLabel, emptySheet, endFlight, firstLives, gaps, type LayoutOptions, 
 export const mostRows = 40;
 
 /** A row may end once it is this full, if fewer arrows then cross its end. */
-const leastFill = 0.7;
+const leastFill = 0.6;
+
+/** These marks belong in the row of their consequences. */
+const actKinds: ReadonlySet<Mark['kind']> = new Set(['request', 'fault', 'repair']);
 
 export interface RowRange {
   /** The first and the last step. */
@@ -66,7 +69,7 @@ export function rowsOf(exchange: Exchange, options: LayoutOptions, { from, to, w
       sheet.head,
       pieces.length + rows.length > 0 ? width : Math.min(width, sheet.head + gaps.arrow),
     );
-    rows.push(sceneOfSheet(sheet, { left: 0, right, playhead: to }, pieces.length > 0 ? right : sheet.head));
+    rows.push(sceneOfSheet(sheet, { left: 0, right, playhead: to }, Math.min(sheet.head, right - gaps.box)));
     start = { blank, lives: livesAfter(start.lives, taken), at: sheet.at };
   } while (pieces.length > 0);
   return rows;
@@ -124,7 +127,9 @@ function lengthOfRow(
     const { head, flying } = placed(length);
     if (head < leastFill * width) break;
     const splitsStep = pieces[length - 1]?.at(-1)?.index === pieces[length]?.[0]?.index;
-    const cost = [...flying.keys()].filter((message) => !leftOut.has(message)).length + (splitsStep ? 0.5 : 0);
+    const endsWithAct = pieces[length - 1]?.[0]?.marks.some(({ kind }) => actKinds.has(kind));
+    const cost =
+      [...flying.keys()].filter((message) => !leftOut.has(message)).length + (splitsStep || endsWithAct ? 0.5 : 0);
     if (head <= width && cost < best.cost) best = { length, cost };
   }
   return best.length;
