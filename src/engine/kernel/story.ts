@@ -324,7 +324,7 @@ export interface Token extends Coloured {
   readonly wave: string;
   /** What its message is called, if the label does not say that: TRUNC. The page reads it from the first token. */
   readonly name?: string;
-  /** What its message asks for, in people's words: "drop 1.3". */
+  /** What its message asks for, in people's words: "tell me the outcome". */
   readonly caption?: Sentence;
   /** What the receiver of a ballot compares: "zxid 1.2", or "1.2" where there is little room. */
   readonly detail?: { readonly full: Sentence; readonly short: string };

@@ -1,4 +1,4 @@
-import type { Contest } from '../../../engine/kernel/story';
+import type { Contest, Token } from '../../../engine/kernel/story';
 import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf } from '../model/account';
 import { linesOf, reignAt } from '../model/log';
 import { shared } from '../model/sentences';
@@ -99,8 +99,15 @@ function ofVote(vote: Seen<'vote'>, log: Lines, isLed: (at: number) => boolean):
   const change = { ...becomes('looking', null, nameOf(leader)), ...(leader === id && { position: zxidText(zxid) }) };
   return [
     ...(isCurrent ? [{ at, id, change }] : []),
-    ...(isOwn ? [] : [{ at, id, sent: { to: by, token: tokenOf('ballot', nameOf(leader)) } }]),
+    ...(isOwn ? [] : [{ at, id, sent: { to: by, token: ballotOf(vote) } }]),
   ];
+}
+
+/** As in a simulated run, a vote names its epoch only if its zxid begins with another one. */
+function ballotOf({ leader, epoch, zxid }: Seen<'vote'>): Token {
+  const position = zxidText(zxid);
+  const full = epoch === zxid[0] ? say('position', { position }) : say('epochAndPosition', { epoch, position });
+  return { ...tokenOf('ballot', nameOf(leader)), name: 'vote', detail: { full, short: position } };
 }
 
 function victory(id: string, { winner, rival, decides }: Election): Said {

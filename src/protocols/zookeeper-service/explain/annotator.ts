@@ -1,16 +1,15 @@
+import { type DeedWithFacts, deedsIn } from '../../shared/narration';
 import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../engine/kernel/annotator';
 import type { Portrait, Sentence } from '../../../engine/kernel/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
-import { nameIn } from '../../../engine/kernel/world';
 import { accountOf } from '../../zookeeper/explain/annotator/account';
 import { type MarkKinds, mark, marks } from '../../zookeeper/explain/annotator/marks';
 import { why } from '../../zookeeper/explain/annotator/reasons';
 import { reception } from '../../zookeeper/explain/annotator/reception';
-import { type Outcome, outcomeOf, outcomesOf, type ServerStep } from '../../zookeeper/explain/annotator/server-step';
+import type { ServerStep } from '../../zookeeper/explain/annotator/server-step';
 import type { ZooKeeper } from '../../zookeeper/model/state';
-import { isRunningClient } from '../model/servers-only';
 import type { Service } from '../model/state';
-import { withoutZeros } from './overview';
+import { ownerOf, withoutZeros } from './overview';
 import { portrait } from './portrait';
 
 type ServiceStep = StepContext<Service>;
@@ -19,7 +18,7 @@ type ServiceStep = StepContext<Service>;
 export const annotator: Annotator<Service> = {
   marks: (context) => [
     ...marks(asServer(context)),
-    ...outcomesOf(context.step).flatMap((outcome) => markOf(context, outcome) ?? []),
+    ...deedsIn(context.step).flatMap((deed) => markOf(context, deed) ?? []),
   ],
   reception: (context) => reception(asServer(context)),
   account,
@@ -43,41 +42,44 @@ const kinds: MarkKinds = {
   missed: 'note',
   holds: 'decision',
   released: 'decision',
-  shows: 'note',
 };
 
-function markOf(context: ServiceStep, { name, facts }: Outcome): LaneMark | null {
+function markOf(context: ServiceStep, { name, facts }: DeedWithFacts): LaneMark | null {
+  if (name === 'shows') {
+    if (facts.key !== 'waits') return mark('note', name, facts);
+    return mark('waiting', 'waits', { node: withoutZeros(String(facts.value)) });
+  }
   const kind = kinds[name];
   return kind === undefined ? null : mark(kind, name, valuesOf(context, facts));
 }
 
-/** Readers know a session by its client. If that has crashed, only the id is left. */
+/** Readers know a session by its client. */
 function valuesOf(context: ServiceStep, facts: Facts): Facts {
   const values = portrait.readable(facts, context.trace);
   if (typeof facts.session !== 'string') return values;
-  const clients = context.before().processes.filter(isRunningClient);
-  const owner = clients.find(({ state }) => state.context.session === facts.session);
   const paths = Array.isArray(facts.paths) ? facts.paths.map(withoutZeros) : [];
   return {
     ...values,
-    owner: owner ? nameIn(context.trace, owner.id) : facts.session,
+    owner: ownerOf(context.before(), facts.session),
     paths: paths.join(', '),
     count: paths.length,
   };
 }
 
 /** Another sentence of the same step says the same, or the reason does. */
-const repeated: ReadonlySet<string> = new Set(['session-silent', 'clientRefused']);
+const repeated: ReadonlySet<string> = new Set(['session-silent', 'clientRefused', 'timeout-negotiated']);
 
 function account(context: ServiceStep): StepAccount | null {
-  const effects = context.step.effects.filter((effect) => !repeated.has(outcomeOf(effect)?.name ?? ''));
-  const step = { ...context.step, effects };
-  const told = accountOf(asServer({ ...context, step }), portrait as unknown as Portrait<ZooKeeper>);
-  const reasons = outcomesOf(context.step).flatMap((outcome) => reasonFor(context, outcome) ?? []);
+  const deeds = deedsIn(context.step);
+  // The story knows the recipe, and so why a client gets its lock or waits.
+  if (deeds.some(({ name }) => name === 'holds' || name === 'shows')) return null;
+  const kept = deeds.filter(({ name }) => !repeated.has(name));
+  const told = accountOf(asServer(context), portrait as unknown as Portrait<ZooKeeper>, kept);
+  const reasons = deeds.flatMap((deed) => reasonFor(context, deed) ?? []);
   return told && { what: told.what, why: [...reasons, ...told.why] };
 }
 
-function reasonFor(context: ServiceStep, { name, facts }: Outcome): Sentence | null {
+function reasonFor(context: ServiceStep, { name, facts }: DeedWithFacts): Sentence | null {
   if (context.trace.setup.rulesOff.includes(name)) return why('ruleOff', { rule: name });
   switch (name) {
     case 'session-silent':

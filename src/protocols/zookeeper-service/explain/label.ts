@@ -5,10 +5,11 @@ import { shortened } from '../../zookeeper/model/data/txn-text';
 import type { Transaction } from '../../zookeeper/model/messages';
 import type { ZooKeeper } from '../../zookeeper/model/state';
 import { shortZxid } from '../../zookeeper/model/zxid';
-import type { Answer, Call } from '../model/calls';
+import { type Answer, type Call, pathOf } from '../model/calls';
 import type { Service, ServiceMessage } from '../model/state';
-import { answerText, callText } from './call-text';
-import { withoutZeros } from './overview';
+import { answerText, callText, verbOf } from './call-text';
+import { shortPath, withoutZeros } from './overview';
+import { checkedBy } from './story/fencing';
 
 /** The wording of a message. Sequence numbers lose their zeros, as on the cards. */
 export function label(message: ServiceMessage, setup: Setup<Service>): MessageLabel {
@@ -18,11 +19,8 @@ export function label(message: ServiceMessage, setup: Setup<Service>): MessageLa
     case 'CONNECT':
       return worded(message.session === null ? 'connect' : 'reconnect', { zxid: shortZxid(message.lastZxid) });
     case 'SESSION':
-      if (message.timeout <= 0) return { ...worded('plain', { text: 'Expired' }), isRefusal: true };
-      return worded('session', {
-        state: message.readOnly ? 'ConnectedReadOnly' : 'SyncConnected',
-        timeout: message.timeout,
-      });
+      if (message.timeout <= 0) return { ...worded('plain', { text: sessionState(message) }), isRefusal: true };
+      return worded('session', { state: sessionState(message), timeout: message.timeout });
     case 'CALL':
       return worded('plain', { text: callLabel(message.call) });
     case 'REPLY':
@@ -51,6 +49,12 @@ export function label(message: ServiceMessage, setup: Setup<Service>): MessageLa
   }
 }
 
+/** The answer to a connection is named after the state in which it leaves the client. */
+export function sessionState({ timeout, readOnly }: Extract<ServiceMessage, { readonly type: 'SESSION' }>): string {
+  if (timeout <= 0) return 'Expired';
+  return readOnly ? 'ConnectedReadOnly' : 'SyncConnected';
+}
+
 const withShortPath = <T extends object>(value: T): T =>
   'path' in value && typeof value.path === 'string' ? { ...value, path: withoutZeros(value.path) } : value;
 
@@ -60,6 +64,14 @@ function callLabel(call: Call): string {
   if ('parts' in call) return shortened(`multi ${call.parts.map(callLabel).join('; ')}`);
   const text = callText(withShortPath(call));
   return 'version' in call && call.version >= 0 ? `${text} -v ${call.version}` : text;
+}
+
+/** The stage has room only for the verb and the end of the path. */
+export function shortCallLabel(call: Call): string {
+  const checked = checkedBy(call);
+  if (checked !== null) return `multi check ${shortPath(checked)}`;
+  const path = pathOf(call);
+  return [verbOf(call.type), ...(path === null ? [] : [shortPath(path)])].join(' ');
 }
 
 function replyLabel(answer: Answer): MessageLabel {

@@ -22,6 +22,7 @@ export const portrait: Portrait<Service> = {
   ...{ catalogue: ensemble.catalogue, variant: () => null, quiet: ensemble.quiet, request: writeRequest },
   ...narratorOf<Service>({
     ...{ catalogue: ensemble.catalogue, weight, request: writeRequest },
+    label,
     idFacts: new Set([...idFacts, 'client', 'hosts', 'voters', 'newVoters', 'holders']),
   }),
   ownTexts: ensemble.ownTexts,

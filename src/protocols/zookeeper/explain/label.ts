@@ -45,17 +45,21 @@ export function label(message: ZooKeeperMessage, setup: Setup<ZooKeeper>): Messa
   }
 }
 
+/** The word with which its label begins. The stage shows only this and a mark. */
+export const messageName = ({ type }: ZooKeeperMessage): string => (type === 'NOTIFICATION' ? 'vote' : type);
+
 export const worded = (key: string, values: Facts = {}): MessageLabel => ({ id: `zookeeper.label.${key}`, values });
 
 export const heartbeat: MessageLabel = { ...worded('plain', { text: 'PING' }), isHeartbeat: true };
 
 /** The round of a vote stands on the lane of its sender, because only the receiver knows whether it decides. */
-function voteLabel({ leader: id, zxid, peerEpoch, state }: Notification, setup: Setup<ZooKeeper>): MessageLabel {
-  if (id < 0) return worded('noVote');
-  const leader = nameIn({ setup }, id);
-  if (state !== 'LOOKING') return worded('settledVote', { leader, state });
-  if (setup.config.variant === 'paper') return worded('paperVote', { leader });
-  return worded('vote', { leader, ...logEnd(peerEpoch, zxid) });
+function voteLabel(vote: Notification, setup: Setup<ZooKeeper>): MessageLabel {
+  const type = messageName(vote);
+  if (vote.leader < 0) return worded('noVote', { type });
+  const leader = nameIn({ setup }, vote.leader);
+  if (vote.state !== 'LOOKING') return worded('settledVote', { type, leader, state: vote.state });
+  if (setup.config.variant === 'paper') return worded('value', { type, value: leader });
+  return worded('vote', { type, leader, ...logEnd(vote.peerEpoch, vote.zxid) });
 }
 
 /** A zxid begins with an epoch. The epoch of its server can change a comparison only if it is another one. */

@@ -1,5 +1,6 @@
 import { type Deed, narratorOf } from '../../shared/narration';
 import type { ZooKeeper } from '../model/state';
+import { label } from './label';
 import { writeRequest } from './request-text';
 
 /** Facts that contain server ids. The texts show names instead. */
@@ -33,5 +34,6 @@ export const { narrate, readable } = narratorOf<ZooKeeper>({
   catalogue: 'zookeeper',
   idFacts,
   weight,
+  label,
   request: writeRequest,
 });

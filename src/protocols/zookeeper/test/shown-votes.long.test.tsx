@@ -29,8 +29,8 @@ function wordsOn(run: ReturnType<typeof runOf>, width: number, now = endOf(run.t
 }
 
 it.each([
-  [1, 1440, 'LOOKING votes S2 zxid 1.2', 'S2: vote S2 · zxid 1.2'],
-  [2, 1440, 'LOOKING votes S2 epoch 1 · zxid 1.2', 'S2: vote S2 · epoch 1 · zxid 1.2'],
+  [1, 1440, 'LOOKING votes S2 zxid 1.2', 'S2: vote S2, zxid 1.2'],
+  [2, 1440, 'LOOKING votes S2 epoch 1 · zxid 1.2', 'S2: vote S2, zxid 1.2'],
   [1, 390, 'LOOKING S2 · 1.2', 'S2: vote S2 zxid 1.2'],
 ])(
   'with S1 in epoch %i and a width of %i, a card and a waiting vote show what is compared',

@@ -163,7 +163,7 @@ function pullText(pull: Pull | null, isStream: boolean): Sentence | string {
   return pull === null ? 'story.sky.pull' : isStream ? 'story.sky.dropStream' : 'story.sky.drop';
 }
 
-/** A message, and its name: “PROPOSAL 1.2 from S5 to S2”, or “TRUNC 1.2 “drop 1.3” from S5 to S2”. */
+/** A message, and its name: “TRUNC after 1.2 from S5 to S2”. */
 function useMessage(world: AnyWorld, target: Target | undefined) {
   const t = useWords();
   const portrait = usePlayer(({ entry }) => entry.portrait);

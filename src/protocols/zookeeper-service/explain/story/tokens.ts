@@ -2,12 +2,11 @@ import type { Token } from '../../../../engine/kernel/story';
 import type { World } from '../../../../engine/kernel/world';
 import { tokens as ensembleTokens } from '../../../zookeeper/explain/story/tokens';
 import { epochOf, shortZxid } from '../../../zookeeper/model/zxid';
-import { type Call, pathOf } from '../../model/calls';
 import { serversIn } from '../../model/servers-only';
 import type { Service, ServiceMessage } from '../../model/state';
-import { answerText, verbOf } from '../call-text';
+import { answerText } from '../call-text';
 import { clipped, serves, shortPath, withoutZeros } from '../overview';
-import { checkedBy } from './fencing';
+import { sessionState, shortCallLabel } from '../label';
 
 /** What a message carries. Those of the agreement look as they do without clients. */
 export function tokens(message: ServiceMessage, world: World<Service>): readonly Token[] {
@@ -19,9 +18,9 @@ export function tokens(message: ServiceMessage, world: World<Service>): readonly
       // While nobody serves, the attempts would only be noise.
       return world.processes.some(serves) ? token('request', 'connect') : [];
     case 'SESSION':
-      return token(message.timeout > 0 ? 'yes' : 'no', '', { name: message.timeout > 0 ? 'SyncConnected' : 'Expired' });
+      return token(message.timeout > 0 ? 'yes' : 'no', '', { name: sessionState(message) });
     case 'CALL':
-      return token('request', labelOf(message.call));
+      return token('request', shortCallLabel(message.call));
     case 'REPLY': {
       const { answer, zxid } = message;
       const text = answer.path === undefined ? clipped(withoutZeros(answerText(answer)), 14) : shortPath(answer.path);
@@ -38,7 +37,7 @@ export function tokens(message: ServiceMessage, world: World<Service>): readonly
       return token('request', `${message.event.slice('Node'.length)}${path}`, { final: true });
     }
     case 'REQUEST':
-      return token('request', labelOf(message.call), { name: message.type });
+      return token('request', shortCallLabel(message.call), { name: message.type });
     case 'SYNC':
       return token('yes', '', { name: message.type });
     case 'REVALIDATE':
@@ -54,11 +53,4 @@ export function tokens(message: ServiceMessage, world: World<Service>): readonly
     default:
       return ensembleTokens(message, serversIn(world));
   }
-}
-
-function labelOf(call: Call): string {
-  const checked = checkedBy(call);
-  if (checked !== null) return `multi check ${shortPath(checked)}`;
-  const path = pathOf(call);
-  return [verbOf(call.type), ...(path === null ? [] : [shortPath(path)])].join(' ');
 }

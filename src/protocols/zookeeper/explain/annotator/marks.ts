@@ -1,7 +1,8 @@
+import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import type { LaneMark } from '../../../../engine/kernel/annotator';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { readable } from '../narrate';
-import { logChangeIn, type Outcome, outcomesOf, type ServerStep, statesAround } from './server-step';
+import { logChangeIn, type ServerStep, statesAround } from './server-step';
 
 /** The rules and milestones that stand on a lane. Each has the text `mark.NAME`. */
 export type MarkKinds = Readonly<Record<string, LaneMark['kind']>>;
@@ -25,7 +26,7 @@ const kinds: MarkKinds = {
 };
 
 export function marks(context: ServerStep): readonly LaneMark[] {
-  const found = outcomesOf(context.step).flatMap((outcome) => markOf(context, outcome) ?? []);
+  const found = deedsIn(context.step).flatMap((deed) => markOf(context, deed) ?? []);
   const change = logChangeIn(context);
   if (change === null) return found;
   return [mark(change.kind === 'commits' ? 'commit' : 'decision', change.kind, { zxid: change.zxid }), ...found];
@@ -37,7 +38,7 @@ export const mark = (kind: LaneMark['kind'], key: string, values: Facts): LaneMa
   values,
 });
 
-function markOf(context: ServerStep, { name, facts }: Outcome): LaneMark | null {
+function markOf(context: ServerStep, { name, facts }: DeedWithFacts): LaneMark | null {
   const { trace, process } = context;
   switch (name) {
     case 'leaderElected': {
@@ -47,6 +48,10 @@ function markOf(context: ServerStep, { name, facts }: Outcome): LaneMark | null 
     }
     case 'committed':
       return mark('commit', 'commits', facts);
+    // The leader's own ACK counts like the others, but has no arrow.
+    case 'ack-counted':
+    case 'new-leader-acked':
+      return facts.from === process ? mark('note', name, facts) : null;
     case 'leader-lost':
       return mark(facts.reason === 'leaderSilent' ? 'timeout' : 'note', name, readable(facts, trace));
     // Each wait is longer than the last. Without its values, the mark folds with those before it.

@@ -1,17 +1,19 @@
+import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { processId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { nameIn } from '../../../../engine/kernel/world';
 import { supportersOfProposal } from '../../model/election/election';
 import { weightOf } from '../../model/quorum-verifier';
+import { noZxid, parseZxid, startsEpoch, type Zxid } from '../../model/zxid';
 import { readable } from '../narrate';
 import { decidedBy } from '../otherwise';
-import { type Outcome, outcomesOf, type ServerStep, statesAround } from './server-step';
+import { type ServerStep, statesAround } from './server-step';
 
 export const why = (key: string, values: Facts = {}): Sentence => ({ id: `zookeeper.why.${key}`, values });
 
 /** Why a rule has decided as it has. Empty if what happens needs no reason. */
-export function reasonsFor(context: ServerStep, { name, facts }: Outcome): readonly Sentence[] {
+export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts): readonly Sentence[] {
   const values = readable(facts, context.trace);
   switch (name) {
     case 'vote-better':
@@ -20,8 +22,11 @@ export function reasonsFor(context: ServerStep, { name, facts }: Outcome): reado
       return comparison(context, facts, false);
     case 'round-newer':
       return [why(name, values), ...comparison(context, facts, facts.adopts === true)];
+    case 'epoch-largest-plus-one': {
+      const rule = facts.fixed ? [{ id: `zookeeper.rule.${name}`, values }] : [];
+      return [why(name, values), ...majority(context, facts.quorum), ...rule];
+    }
     case 'votes-quorum':
-    case 'epoch-largest-plus-one':
     case 'epoch-acked-by-quorum':
     case 'new-leader-acked':
     case 'ack-counted':
@@ -44,7 +49,7 @@ export function reasonsFor(context: ServerStep, { name, facts }: Outcome): reado
     case 'sync-transaction-log':
     case 'sync-snapshot':
       // The learner names the same rule, but the leader has chosen.
-      return 'learner' in facts ? [why('sync', values)] : [];
+      return 'learner' in facts ? [why(`sync.${learnerPosition(facts)}`, values)] : [];
     case 'leader-lost':
       return [{ id: `zookeeper.because.${name}`, values }];
     case 'quorum-lost': {
@@ -66,6 +71,17 @@ export function reasonsFor(context: ServerStep, { name, facts }: Outcome): reado
     default:
       return [];
   }
+}
+
+/** Where the last zxid of a learner lies, compared with the committed log of its leader. */
+function learnerPosition({ mode, peerLastZxid, minCommitted, maxCommitted }: Facts): string {
+  const zxidIn = (fact: unknown): Zxid => parseZxid(String(fact)) ?? noZxid;
+  const [last, min, max] = [zxidIn(peerLastZxid), zxidIn(minCommitted), zxidIn(maxCommitted)];
+  if (startsEpoch(min)) return 'empty';
+  if (last < min) return 'before';
+  if (last > max) return 'after';
+  if (mode === 'DIFF') return 'within';
+  return mode === 'TRUNC' ? 'unknown' : 'otherEpoch';
 }
 
 /** The part of two votes that has decided between them, with the winner's value first. */
@@ -91,7 +107,7 @@ function comparison(context: ServerStep, facts: Facts, isAdopted: boolean): read
 function sameVote(context: ServerStep): readonly Sentence[] {
   const election = statesAround(context)?.[1].election;
   // The reason for a quorum has the same count.
-  if (election === undefined || outcomesOf(context.step).some(({ name }) => name === 'votes-quorum')) return [];
+  if (election === undefined || deedsIn(context.step).some(({ name }) => name === 'votes-quorum')) return [];
   const facts = { leader: election.proposal.leader, supporters: supportersOfProposal(election) };
   return [why('votes-quorum', readable(facts, context.trace))];
 }

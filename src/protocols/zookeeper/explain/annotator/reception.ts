@@ -1,8 +1,9 @@
+import { deedsIn } from '../../../shared/narration';
 import type { Reception } from '../../../../engine/kernel/annotator';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { supportersOfProposal } from '../../model/election/election';
 import { startsEpoch } from '../../model/zxid';
-import { arrivalIn, outcomesOf, type ServerStep, statesAround } from './server-step';
+import { arrivalIn, type ServerStep, statesAround } from './server-step';
 
 const ignoringRules: ReadonlySet<string> = new Set([
   'round-older',
@@ -15,7 +16,7 @@ const ignoringRules: ReadonlySet<string> = new Set([
 export function reception(context: ServerStep): Reception | null {
   const arrival = arrivalIn(context.step);
   if (arrival?.message.type !== 'NOTIFICATION' && arrival?.message.type !== 'ACK') return null;
-  const names = outcomesOf(context.step).map(({ name }) => name);
+  const names = deedsIn(context.step).map(({ name }) => name);
   if (names.some((name) => ignoringRules.has(name))) return 'ignored';
   const isAnswered = context.step.effects.some(({ type }) => type === 'send' || type === 'dial');
   if (isAnswered || names.some((name) => name !== 'vote-kept')) return 'used';

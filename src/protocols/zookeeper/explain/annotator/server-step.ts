@@ -1,6 +1,4 @@
 import type { StepContext } from '../../../../engine/kernel/annotator';
-import type { Effect, Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
-import { milestoneOf } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { processOf } from '../../../../engine/kernel/world';
@@ -9,21 +7,6 @@ import { shortZxid } from '../../model/zxid';
 import { contextOf } from '../ensemble';
 
 export type ServerStep = StepContext<ZooKeeper>;
-
-/** A rule that has decided or a milestone that was reached, with its values. */
-export interface Outcome {
-  readonly name: string;
-  readonly facts: Facts;
-}
-
-export function outcomeOf<P extends ProtocolTypes>(effect: Effect<P>): Outcome | null {
-  if (effect.type === 'because') return { name: effect.rule, facts: effect.facts };
-  const reached = milestoneOf(effect);
-  return reached && { name: reached.milestone, facts: reached.facts };
-}
-
-export const outcomesOf = <P extends ProtocolTypes>({ effects }: Step<P>): readonly Outcome[] =>
-  effects.flatMap((effect) => outcomeOf(effect) ?? []);
 
 export const arrivalIn = ({ occurrence }: Step<ZooKeeper>) =>
   occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event : null;

@@ -11,11 +11,11 @@ import { logOf, type Server } from '../ensemble';
 import { writeRequest } from '../request-text';
 import { ballotOf } from './ballot';
 import { overviewOf } from './overview';
-import { say } from './say';
+import { messageName } from '../label';
 
 /** What a message will change on the card of its receiver. Heartbeats change nothing. */
 export const tokens = (message: ZooKeeperMessage, world: World<ZooKeeper>): readonly Token[] =>
-  named(message.type === 'NOTIFICATION' ? 'vote' : message.type, marksOf(message, world));
+  named(messageName(message), marksOf(message, world));
 
 function marksOf(message: ZooKeeperMessage, world: World<ZooKeeper>): readonly Token[] {
   switch (message.type) {
@@ -33,7 +33,7 @@ function marksOf(message: ZooKeeperMessage, world: World<ZooKeeper>): readonly T
     case 'ACKEPOCH':
       if (message.history && message.currentEpoch >= 0)
         return [
-          token('snapshot', shortZxid(message.zxid), { era: epochOf(message.zxid), caption: say('token.history') }),
+          token('snapshot', shortZxid(message.zxid), { era: epochOf(message.zxid) }),
         ];
       // A server promises an epoch only once. Its second answer does not count.
       return [token(message.currentEpoch < 0 ? 'no' : 'yes', '', { era: 'vacant' })];
@@ -42,8 +42,7 @@ function marksOf(message: ZooKeeperMessage, world: World<ZooKeeper>): readonly T
       return comparedWithLog(message, world);
     case 'SNAP': {
       const zxid = last(message.snapshot.history)?.zxid ?? message.zxid;
-      const caption = say('token.everything');
-      return [token('snapshot', shortZxid(zxid), { era: epochOf(zxid), final: true, caption })];
+      return [token('snapshot', shortZxid(zxid), { era: epochOf(zxid), final: true })];
     }
     case 'NEWLEADER':
       return [token('notice', String(epochOf(message.zxid)), { era: epochOf(message.zxid) })];
@@ -93,16 +92,10 @@ function comparedWithLog(message: Sync, world: World<ZooKeeper>): readonly Token
   const dropped = first === undefined || end === undefined ? '' : [...new Set([first, end])].map(labelOf).join('–');
   const found =
     type === 'TRUNC'
-      ? token('truncate', dropped, {
-          era: epochOf(end?.zxid ?? zxid),
-          caption: say('token.drop', { dropped }),
-        })
+      ? token('truncate', dropped, { era: epochOf(end?.zxid ?? zxid) })
       : (end?.zxid ?? noZxid) === zxid || counterOf(zxid) === 0
         ? token('notice', '=', { era: 'vacant' })
-        : {
-            ...entry(zxid, true),
-            caption: say(zxid - 1 === end?.zxid ? 'token.one' : 'token.upTo', { zxid: shortZxid(zxid) }),
-          };
+        : entry(zxid, true);
   compared.set(message, [found]);
   return [found];
 }
