@@ -52,3 +52,10 @@ describe('real logs', () => {
     for (const { lesson } of reports.flatMap(({ findings }) => findings)) expect(output).toContain(lesson);
   });
 });
+
+it('an observed vote has the zxid that its receiver compares', async () => {
+  const { moments } = await reportOn(textsOf('written-zk34-leader-killed'));
+  const votes = moments.flatMap(({ sent }) => (sent?.token.form === 'ballot' ? sent.token : []));
+  expect(votes.length).toBeGreaterThan(1);
+  for (const { detail } of votes) expect(detail.full.values.position).toMatch(/^0x[0-9a-f]+$/);
+});

@@ -1,7 +1,7 @@
-import { type DeedWithFacts, deedsIn } from '../../shared/narration';
 import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../engine/kernel/annotator';
 import type { Portrait, Sentence } from '../../../engine/kernel/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
+import { type DeedWithFacts, deedsIn } from '../../shared/narration';
 import { accountOf } from '../../zookeeper/explain/annotator/account';
 import { type MarkKinds, mark, marks } from '../../zookeeper/explain/annotator/marks';
 import { why } from '../../zookeeper/explain/annotator/reasons';
@@ -11,6 +11,7 @@ import type { ZooKeeper } from '../../zookeeper/model/state';
 import type { Service } from '../model/state';
 import { ownerOf, withoutZeros } from './overview';
 import { portrait } from './portrait';
+import { say, shown } from './story/say';
 
 type ServiceStep = StepContext<Service>;
 
@@ -46,8 +47,8 @@ const kinds: MarkKinds = {
 
 function markOf(context: ServiceStep, { name, facts }: DeedWithFacts): LaneMark | null {
   if (name === 'shows') {
-    if (facts.key !== 'waits') return mark('note', name, facts);
-    return mark('waiting', 'waits', { node: withoutZeros(String(facts.value)) });
+    const { key, value } = shown({ key: String(facts.key), value: String(facts.value) });
+    return { ...say(`stance.shows.${key}`, { value }), kind: key === 'waits' ? 'waiting' : 'note' };
   }
   const kind = kinds[name];
   return kind === undefined ? null : mark(kind, name, valuesOf(context, facts));

@@ -5,8 +5,8 @@ import { epochOf, shortZxid } from '../../../zookeeper/model/zxid';
 import { serversIn } from '../../model/servers-only';
 import type { Service, ServiceMessage } from '../../model/state';
 import { answerText } from '../call-text';
-import { clipped, serves, shortPath, withoutZeros } from '../overview';
 import { sessionState, shortCallLabel } from '../label';
+import { clipped, serves, shortPath, withoutZeros } from '../overview';
 
 /** What a message carries. Those of the agreement look as they do without clients. */
 export function tokens(message: ServiceMessage, world: World<Service>): readonly Token[] {

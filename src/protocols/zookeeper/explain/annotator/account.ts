@@ -1,14 +1,15 @@
-import { type DeedWithFacts, deedsIn, deedTextId } from '../../../shared/narration';
 import type { StepAccount } from '../../../../engine/kernel/annotator';
 import type { Portrait, Sentence } from '../../../../engine/kernel/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import { arrivalIn } from '../../../../engine/kernel/run';
 import { nameIn } from '../../../../engine/kernel/world';
+import { type DeedWithFacts, deedsIn, deedTextId } from '../../../shared/narration';
 import type { Switch } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';
 import { decidedBy } from '../otherwise';
 import { reasonsFor, why } from './reasons';
-import { arrivalIn, logChangeIn, type ServerStep, statesAround } from './server-step';
+import { logChangeIn, type ServerStep, statesAround } from './server-step';
 
 /** Another sentence of the same step says the same, or the reason does. */
 const repeated: ReadonlySet<string> = new Set([
@@ -80,6 +81,8 @@ function specialCase({ process }: ServerStep, { name, facts }: DeedWithFacts): s
     case 'epoch-acked-by-quorum':
     case 'new-leader-acked':
       return facts.from === process ? 'countsItself' : null;
+    case 'sync-equal':
+    case 'sync-truncate-ahead':
     case 'sync-committed-log':
     case 'sync-snapshot':
       return 'learner' in facts ? 'choosesSync' : facts.mode === 'SNAP' ? 'loadsSnapshot' : 'keepsLog';
@@ -98,5 +101,7 @@ function logSentences(context: ServerStep): readonly Sentence[] {
   const zxid = shortZxid(message.zxid);
   if (context.step.effects.some(({ type }) => type === 'persist')) return [does('logs', { name, zxid })];
   const role = statesAround(context)?.[1].role;
-  return role?.type === 'learner' && role.unlogged.at(-1)?.zxid === message.zxid ? [does('collects', { name, zxid })] : [];
+  return role?.type === 'learner' && role.unlogged.at(-1)?.zxid === message.zxid
+    ? [does('collects', { name, zxid })]
+    : [];
 }

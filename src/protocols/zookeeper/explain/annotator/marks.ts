@@ -1,6 +1,6 @@
-import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import type { LaneMark } from '../../../../engine/kernel/annotator';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import { readable } from '../narrate';
 import { logChangeIn, type ServerStep, statesAround } from './server-step';
 

@@ -1,8 +1,8 @@
-import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { processId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { nameIn } from '../../../../engine/kernel/world';
+import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import { supportersOfProposal } from '../../model/election/election';
 import { weightOf } from '../../model/quorum-verifier';
 import { noZxid, parseZxid, startsEpoch, type Zxid } from '../../model/zxid';
@@ -16,6 +16,10 @@ export const why = (key: string, values: Facts = {}): Sentence => ({ id: `zookee
 export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts): readonly Sentence[] {
   const values = readable(facts, context.trace);
   switch (name) {
+    case 'round-begins':
+      return facts.ownLeader === context.process && context.trace.setup.config.variant !== 'paper'
+        ? [why(name, values)]
+        : [];
     case 'vote-better':
       return comparison(context, facts, true);
     case 'vote-kept':
@@ -51,7 +55,8 @@ export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts):
       // The learner names the same rule, but the leader has chosen.
       return 'learner' in facts ? [why(`sync.${learnerPosition(facts)}`, values)] : [];
     case 'leader-lost':
-      return [{ id: `zookeeper.because.${name}`, values }];
+      // A closed connection is the event itself.
+      return facts.reason === 'leaderGone' ? [] : [{ id: `zookeeper.because.${name}`, values }];
     case 'quorum-lost': {
       const heard = 'heard' in facts ? [why('heard', values), ...majority(context, facts.quorum)] : [];
       return [{ id: `zookeeper.because.${name}`, values }, ...heard];

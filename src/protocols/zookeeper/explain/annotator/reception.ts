@@ -1,9 +1,10 @@
-import { deedsIn } from '../../../shared/narration';
 import type { Reception } from '../../../../engine/kernel/annotator';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { arrivalIn } from '../../../../engine/kernel/run';
+import { deedsIn } from '../../../shared/narration';
 import { supportersOfProposal } from '../../model/election/election';
 import { startsEpoch } from '../../model/zxid';
-import { arrivalIn, type ServerStep, statesAround } from './server-step';
+import { type ServerStep, statesAround } from './server-step';
 
 const ignoringRules: ReadonlySet<string> = new Set([
   'round-older',

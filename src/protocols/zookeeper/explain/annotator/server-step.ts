@@ -1,5 +1,5 @@
 import type { StepContext } from '../../../../engine/kernel/annotator';
-import type { Step } from '../../../../engine/kernel/trace';
+import { arrivalIn } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
 import { processOf } from '../../../../engine/kernel/world';
 import type { ServerContext, ZooKeeper } from '../../model/state';
@@ -7,9 +7,6 @@ import { shortZxid } from '../../model/zxid';
 import { contextOf } from '../ensemble';
 
 export type ServerStep = StepContext<ZooKeeper>;
-
-export const arrivalIn = ({ occurrence }: Step<ZooKeeper>) =>
-  occurrence.type === 'event' && occurrence.event.kind === 'message' ? occurrence.event : null;
 
 /** What the server knows before and after its step. Null if it starts or exits in it. */
 export function statesAround(context: ServerStep): readonly [before: ServerContext, after: ServerContext] | null {

@@ -8,10 +8,10 @@ import type { Transaction, ZooKeeperMessage } from '../../model/messages';
 import type { ZooKeeper, ZooKeeperRequest } from '../../model/state';
 import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
 import { logOf, type Server } from '../ensemble';
+import { messageName } from '../label';
 import { writeRequest } from '../request-text';
 import { ballotOf } from './ballot';
 import { overviewOf } from './overview';
-import { messageName } from '../label';
 
 /** What a message will change on the card of its receiver. Heartbeats change nothing. */
 export const tokens = (message: ZooKeeperMessage, world: World<ZooKeeper>): readonly Token[] =>
@@ -32,9 +32,7 @@ function marksOf(message: ZooKeeperMessage, world: World<ZooKeeper>): readonly T
       return [token('question', `${epochOf(message.zxid)}?`, { era: 'vacant' })];
     case 'ACKEPOCH':
       if (message.history && message.currentEpoch >= 0)
-        return [
-          token('snapshot', shortZxid(message.zxid), { era: epochOf(message.zxid) }),
-        ];
+        return [token('snapshot', shortZxid(message.zxid), { era: epochOf(message.zxid) })];
       // A server promises an epoch only once. Its second answer does not count.
       return [token(message.currentEpoch < 0 ? 'no' : 'yes', '', { era: 'vacant' })];
     case 'DIFF':
