@@ -13,7 +13,7 @@ export const badColour = 'var(--bad)';
 export const familyColour = (family: string | null, families: readonly string[]): string =>
   familyColours[families.indexOf(family ?? '') % familyColours.length] ?? 'var(--ink)';
 
-export const isLabel = ({ kind }: Box): boolean => kind === 'message' || kind === 'continued';
+const isLabel = ({ kind }: Box): boolean => kind === 'message' || kind === 'continued';
 
 /** A label is outlined and a mark is filled, so they also differ in grey. */
 export function boxLook(box: Box, colour: string): BoxLook {

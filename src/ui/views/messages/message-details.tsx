@@ -3,6 +3,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { nameIn } from '../../../engine/kernel/world';
+import { boxText } from '../../../engine/messages/box-text';
 import type { Exchange, Send } from '../../../engine/messages/exchange-types';
 import type { Scene } from '../../../engine/messages/scene-types';
 import { fieldsOfMessage } from '../../../engine/story/message-fields';
@@ -30,7 +31,7 @@ export function MessageDetails({ exchange, picked, close }: MessageDetailsProps)
       </Button>
       {message && (
         <>
-          <strong>{t(message.send.label)}</strong>
+          <strong>{boxText(message.send.label, t).fullText}</strong>
           <p>
             {t('messages.route', {
               from: nameOf(message.send.from),
@@ -50,7 +51,9 @@ export function MessageDetails({ exchange, picked, close }: MessageDetailsProps)
       <p>
         {[
           t('messages.step', { step: picked.step + 1 }),
-          ...(exchange.steps[picked.step]?.marks ?? []).map(({ process, says }) => `${nameOf(process)} ${t(says)}`),
+          ...(exchange.steps[picked.step]?.marks ?? []).map(
+            ({ process, says }) => `${nameOf(process)} ${boxText(says, t).fullText}`,
+          ),
         ].join(' · ')}
       </p>
     </div>
@@ -76,7 +79,7 @@ function messageOf({ steps }: Exchange, { step, arrow, label }: Picked, t: Trans
       to: [arrival.message.to],
       fate: arrival.fate === 'needless' ? 'ignored' : arrival.fate,
     };
-  const send = sends.find((each) => t(each.label) === (label ?? arrow?.text)) ?? sends[0];
+  const send = sends.find((each) => boxText(each.label, t).fullText === (label ?? arrow?.text)) ?? sends[0];
   const messages = send?.messages.filter(({ to }) => arrow === undefined || to === arrow.to) ?? [];
   return send && messages[0] && { send, content: messages[0].content, to: messages.map(({ to }) => to), fate: 'sent' };
 }

@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { type Arrow, type Box, type LaneLine, type Scene, sizes } from '../../../engine/messages/scene-types';
 import { textWidth } from '../../layout/text-width';
-import { badColour, boxLook, endOutline, familyColour, isLabel } from './looks';
+import { badColour, boxLook, endOutline, familyColour } from './looks';
 
 interface MessageRowProps {
   readonly scene: Scene;
@@ -93,7 +93,7 @@ export function LanesDrawing({
           key={box.key}
           box={box}
           height={boxHeight}
-          isEmpty={!hasLabels && isLabel(box)}
+          isEmpty={!hasLabels && box.family !== null}
           {...lookOf(box, box.step)}
         />
       ))}
