@@ -27,7 +27,7 @@ interface LiveDiagramProps extends LaidOut {
 }
 
 /** The fields of a message stand beside the lanes, or in a narrow view below them. */
-const details = { width: 210, height: 84, besideFrom: 520 };
+const details = { width: 210, height: 96, besideFrom: 520 };
 
 /** The part of the diagram that is in sight. */
 export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }: LiveDiagramProps): JSX.Element {

@@ -11,7 +11,7 @@ interface MessageRowProps {
   /** Without labels, messages have empty boxes, and neither colour nor shape tells what belongs there. */
   readonly hasLabels?: boolean;
   readonly boxHeight?: number;
-  /** If given, all other steps fade. */
+  /** A chosen step, and then its causes. All others fade. */
   readonly lit?: ReadonlySet<StepIndex> | undefined;
 }
 
@@ -67,10 +67,12 @@ export function LanesDrawing({
   boxHeight = sizes.boxHeight,
   lit,
 }: MessageRowProps): JSX.Element {
-  const lookOf = ({ family, isRefusal }: Arrow | Box, step: StepIndex): Look => ({
+  // A message in flight has caused nothing yet.
+  const [chosen] = lit ?? [];
+  const lookOf = ({ family, isRefusal }: Arrow | Box, step: StepIndex | null): Look => ({
     colour: !hasLabels ? 'var(--ink)' : isRefusal ? badColour : familyColour(family, families),
     isRefusal: isRefusal && hasLabels,
-    isLit: lit?.has(step),
+    isLit: lit && step !== null && lit.has(step),
   });
   return (
     <g fontSize={sizes.fontSize} fontWeight={600} textAnchor="middle">
@@ -86,7 +88,11 @@ export function LanesDrawing({
         />
       ))}
       {scene.arrows.map((arrow) => (
-        <DrawnArrow key={arrow.key} arrow={arrow} {...lookOf(arrow, arrow.ended ?? arrow.sent)} />
+        <DrawnArrow
+          key={arrow.key}
+          arrow={arrow}
+          {...lookOf(arrow, arrow.ended ?? (arrow.sent === chosen ? chosen : null))}
+        />
       ))}
       {scene.boxes.map((box) => (
         <DrawnBox
@@ -122,7 +128,7 @@ function DrawnArrow({ arrow, colour, isRefusal, isLit }: Look & { readonly arrow
     <g stroke={isLost ? badColour : colour} opacity={opacity} data-fate={fate} data-lit={isLit}>
       <path
         d={`M${x1} ${y1}L${x2} ${y2}`}
-        strokeWidth={isLit ? 2.4 : 1.5}
+        strokeWidth={isLit ? 2.4 : fate === 'flying' ? 0.8 : 1.5}
         strokeDasharray={isLost ? '5 4' : undefined}
       />
       <path

@@ -15,7 +15,7 @@ import { useArrowStops, useMessageLayout } from './use-message-layout';
 import './messages.css';
 
 /** In the units of the page. */
-const usualText = { laptop: 16, other: 14 };
+const usualText = { laptop: 15, other: 13 };
 
 /** A lane for each process, and a labelled arrow for each message. */
 export function MessagesView({ box, isFull = false }: ViewProps): JSX.Element {
