@@ -83,6 +83,11 @@ describe('a report', () => {
     expect(numbers).toEqual(Array.from({ length: 48 }, (_, i) => i + 1));
   });
 
+  it('gives a long reason once in a chapter', async () => {
+    const reasons = stepRowsOf(await shipped('cell-c3a', '--steps', '23..29')).map((row) => row[4]);
+    expect(reasons).toEqual([expect.stringContaining('alone'), 'As in step 23.', 'C is down.', 'As in step 23.']);
+  });
+
   it('is the only format that takes --every-step', async () => {
     const { status, errors } = await answerTo(['run', 'cell-c3a', '--format', 'csv', '--every-step']);
     expect([status, errors.join()]).toEqual([2, expect.stringContaining('--every-step belongs to --format markdown')]);

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
+import { inFlight } from '../../src/engine/kernel/intervene';
+import { worldAt } from '../../src/engine/kernel/run';
 import { toArray } from '../../src/engine/kernel/vector';
 import { crc32 } from '../../src/engine/trace-formats/crc32';
 import type { StepRange } from '../../src/engine/trace-formats/step-range';
@@ -112,8 +114,13 @@ describe('a Mermaid diagram', () => {
         occurrence.type === 'event' && occurrence.event.kind === 'message' && occurrence.event.message.type !== 'PING'
       );
     }).length;
-    expect(arrows).toBe(Math.min(messages, mostMessages));
-    expect(lines.filter((text) => text.includes('--x')).length).toBe(
+    const dropped = toArray(trace.interventions).flatMap(({ step }) => {
+      const [before, after] = [step - 1, step].map((index) => inFlight(worldAt(trace, index)));
+      const gone = before.filter(({ id }) => !after.some((packet) => packet.id === id));
+      return gone.filter(({ parcel }) => parcel.type === 'message' && parcel.message.type !== 'PING');
+    }).length;
+    expect(arrows).toBe(Math.min(messages + dropped, mostMessages));
+    expect(lines.filter((text) => text.includes('--x')).length - dropped).toBe(
       toArray(trace.steps).filter(({ occurrence }) => occurrence.type === 'lost' && occurrence.content.type !== 'PING')
         .length,
     );
@@ -129,7 +136,7 @@ describe('a Mermaid diagram', () => {
 
   it('shows milestones in the language of the user', () => {
     expect(write('mermaid', runOf('alone'), undefined, createTranslator('zh-CN'))).toMatch(
-      /Note over p1: S1 确认 S1 当选/,
+      /Note over p1: S1 结束选举，S1 当选/,
     );
   });
 });

@@ -47,4 +47,6 @@ export interface Annotator<P extends ProtocolTypes> {
 export interface StepAccount {
   readonly what: readonly Sentence[];
   readonly why: readonly Sentence[];
+  /** `what` says which event it was, so the report need not. */
+  readonly tellsEvent?: boolean;
 }

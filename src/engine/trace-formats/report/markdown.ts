@@ -3,7 +3,7 @@ export const escaped = (text: string): string =>
   text
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(/[\\`*_[\]|#&~$]|<(?! )|^>|:(?=\/\/)/g, '\\$&');
+    .replace(/[\\`*_[\]|&~$]|#(?!\d)|<(?! )|^>|:(?=\/\/)/g, '\\$&');
 
 export const heading = (text: string): string => `\n## ${escaped(text)}\n`;
 export const paragraph = (text: string): string => (text === '' ? '' : `\n${escaped(text)}\n`);

@@ -31,7 +31,7 @@ export function stepRow(
 ): StepRow | null {
   const { trace, entry, words } = run;
   const { occurrence } = step;
-  const cause = causeOf(run, step, exchanged);
+  const cause = account?.tellsEvent ? '' : causeOf(run, step, exchanged);
   if (cause === null) return null;
   const deeds = account?.what ?? entry.portrait.narrate(trace, step, 'cause-first').slice(1);
   return {

@@ -24,13 +24,14 @@ export function* writeChapters(
   const folded = new Map<FoldReason, number>();
   for (const chapter of chapters) {
     const title = heading(words(chapter.title ?? 'export.report.steps'));
+    const shorten = reasonsOnce(run);
     let hasRows = false;
     for (const row of rowsIn(run, chapter, options)) {
       if (typeof row === 'string') folded.set(row, (folded.get(row) ?? 0) + 1);
       else {
         if (!hasRows) yield title + tableHead(titles, 2);
         hasRows = true;
-        yield rowText(run, row);
+        yield rowText(run, shorten(row));
       }
     }
     if (!hasRows && chapter !== chapters.at(-1)) continue;
@@ -40,6 +41,16 @@ export function* writeChapters(
     if (kinds.length > 0) yield paragraph(words('export.report.folded', { kinds }));
     yield stateTable(run, worldAt(trace, chapter.to), words('export.report.after', { step: String(chapter.to + 1) }));
   }
+}
+
+/** Replaces a reason that an earlier row has given by the number of that row, if that is much shorter. */
+function reasonsOnce({ words }: ReportedRun): (row: StepRow) => StepRow {
+  const references = new Map<string, string>();
+  return (row) => {
+    const why = references.get(row.why);
+    if (why === undefined) references.set(row.why, words('export.report.asIn', { step: String(row.first + 1) }));
+    return why !== undefined && 3 * why.length <= row.why.length ? { ...row, why } : row;
+  };
 }
 
 /** The rows in their order, and the reason of each folded step. */
