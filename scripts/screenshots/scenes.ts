@@ -39,6 +39,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
   async messages(page) {
     await showElection(page);
+    await stepUntil(page, /S4 is elected/);
     await page.getByTestId('view-messages').click();
     await page.getByTestId('message-diagram').waitFor();
   },

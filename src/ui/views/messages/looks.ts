@@ -32,6 +32,18 @@ export function boxLook(box: Box, colour: string): BoxLook {
   }
 }
 
+const [longestFlight, stubLength] = [450, 30];
+
+/** A cut can hold messages back for a whole run. Their lines would cover all others, so a long flight has only its two ends. */
+export function shaftOutline(arrow: Arrow): string {
+  const { x1, y1, x2, y2 } = arrow;
+  if (!isShortened(arrow)) return `M${x1} ${y1}L${x2} ${y2}`;
+  const rise = (Math.sign(y2 - y1) * stubLength) / 3;
+  return `M${x1} ${y1}l${stubLength} ${rise}M${x2} ${y2}l${-stubLength} ${-rise}`;
+}
+
+export const isShortened = ({ x1, x2, fate }: Arrow): boolean => fate === 'flying' && x2 - x1 > longestFlight;
+
 const [headLength, headWidth] = [10, 4.5];
 
 /** The outline of an arrow's end: a head, a cross if it is lost, or a dot while it flies. */

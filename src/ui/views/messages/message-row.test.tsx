@@ -34,6 +34,14 @@ it('tells a refusal and each fate apart without colour', () => {
   expect(new Set(shapes).size).toBe(5);
 });
 
+it('draws only the ends of a message that is held back for long', () => {
+  const scene = sceneWith('Vote', false, 'flying');
+  const held = { ...scene, arrows: [{ ...scene.arrows[0], x2: 2080 }] };
+  expect(drawn(scene)).toContain('M80 20L180 120');
+  expect(drawn(held)).not.toContain('L2080');
+  expect([pickAt(held, 1080, 70), pickAt(held, 2080, 120)?.step]).toEqual([null, 4]);
+});
+
 it('gives nothing away in an empty box', () => {
   expect(drawn(sceneWith('No', true), false)).toBe(drawn(sceneWith('Yes'), false));
 });

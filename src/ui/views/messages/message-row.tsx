@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { type Arrow, type Box, type LaneLine, type Scene, sizes } from '../../../engine/messages/scene-types';
 import { textWidth } from '../../layout/text-width';
-import { badColour, boxLook, endOutline, familyColour } from './looks';
+import { badColour, boxLook, endOutline, familyColour, shaftOutline } from './looks';
 
 interface MessageRowProps {
   readonly scene: Scene;
@@ -121,13 +121,13 @@ interface Look {
 }
 
 function DrawnArrow({ arrow, colour, isRefusal, isLit }: Look & { readonly arrow: Arrow }): JSX.Element {
-  const { x1, y1, x2, y2, fate } = arrow;
+  const { fate } = arrow;
   const isLost = fate === 'lost';
   const opacity = isLit === false ? unlitOpacity : fate === 'ignored' && !isLit ? ignoredOpacity : undefined;
   return (
     <g stroke={isLost ? badColour : colour} opacity={opacity} data-fate={fate} data-lit={isLit}>
       <path
-        d={`M${x1} ${y1}L${x2} ${y2}`}
+        d={shaftOutline(arrow)}
         strokeWidth={isLit ? 2.4 : fate === 'flying' ? 0.8 : 1.5}
         strokeDasharray={isLost ? '5 4' : undefined}
       />
@@ -159,6 +159,8 @@ function DrawnBox({ box, height, isEmpty, colour, isRefusal, isLit }: DrawnBoxPr
         height={height}
         rx={isRefusal ? 0 : 6}
         fill={look.fill}
+        // An arrow that passes below a label shines through. Otherwise it would seem to begin there.
+        fillOpacity={kind === 'message' ? 0.8 : undefined}
         stroke={look.stroke}
         strokeWidth={isRefusal ? 3 : 1.4}
         strokeDasharray={kind === 'continued' ? '3 2' : undefined}

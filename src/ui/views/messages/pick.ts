@@ -1,5 +1,6 @@
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { type Arrow, type Scene, sizes } from '../../../engine/messages/scene-types';
+import { isShortened } from './looks';
 
 /** A step that the user has chosen in the diagram, and the message by which they did. */
 export interface Picked {
@@ -23,7 +24,9 @@ export function pickAt({ boxes, arrows }: Scene, x: number, y: number): Picked |
   return arrow === undefined ? null : { step: arrow.ended ?? arrow.sent, arrow };
 }
 
-function distance({ x1, y1, x2, y2 }: Arrow, x: number, y: number): number {
+function distance(arrow: Arrow, x: number, y: number): number {
+  const { x1, y1, x2, y2 } = arrow;
+  if (isShortened(arrow)) return Math.hypot(x2 - x, y2 - y);
   const [dx, dy] = [x2 - x1, y2 - y1];
   const share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
