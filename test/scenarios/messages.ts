@@ -53,16 +53,21 @@ function* problemsOfBoxes({ boxes }: Scene): Generator<string> {
 
 function* problemsOfArrows({ arrows, boxes, lanes }: Scene): Generator<string> {
   const byKey = new Map(boxes.map((box) => [box.key, box]));
-  const byLane = new Map(lanes.map(({ y }) => [y, boxes.filter((box) => box.y === y)]));
+  const byLane = new Map(lanes.map(({ y, process }) => [process, boxes.filter((box) => box.y === y)]));
   let previousEnd = 0;
-  for (const { box, text, from, x1, x2, y2, ended } of arrows.toSorted((a, b) => a.ended - b.ended || a.x2 - b.x2)) {
+  for (const { box, text, from, to, x1, x2, y1, y2, ended } of arrows.toSorted(
+    (a, b) => a.ended - b.ended || a.x2 - b.x2,
+  )) {
     const label = byKey.get(box);
     const distance = label?.process === from ? label.x + label.width - x1 : label?.x - x2;
     if (!label?.fullText.includes(text) || Math.abs(distance) > 8) yield `"${text}" has no label`;
     if (x2 <= x1) yield `"${text}" goes back`;
     if (ended === null) continue;
     if (x2 < previousEnd) yield `"${text}" ends before an earlier step`;
-    if (byLane.get(y2).some(({ x, width }) => x <= x2 && x2 < x + width + 8)) yield `"${text}" ends under a label`;
+    const yAt = (x) => y1 + ((y2 - y1) * (x - x1)) / (x2 - x1);
+    const covers = ({ x, y, width }) =>
+      x <= x2 && x + width > x1 && (x2 < x + width + 8 || Math.abs(yAt(x + width) - y) < sizes.boxHeight / 2);
+    if (byLane.get(to).some(covers)) yield `"${text}" ends under a label`;
     previousEnd = x2;
   }
 }

@@ -12,7 +12,7 @@ export const foldText = (label: string | null, count: number, t: Translate): str
     ? t('exchange.heartbeats', { count: String(count) })
     : t('exchange.retries', { label, count: String(count) });
 
-/** Counts a send in a fold. Heartbeats count as messages, in one fold with their answers. Retries count as rounds. */
+/** Counts a send in a fold. Heartbeats count as messages, with their answers on the lane of who asks. Retries count as rounds. */
 export function foldSend(sheet: Sheet, track: Track, send: Send, { index, arrivals: [arrival] }: ExchangeStep): void {
   const receivers = send.messages.map(({ to }) => to).filter((to) => sheet.tracks.has(to));
   if (send.folded === 'retry') {
@@ -23,7 +23,7 @@ export function foldSend(sheet: Sheet, track: Track, send: Send, { index, arriva
     sheet.origins.set(send, { x: rightOf(box), box, fold: null });
     return;
   }
-  const asked = arrival?.send.label.isHeartbeat ? arrival.send : send;
+  const asked = arrival && receivers.every((to) => to === arrival.send.from) ? arrival.send : send;
   const fold = sheet.origins.get(asked)?.fold ?? openFold(sheet, sheet.tracks.get(asked.from) ?? track, send);
   addToFold(fold, index, receivers.length);
   sheet.origins.set(send, { x: Math.max(sheet.x, track.free), box: null, fold });

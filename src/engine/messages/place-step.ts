@@ -24,14 +24,16 @@ export const showsStep = (sheet: Sheet, { arrivals, marks, sends }: ExchangeStep
 
 /** Adds a step to a sheet, a little to the right of the one before: what arrives, then its marks, then what it sends. */
 export function placeStep(sheet: Sheet, step: ExchangeStep): void {
-  if (showsStep(sheet, step)) {
+  // Rows place a step in parts.
+  const isNew = sheet.at !== step.at;
+  if (isNew && showsStep(sheet, step)) {
     placeBreak(sheet, step);
     sheet.x += gaps.step;
     sheet.head = Math.max(sheet.head + 1, sheet.x);
     sheet.at = step.at;
   }
   for (const arrival of step.arrivals) if (arrival.fate !== 'lost') placeArrival(sheet, arrival, step.index);
-  if (step.marks.length > 0) placeMarks(sheet, step);
+  if (step.marks.length > 0) placeMarks(sheet, step, isNew);
   // A fault comes before the losses that it causes.
   for (const arrival of step.arrivals) if (arrival.fate === 'lost') placeArrival(sheet, arrival, step.index);
   for (const send of step.sends) {
@@ -51,9 +53,9 @@ function placeBreak(sheet: Sheet, { at, index }: ExchangeStep): void {
   for (const track of sheet.tracks.values()) interrupt(track, index);
 }
 
-function placeMarks(sheet: Sheet, { marks, index: step }: ExchangeStep): void {
+function placeMarks(sheet: Sheet, { marks, index: step }: ExchangeStep, isNew: boolean): void {
   const shown = marks.filter((mark) => showsMark(sheet, mark));
-  for (const { process } of shown) sheet.x = Math.max(sheet.x, sheet.tracks.get(process)?.free ?? 0);
+  if (isNew) for (const { process } of shown) sheet.x = Math.max(sheet.x, sheet.tracks.get(process)?.free ?? 0);
   if (shown.some(({ kind }) => kind === 'fault' || kind === 'repair'))
     for (const track of sheet.tracks.values()) interrupt(track, track.lastStep);
   for (const { process, kind, says, life } of shown) {

@@ -12,6 +12,8 @@ export const mostRows = 40;
 
 /** A row may end once it is this full, if fewer arrows then cross its end. */
 const leastFill = 0.6;
+/** What speaks against an end of a row, in arrows that cross it. */
+const costs = { splitStep: 2, lonelyAct: 1, emptyRow: 8 } as const;
 
 /** These marks belong in the row of their consequences. */
 const actKinds: ReadonlySet<Mark['kind']> = new Set(['request', 'fault', 'repair']);
@@ -123,13 +125,14 @@ function lengthOfRow(
   );
   if (most >= pieces.length) return most;
   let best = { length: most, cost: Number.POSITIVE_INFINITY };
-  for (let length = most; length > 0 && best.cost > 0; length--) {
+  for (let length = most; length > 0; length--) {
     const { head, flying } = placed(length);
-    if (head < leastFill * width) break;
+    const waste = costs.emptyRow * (1 - head / width);
+    if (head < leastFill * width || waste >= best.cost) break;
     const splitsStep = pieces[length - 1]?.at(-1)?.index === pieces[length]?.[0]?.index;
     const endsWithAct = pieces[length - 1]?.[0]?.marks.some(({ kind }) => actKinds.has(kind));
-    const cost =
-      [...flying.keys()].filter((message) => !leftOut.has(message)).length + (splitsStep || endsWithAct ? 0.5 : 0);
+    const crossing = [...flying.keys()].filter((message) => !leftOut.has(message)).length;
+    const cost = crossing + waste + (splitsStep ? costs.splitStep : 0) + (endsWithAct ? costs.lonelyAct : 0);
     if (head <= width && cost < best.cost) best = { length, cost };
   }
   return best.length;

@@ -96,6 +96,7 @@ function arrowOf({ tracks, options }: Sheet, flight: Flight, sight: Sight, head:
   // From the middle of its label, it would run under the next one of the lane.
   const corner = box.process === send.from ? (sight.boxHeight ?? sizes.boxHeight) / 2 - cornerInset : 0;
   const y1 = source + (target > source ? corner : -corner);
+  const tip = end === null ? 0 : liftOfTip(tracks.get(message.to), { x1, x2 }, Math.abs(target - y1), sight);
   const share = end === null ? (approach.share * (x2 - x1)) / (x2 - x1 + approach.width) : 1;
   const fate = end?.arrival.fate ?? 'flying';
   return {
@@ -114,6 +115,20 @@ function arrowOf({ tracks, options }: Sheet, flight: Flight, sight: Sight, head:
     x1,
     y1,
     x2,
-    y2: Math.round(y1 + (target - y1) * share),
+    y2: Math.round(y1 + (target - y1) * share - Math.sign(target - y1) * tip),
   };
+}
+
+/** A flat arrow ends this far before its lane. Otherwise it would run under the box before its tip, and seem to come from that. */
+function liftOfTip(
+  track: Track | undefined,
+  { x1, x2 }: Pick<Arrow, 'x1' | 'x2'>,
+  height: number,
+  { boxHeight = sizes.boxHeight }: Sight,
+): number {
+  const before = track?.boxes[firstIndex(track.boxes, ({ x }) => x >= x2) - 1];
+  const clearance = boxHeight / 2 + cornerInset;
+  if (before === undefined || rightOf(before) <= x1 || height <= clearance) return 0;
+  const rest = (x2 - rightOf(before)) / (x2 - x1);
+  return Math.max(0, (clearance - height * rest) / (1 - rest));
 }
