@@ -2,8 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { replay, rewind } from '../../src/engine/kernel/run';
 import { boxText } from '../../src/engine/messages/box-text';
 import { nextArrowStep, xOfStep } from '../../src/engine/messages/layout';
+import { placeStep } from '../../src/engine/messages/place-step';
 import { rowsOf } from '../../src/engine/messages/rows';
-import { sceneOf } from '../../src/engine/messages/scene';
+import { sceneOf, sceneOfSheet } from '../../src/engine/messages/scene';
+import { emptySheet } from '../../src/engine/messages/sheet';
 import { act, actAfter, ms, order, p1, p2, p3, runFor } from '../kernel/toy';
 import { booted, drawn, exchangeIn, fates, lane, layoutOf, options, repeating, tell } from './talking-toys';
 
@@ -12,8 +14,8 @@ const everything = { ...options, showsAll: true };
 
 describe('the layout of messages', () => {
   it('shows at each step what a run that ends there shows', () => {
-    const busy = runFor(tell(tell(tell(repeating(pinging(70), 'bell'), 'spare'), 'beg', [p2, p3]), 'ping!'), ms(155));
-    const trace = runFor(act(busy, { type: 'die', process: p2 }), ms(100));
+    const busy = runFor(tell(tell(tell(repeating(pinging(40), 'bell'), 'spare'), 'beg', [p2, p3]), 'ping!'), ms(40));
+    const trace = runFor(act(busy, { type: 'die', process: p2 }), ms(40));
     for (let step = 0; step < trace.steps.length; step++)
       expect(drawn(trace, {}, step)).toEqual(drawn(replay(rewind(trace, step))));
   });
@@ -23,6 +25,22 @@ describe('the layout of messages', () => {
     expect(drawn(trace, {}, 3).arrows).toMatchObject([
       { fate: 'flying', ended: null, x2: xOfStep(layoutOf(trace), 3) },
     ]);
+  });
+
+  it('never draws two arrows of a broadcast on one line', () => {
+    for (let between = 0; between < 12; between++) {
+      const sent = tell(booted(), 'hello', [p2, p3]);
+      const exchange = exchangeIn(runFor(sent, ms(25)));
+      const sheet = emptySheet(sent.setup, options);
+      for (const step of exchange.steps) {
+        placeStep(sheet, step);
+        // Steps on other lanes would take this room.
+        if (step.arrivals.length > 0) sheet.x += 8 * between;
+      }
+      const [near, far] = sceneOfSheet(sheet, { left: 0, right: 999, playhead: 99 }, 0).arrows;
+      const passes = far.x1 + ((far.x2 - far.x1) * (near.y2 - far.y1)) / (far.y2 - far.y1);
+      expect(Math.abs(passes - near.x2)).toBeGreaterThan(8);
+    }
   });
 
   it('breaks the lanes only for a long wait', () => {

@@ -1,7 +1,7 @@
 import type { Translate } from '../i18n/translator';
 import type { StepIndex } from '../kernel/ids';
 import { boxText, measured } from './box-text';
-import type { ExchangeStep, Send } from './exchange-types';
+import type { Send } from './exchange-types';
 import { addBox, type Fold, rightOf, type Sheet, type Track } from './sheet';
 
 /** A fold reserves the room for this number, because it cannot grow later. A longer one takes some of the padding. */
@@ -13,19 +13,19 @@ export const foldText = (label: string | null, count: number, t: Translate): str
     : t('exchange.retries', { label, count: String(count) });
 
 /** Counts a send in a fold. Heartbeats count as messages, with their answers on the lane of who asks. Retries count as rounds. */
-export function foldSend(sheet: Sheet, track: Track, send: Send, { index, arrivals: [arrival] }: ExchangeStep): void {
+export function foldSend(sheet: Sheet, track: Track, send: Send): void {
   const receivers = send.messages.map(({ to }) => to).filter((to) => sheet.tracks.has(to));
   if (send.folded === 'retry') {
     const fold = openFold(sheet, track, send);
     const { countsByReceiver, counts, box } = fold;
     for (const to of receivers) countsByReceiver.set(to, (countsByReceiver.get(to) ?? 0) + 1);
-    counts.push({ step: index, count: Math.max(...countsByReceiver.values()) });
+    counts.push({ step: send.step, count: Math.max(...countsByReceiver.values()) });
     sheet.origins.set(send, { x: rightOf(box), box, fold: null });
     return;
   }
-  const asked = arrival && receivers.every((to) => to === arrival.send.from) ? arrival.send : send;
+  const asked = send.answers ?? send;
   const fold = sheet.origins.get(asked)?.fold ?? openFold(sheet, sheet.tracks.get(asked.from) ?? track, send);
-  addToFold(fold, index, receivers.length);
+  addToFold(fold, send.step, receivers.length);
   sheet.origins.set(send, { x: Math.max(sheet.x, track.free), box: null, fold });
 }
 

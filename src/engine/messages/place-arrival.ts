@@ -18,6 +18,8 @@ import {
 
 /** How much wider an arrow may get to pass a label of another lane. */
 const longestDetour = 70;
+/** The least distance between the tip of an arrow and the other arrows of its label. */
+const tipDistance = 9;
 
 export const hasArrow = ({ tracks, options }: Sheet, { isKept, send, message }: Arrival): boolean =>
   (isKept || options.showsAll) && tracks.has(send.from) && tracks.has(message.to);
@@ -38,7 +40,7 @@ export function placeArrival(sheet: Sheet, arrival: Arrival, step: StepIndex): v
     to.free + gaps.arrowhead,
     origin.x + gaps.arrow + gaps.perLane * Math.abs(to.row - from.row),
   );
-  const x = pastLabels(sheet, { from, to }, origin.x, least);
+  const x = fanOut(sheet, origin, to.row - from.row, pastLabels(sheet, { from, to }, origin.x, least));
   sheet.x = x;
   to.free = x + (arrival.fate === 'lost' ? gaps.step : gaps.box);
   sheet.head = Math.max(sheet.head, to.free);
@@ -86,5 +88,22 @@ function pastLabels(
       if (!passesLeft && clear <= least + longestDetour) end = Math.max(end, clear);
     }
   }
+  return end;
+}
+
+/** Two arrows of a broadcast on one line would read as one message that is passed on. Returns where this one ends. */
+function fanOut({ fans }: Sheet, { box, x }: Origin, rows: number, least: number): number {
+  if (box === null) return least;
+  const fan = fans.get(box) ?? [];
+  const dy = rows * sizes.lanePitch - (Math.sign(rows) * sizes.boxHeight) / 2;
+  const isApart = (dx: number): boolean =>
+    fan.every((other) => {
+      const longer = Math.max(Math.hypot(dx, dy), Math.hypot(other.dx, other.dy));
+      return other.dy * dy < 0 || Math.abs(dx * other.dy - dy * other.dx) >= tipDistance * longer;
+    });
+  let end = least;
+  while (end <= least + longestDetour && !isApart(end - x)) end += gaps.box;
+  if (end > least + longestDetour) end = least;
+  fans.set(box, [...fan, { dx: end - x, dy }]);
   return end;
 }

@@ -40,7 +40,7 @@ export function placeStep(sheet: Sheet, step: ExchangeStep): void {
     const track = sheet.tracks.get(send.from);
     if (track === undefined || !isInSight(sheet, send)) continue;
     if (hasLabel(sheet, send)) placeSend(sheet, track, send);
-    else foldSend(sheet, track, send, step);
+    else foldSend(sheet, track, send);
   }
 }
 
@@ -71,7 +71,9 @@ function placeSend(sheet: Sheet, track: Track, send: Send): void {
   const { wording, messages, step } = send;
   let { broadcast } = track;
   if (broadcast?.wording !== wording || messages.some(({ to }) => broadcast?.receivers.has(to))) {
-    if (track.lastStep !== step) sheet.x = Math.max(sheet.x, track.free);
+    // A label that directly follows its mark must not push the other lanes to the right.
+    const isLatest = [...sheet.tracks.values()].every(({ lastStep }) => lastStep <= track.lastStep);
+    if (!isLatest) sheet.x = Math.max(sheet.x, track.free);
     broadcast = { box: addLabel(sheet, track, send, step), wording, receivers: new Set() };
     track.broadcast = broadcast;
   }

@@ -43,11 +43,7 @@ export function readStep(
     if (mark.kind === 'fault' || mark.kind === 'repair') reading.said.clear();
     else if (!isWait(mark)) reading.said.delete(mark.process);
   }
-  const answersNews = isSave(step) || arrivals.some(({ send, fate }) => send.folded === null && fate !== 'needless');
-  const sends =
-    context === null
-      ? []
-      : sendsOf(reading, source, context, { answersNews, hasNewRole: marks.some(({ kind }) => kind === 'role') });
+  const sends = context === null ? [] : sendsOf(reading, source, context, { arrivals, marks });
   const sendsNews = sends.some(({ folded }) => folded === null);
   for (const mark of marks)
     if (
@@ -65,8 +61,20 @@ export function readStep(
   for (const arrival of arrivals) arrival.isKept ||= matters && arrival.fate !== 'needless';
   const isKept = hasNews || arrivals.some((arrival) => arrival.isKept);
   const folded = isKept ? null : foldReason(step, { arrivals, marks, sends });
-  return { index, at, process: actorOf(step), arrivals, marks, sends, folded };
+  return {
+    index,
+    at,
+    process: actorOf(step),
+    arrivals: compact(arrivals),
+    marks: compact(marks),
+    sends: compact(sends),
+    folded,
+  };
 }
+
+const none: readonly never[] = [];
+/** An array that has grown has room for 17 elements, and a run has up to 100,000 steps. */
+const compact = <T>(list: readonly T[]): readonly T[] => (list.length === 0 ? none : list.slice());
 
 const isWait = ({ kind }: Mark): boolean => kind === 'timeout' || kind === 'waiting';
 
@@ -114,9 +122,11 @@ function sendsOf(
   reading: Reading,
   { portrait, trace: { setup } }: Source,
   context: Context,
-  { answersNews, hasNewRole }: Readonly<Record<'answersNews' | 'hasNewRole', boolean>>,
+  { arrivals: [arrival], marks }: Pick<ExchangeStep, 'arrivals' | 'marks'>,
 ): readonly Send[] {
   const { step, process: from } = context;
+  const answersNews = isSave(step) || (arrival?.send.folded === null && arrival.fate !== 'needless');
+  const hasNewRole = marks.some(({ kind }) => kind === 'role');
   const sends: (Draft<Send> & { readonly messages: SentMessage[] })[] = [];
   for (const effect of step.effects) {
     if (effect.type !== 'send') continue;
@@ -135,6 +145,7 @@ function sendsOf(
         wording,
         family,
         messages: [],
+        answers: arrival?.send.from === to ? arrival.send : null,
         folded: label.isHeartbeat ? 'heartbeat' : 'retry',
       };
       sends.push(send);

@@ -13,10 +13,10 @@ export const mostRows = 40;
 /** A row may end once it is this full, if fewer arrows then cross its end. */
 const leastFill = 0.6;
 /** What speaks against an end of a row, in arrows that cross it. */
-const costs = { splitStep: 2, lonelyAct: 1, emptyRow: 8 } as const;
+const costs = { splitStep: 2, noOpening: 2, emptyRow: 8 } as const;
 
-/** These marks belong in the row of their consequences. */
-const actKinds: ReadonlySet<Mark['kind']> = new Set(['request', 'fault', 'repair']);
+/** These marks begin something, so a row best begins with one. */
+const openingKinds: ReadonlySet<Mark['kind']> = new Set(['request', 'fault', 'repair', 'timeout']);
 
 export interface RowRange {
   /** The first and the last step. */
@@ -130,9 +130,9 @@ function lengthOfRow(
     const waste = costs.emptyRow * (1 - head / width);
     if (head < leastFill * width || waste >= best.cost) break;
     const splitsStep = pieces[length - 1]?.at(-1)?.index === pieces[length]?.[0]?.index;
-    const endsWithAct = pieces[length - 1]?.[0]?.marks.some(({ kind }) => actKinds.has(kind));
+    const opensNext = pieces[length]?.[0]?.marks.some(({ kind }) => openingKinds.has(kind));
     const crossing = [...flying.keys()].filter((message) => !leftOut.has(message)).length;
-    const cost = crossing + waste + (splitsStep ? costs.splitStep : 0) + (endsWithAct ? costs.lonelyAct : 0);
+    const cost = crossing + waste + (splitsStep ? costs.splitStep : 0) + (opensNext ? 0 : costs.noOpening);
     if (head <= width && cost < best.cost) best = { length, cost };
   }
   return best.length;

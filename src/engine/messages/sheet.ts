@@ -24,6 +24,8 @@ export interface Sheet {
   readonly bundles: Bundle[];
   readonly origins: Map<Send, Origin>;
   readonly flying: Map<SentMessage, Flight>;
+  /** The arrows of each label so far, as vectors. */
+  readonly fans: Map<PlacedBox, { readonly dx: number; readonly dy: number }[]>;
   /** The steps in which an arrow ends, in order. */
   readonly arrowSteps: StepIndex[];
   /** Where the last step that shows something begins, and its time. */
@@ -98,8 +100,8 @@ export const gaps = {
   /** Left of the tip of an arrow. */
   arrowhead: 12,
   /** The least width of an arrow, and what each lane that it crosses adds. */
-  arrow: 26,
-  perLane: 10,
+  arrow: 40,
+  perLane: 4,
 } as const;
 
 const bundleSize = 128;
@@ -129,6 +131,7 @@ export function emptySheet(
     bundles: [],
     origins: new Map(),
     flying: new Map(),
+    fans: new Map(),
     arrowSteps: [],
     x: 0,
     at: null,
