@@ -24,7 +24,7 @@ async function openBusy(page: Page): Promise<void> {
   await page.keyboard.press('End');
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
   await expect(claim(page)).toContainText('A client asks S5');
-  await expect(message(page)).toHaveAccessibleName('PROPOSAL 1.2 from S5 to S1');
+  await expect(message(page)).toHaveAccessibleName('PROPOSAL 1.2: create /a from S5 to S1');
 }
 
 const claim = (page: Page): Locator => page.getByTestId('claim');
@@ -123,7 +123,7 @@ test('the keyboard reaches every message and its menu', async ({ page }) => {
   await openBusy(page);
   await message(page).focus();
   await page.keyboard.press('ArrowDown');
-  await expect(message(page)).toHaveAccessibleName('PROPOSAL 1.2 from S5 to S2');
+  await expect(message(page)).toHaveAccessibleName('PROPOSAL 1.2: create /a from S5 to S2');
   await expect(message(page)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(menu(page).getByTestId('message-fields')).toContainText('zxid 1.2');

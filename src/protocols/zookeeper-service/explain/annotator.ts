@@ -1,8 +1,10 @@
 import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../engine/kernel/annotator';
 import type { Portrait, Sentence } from '../../../engine/kernel/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
+import { arrivalIn } from '../../../engine/kernel/run';
+import { nameIn } from '../../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn } from '../../shared/narration';
-import { accountOf } from '../../zookeeper/explain/annotator/account';
+import { accountOf, does } from '../../zookeeper/explain/annotator/account';
 import { type MarkKinds, mark, marks } from '../../zookeeper/explain/annotator/marks';
 import { why } from '../../zookeeper/explain/annotator/reasons';
 import { reception } from '../../zookeeper/explain/annotator/reception';
@@ -11,7 +13,7 @@ import type { ZooKeeper } from '../../zookeeper/model/state';
 import type { Service } from '../model/state';
 import { ownerOf, withoutZeros } from './overview';
 import { portrait } from './portrait';
-import { say, shown } from './story/say';
+import { recipeIn, say, shown } from './story/say';
 
 type ServiceStep = StepContext<Service>;
 
@@ -72,12 +74,31 @@ const repeated: ReadonlySet<string> = new Set(['session-silent', 'clientRefused'
 
 function account(context: ServiceStep): StepAccount | null {
   const deeds = deedsIn(context.step);
-  // The story knows the recipe, and so why a client gets its lock or waits.
+  const wait = deeds.find(({ name, facts }) => name === 'shows' && facts.key === 'waits');
+  if (wait !== undefined) return accountOfWait(context, wait.facts);
+  // The story knows the recipe, and so why a client gets its lock or shows a value.
   if (deeds.some(({ name }) => name === 'holds' || name === 'shows')) return null;
-  const kept = deeds.filter(({ name }) => !repeated.has(name));
-  const told = accountOf(asServer(context), portrait as unknown as Portrait<ZooKeeper>, kept);
-  const reasons = deeds.flatMap((deed) => reasonFor(context, deed) ?? []);
-  return told && { what: told.what, why: [...reasons, ...told.why] };
+  const ends = deeds.filter(({ name }) => name === 'sessionExpired' || name === 'sessionClosed');
+  const isReply = arrivalIn(context.step)?.message.type === 'REPLY';
+  const others = deeds.filter(
+    (deed) => !repeated.has(deed.name) && !ends.includes(deed) && !(isReply && deed.name === 'replied'),
+  );
+  const told = accountOf(asServer(context), portrait as unknown as Portrait<ZooKeeper>, others);
+  if (told === null) return null;
+  const ended = ends.map(({ name, facts }) => does(name, valuesOf(context, facts)));
+  const reasons = [...deeds.flatMap((deed) => reasonFor(context, deed) ?? []), ...told.why];
+  return ends[0]?.name === 'sessionExpired'
+    ? { what: [...ended, ...told.what], why: reasons, tellsEvent: true }
+    : { what: [...told.what, ...ended], why: reasons };
+}
+
+function accountOfWait(context: ServiceStep, facts: Facts): StepAccount {
+  const values = {
+    name: nameIn(context.trace, context.process),
+    value: withoutZeros(String(facts.value)),
+    recipe: recipeIn(context.after(), String(facts.recipe)),
+  };
+  return { what: [say('claim.shows.waits', values)], why: [say('because.shows.waits', values)] };
 }
 
 function reasonFor(context: ServiceStep, { name, facts }: DeedWithFacts): Sentence | null {

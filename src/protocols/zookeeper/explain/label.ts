@@ -7,6 +7,7 @@ import type { Notification, Transaction, ZooKeeperMessage } from '../model/messa
 import type { ZooKeeper } from '../model/state';
 import { epochOf, shortZxid, type Zxid } from '../model/zxid';
 import { writeRequest } from './request-text';
+import { isTyped } from './typed-entry';
 
 /** The wording of a message between servers, with the values that its receiver decides by. */
 export function label(message: ZooKeeperMessage, setup: Setup<ZooKeeper>): MessageLabel {
@@ -29,6 +30,7 @@ export function label(message: ZooKeeperMessage, setup: Setup<ZooKeeper>): Messa
       return worded('truncate', { zxid });
     case 'PROPOSAL':
     case 'INFORM':
+      if (isTyped(message.txn)) return worded('value', { type, value: zxid });
       return worded('write', { type, zxid, write: writeOf(message.txn) });
     case 'NEWLEADER':
     case 'ACK':

@@ -8,6 +8,7 @@ const withoutQuorum = '---\nservers: 3\nrules: {majority-commits: off}\n---\nrun
 
 it.each([
   ['main-leader-dies', ['vote S4, zxid 1.1', 'LEADERINFO epoch 2', 'ACKEPOCH zxid 1.1']],
+  ['rec-7-log-files', ['PROPOSAL 1.4']],
   ['fle-8', ['vote S1, epoch 2, zxid 1.50']],
   ['dis-2-paper', ['vote S1', 'ACKEPOCH history to 1.3']],
   ['bc-3', ['vote: none', 'vote S3, LEADING', 'ACKEPOCH again, zxid 1.1', 'DIFF up to 1.3']],

@@ -35,7 +35,7 @@ for (const [item, command, says] of [
   test(`the menu of a proposal has its fields, and can ${command}`, async ({ page }) => {
     await page.goto(`/${proposed}`);
     const message = page.getByTestId('sky-message');
-    await expect(message).toHaveAccessibleName('PROPOSAL 1.3 from S3 to S1');
+    await expect(message).toHaveAccessibleName('PROPOSAL 1.3: set /x "new" from S3 to S1');
     const { x, y, width, height } = await message.boundingBox();
     await page.mouse.click(x + width / 2, y + height / 2);
     await expect(page.getByTestId('message-fields')).toContainText(/zxid 1\.3.*set \/x/);

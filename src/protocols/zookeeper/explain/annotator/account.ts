@@ -65,7 +65,7 @@ export function accountOf(
   };
 }
 
-const does = (key: string, values: Facts): Sentence => ({ id: `zookeeper.does.${key}`, values });
+export const does = (key: string, values: Facts): Sentence => ({ id: `zookeeper.does.${key}`, values });
 
 /** One rule covers several cases. This is the text for a case that the sentence of the rule would hide. */
 function specialCase({ process }: ServerStep, { name, facts }: DeedWithFacts): string | null {

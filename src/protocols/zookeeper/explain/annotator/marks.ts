@@ -53,6 +53,8 @@ function markOf(context: ServerStep, { name, facts }: DeedWithFacts): LaneMark |
     case 'new-leader-acked':
       return facts.from === process ? mark('note', name, facts) : null;
     case 'leader-lost':
+      // The lane of the leader shows why it has closed the connection.
+      if (facts.reason === 'leaderGone') return null;
       return mark(facts.reason === 'leaderSilent' ? 'timeout' : 'note', name, readable(facts, trace));
     // Each wait is longer than the last. Without its values, the mark folds with those before it.
     case 'election-resend':
