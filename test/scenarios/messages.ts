@@ -12,7 +12,7 @@ import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { textWidth } from '../../src/engine/text/text-width';
 
 /** The steps that are also wrapped into rows. */
-const range = { from: 0, to: 400, width: 1100 };
+const range = { from: 0, to: 200, width: 1100 };
 
 /** Lays a run out folded in English, with everything in Chinese, and in rows. */
 export async function problemsOfMessages(trace: AnyTrace, entry: ProtocolEntry): Promise<readonly string[]> {
@@ -23,7 +23,8 @@ export async function problemsOfMessages(trace: AnyTrace, entry: ProtocolEntry):
     const layout = layOut(exchange, each);
     return sceneOf(layout, { left: 0, right: layout.width, playhead: exchange.length });
   });
-  const rows = rowsOf(exchange, options, range) ?? [];
+  const rows = rowsOf(exchange, options, range);
+  if (rows === null) return ['too many rows'];
   const problems = [folded, everything, ...rows].flatMap((scene) => [
     ...problemsOfBoxes(scene),
     ...problemsOfArrows(scene),

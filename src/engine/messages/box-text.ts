@@ -44,5 +44,6 @@ function clipValues(sentence: Sentence, length: number): Sentence {
     // Half of a surrogate pair is not valid in an SVG file.
     values[name] = `${value.slice(0, length - 1).replace(/[\ud800-\udbff]$/, '')}…`;
   }
-  return { ...sentence, values };
+  const parts = Object.entries(sentence.parts ?? {}).map(([name, part]) => [name, clipValues(part, length)]);
+  return { ...sentence, values, ...(sentence.parts && { parts: Object.fromEntries(parts) }) };
 }

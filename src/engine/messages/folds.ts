@@ -24,7 +24,9 @@ export function foldSend(sheet: Sheet, track: Track, send: Send): void {
     return;
   }
   const asked = send.answers ?? send;
-  const fold = sheet.origins.get(asked)?.fold ?? openFold(sheet, sheet.tracks.get(asked.from) ?? track, send);
+  const asker = sheet.tracks.get(asked.from);
+  const owner = asker?.lives.at(-1)?.life === 'up' ? asker : track;
+  const fold = sheet.origins.get(asked)?.fold ?? openFold(sheet, owner, send);
   addToFold(fold, send.step, receivers.length);
   sheet.origins.set(send, { x: Math.max(sheet.x, track.free), box: null, fold });
 }
