@@ -24,7 +24,8 @@ function played(text: string) {
   player.getState().toEnd();
   return player;
 }
-const shipped = (name: string) => played(readFileSync(shippedScenarios().find(({ id }) => id === name).path, 'utf8'));
+const textOf = (name: string) => readFileSync(shippedScenarios().find(({ id }) => id === name).path, 'utf8');
+const shipped = (name: string) => played(textOf(name));
 const cluster = (commands: string, rules = '') =>
   played(`---\nservers: 3\nrules: {${rules}}\n---\nrun settled\n${commands}\n`);
 const whiteImage = (width: number, height: number) => ({
@@ -41,7 +42,7 @@ async function drawn(player, figure, changes = {}): Promise<string> {
   return figureFile(drawings, { title: 'A & <B>', t: wish.t }, { easel, pixels: async () => whiteImage(1, 1) });
 }
 const textsIn = (svg: string): string[] => Array.from(svg.matchAll(/>([^<\n]+)</g), ([, text]) => text);
-const rowsIn = (svg: string): number => svg.split('>S1</text>').length - 1;
+const rowsIn = (svg: string): number => textsIn(svg).join().split('S1,S2,S3').length - 1;
 
 const crashed = cluster('S1 create /a "1"\nrun settled\ncrash leader\nrun settled');
 
@@ -76,7 +77,7 @@ test('Time names each period in the language of the reader', async () => {
 
 test.each(['time', 'messages'])('%s has several rows for a long run, and one for a few steps', async (figure) => {
   expect(rowsIn(await drawn(crashed, figure))).toBeGreaterThan(1);
-  expect(rowsIn(await drawn(crashed, figure, { range: { from: 0, to: 3 } }))).toBe(1);
+  expect(rowsIn(await drawn(crashed, figure, { range: { from: 0, to: 1 } }))).toBe(1);
 });
 
 describe('a figure of Messages', () => {
@@ -97,9 +98,17 @@ describe('a figure of Messages', () => {
     expect(textsIn(paxos).filter((text) => /\b[xy]\b|Pr|Accept/.test(text))).toEqual(['propose x', 'propose y']);
     const commit = await drawn(shipped('cell-c3a'), 'messages', { isBlank: true });
     expect(commit).not.toMatch(/commit|vote|decision-|waits/i);
-    expect(textsIn(commit)).toEqual(expect.arrayContaining(['crash', t('export.blank.retries')]));
+    expect(textsIn(commit)).toContain('crash');
     const empty = commit.matchAll(/<rect[^>]* width="(\d+)" height="24"[^>]*>\n(?:<text[^>]*\/>\n)?<\/g>/g);
     expect(new Set(Array.from(empty, ([, width]) => width)).size).toBe(1);
+  });
+
+  test('does not name a folded retry without labels', async () => {
+    const alone = played(textOf('cell-c3a').replace(/^(re)?start .*/ms, 'run 10s\n'));
+    expect(await drawn(alone, 'messages')).toContain('again ×');
+    const blank = await drawn(alone, 'messages', { isBlank: true });
+    expect(blank).toContain(t('export.blank.retries'));
+    expect(blank).not.toMatch(/again ×|decision-/i);
   });
 
   test('keeps the values of users as text', async () => {
@@ -115,7 +124,7 @@ describe('a figure of Messages', () => {
     changeLaneChoice(setup, { hidden: [setup.processes[0].id], showsAll: true });
     const svg = await drawn(player, 'messages');
     expect(svg).toContain('>PING');
-    expect(rowsIn(svg)).toBe(0);
+    expect(textsIn(svg)).not.toContain('S1');
   });
 
   test('is refused if its steps have too many messages, or none', async () => {

@@ -14,7 +14,7 @@ import type { StagePart } from './stage-svg';
 import { escaped } from './svg-node';
 
 export interface ChapterDiagram extends StepRange {
-  /** Its heading and its rows. */
+  /** Its heading and its rows. Empty if its lanes are. */
   readonly html: string;
 }
 
@@ -56,7 +56,7 @@ function* drawChapters(
     const heading = title === null ? '' : `<h2 class="chapter">${escaped(t(title))}</h2>\n`;
     // Each row is a picture of its own, so that a page can end between two.
     const pictures = [...rows.map((row) => draw(MessageFigure, [row])), draw(MessageKey, rows)];
-    diagrams.push({ ...steps, html: `${heading}<figure>${pictures.join('')}</figure>\n` });
+    diagrams.push({ ...steps, html: rows.length > 0 ? `${heading}<figure>${pictures.join('')}</figure>\n` : '' });
     yield;
   }
   return diagrams;

@@ -32,8 +32,8 @@ export interface FigureWish {
   readonly t: Translate;
 }
 
-/** Labels are still legible if a row fills a slide. */
-const rowWidth = 1100;
+/** A row holds a ballot of Paxos, and is still legible if it fills a slide. */
+const rowWidth = 1360;
 
 /** The drawings that make the figure of one view, or of the cards, or why there are none. The protocol must offer that view. */
 export async function figureOf(

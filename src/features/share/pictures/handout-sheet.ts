@@ -124,7 +124,8 @@ section > svg + svg { margin-top: 2mm; }
 h2.chapter { margin-top: 5mm; padding-top: 2mm; border-top: 0.3mm solid #1a2130; break-after: avoid; }
 .chapter ~ section h2 { font-size: 13pt; }
 figure { margin: 0; zoom: 0.76; }
-figure > svg { width: auto; max-width: 100%; margin-bottom: 3mm; break-inside: avoid; }
+figure > svg { width: auto; max-width: 100%; margin-bottom: 4mm; break-inside: avoid; }
+figure > svg + svg:not(:last-child) { border-top: 0.2mm solid #646b76; }
 .key svg { display: inline; width: 6mm; margin: 0 1.5mm 0 4mm; vertical-align: -0.8mm; }
 .tally svg { display: inline; width: auto; height: 6.5mm; margin: 0 2mm; font-size: 23px; font-weight: 600; vertical-align: -2mm; }
 table { width: 100%; margin-bottom: 3mm; border-collapse: collapse; table-layout: fixed; font-size: 10pt; }

@@ -11,17 +11,21 @@ interface MessageFigureProps {
 }
 
 const rowGap = 24;
+/** For the dot of an arrow that goes on in the next row. */
+const dotRoom = 4;
+/** A program that ignores the font of the file would take Arial Bold for more, which overflows the boxes. */
+const fontWeight = 500;
 
 /** Rows below each other, with a line between them. */
 export function MessageFigure({ rows, ...look }: MessageFigureProps): JSX.Element {
-  const width = Math.max(...rows.map(({ lanes, right }) => namesWidth(lanes) + right));
+  const width = Math.max(...rows.map(({ lanes, right }) => namesWidth(lanes) + right + dotRoom));
   const topOf = (count: number): number => rows.slice(0, count).reduce((sum, { height }) => sum + height + rowGap, 0);
   return (
     <svg role="presentation" viewBox={`0 0 ${width} ${topOf(rows.length) - rowGap}`}>
       {rows.map((scene, i) => (
         <g key={topOf(i)} transform={`translate(0 ${topOf(i)})`}>
           {i > 0 && <path d={`M0 ${-rowGap / 4}H${width}`} stroke="var(--ink-dim)" strokeWidth={0.8} />}
-          <MessageRow scene={scene} {...look} />
+          <MessageRow scene={{ ...scene, right: scene.right + dotRoom }} fontWeight={fontWeight} {...look} />
         </g>
       ))}
     </svg>

@@ -55,10 +55,10 @@ export function messageRows(
   return isBlank ? rows.map((row) => ({ ...row, boxes: row.boxes.map((box) => withoutAnswer(box, t)) })) : rows;
 }
 
-/** The drawing empties the labels. But “learns x” and a folded retry would tell what they said. */
+/** The drawing empties the boxes that have a family. But “learns x” is an answer too, and an empty fold would puzzle. */
 function withoutAnswer(box: Box, t: Translate): Box {
   // All outcomes take the one look that is light enough to write on.
   if (isOutcome(box.kind)) return { ...box, kind: 'waiting', text: '', fullText: '' };
   const isRetry = box.kind === 'fold' && box.family !== null;
-  return isRetry ? { ...box, text: t('export.blank.retries'), fullText: t('export.blank.retries') } : box;
+  return isRetry ? { ...box, family: null, text: t('export.blank.retries'), fullText: t('export.blank.retries') } : box;
 }

@@ -10,7 +10,7 @@ import { readMarkup, type SvgNode, writeMarkup } from './svg-node';
 
 /** Some programs ignore a font in a file. Of the usual fonts, Arial is closest to the width for which the page places its texts. */
 export const narrowSans =
-  "'Source Sans 3', Arial, 'Liberation Sans', 'Noto Sans', 'Noto Sans SC', 'Microsoft YaHei', system-ui, sans-serif";
+  "'Source Sans 3', Arial, 'Liberation Sans', 'Noto Sans', 'Noto Sans SC', 'Microsoft YaHei', system-ui, 'DejaVu Sans', sans-serif";
 
 const mono = "'DejaVu Sans Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans SC', monospace";
 

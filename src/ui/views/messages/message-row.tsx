@@ -11,6 +11,7 @@ interface MessageRowProps {
   /** Without labels, messages have empty boxes, and neither colour nor shape tells what belongs there. */
   readonly hasLabels?: boolean;
   readonly boxHeight?: number;
+  readonly fontWeight?: number;
   /** A chosen step, and then its causes. All others fade. */
   readonly lit?: ReadonlySet<StepIndex> | undefined;
 }
@@ -65,6 +66,7 @@ export function LanesDrawing({
   families,
   hasLabels = true,
   boxHeight = sizes.boxHeight,
+  fontWeight = 600,
   lit,
 }: MessageRowProps): JSX.Element {
   // A message in flight has caused nothing yet.
@@ -75,7 +77,7 @@ export function LanesDrawing({
     isLit: lit && step !== null && lit.has(step),
   });
   return (
-    <g fontSize={sizes.fontSize} fontWeight={600} textAnchor="middle">
+    <g fontSize={sizes.fontSize} fontWeight={fontWeight} textAnchor="middle">
       {scene.lines.map((line) => (
         <path key={line.key} d={`M${line.x1} ${line.y}H${line.x2}`} {...lineLooks[line.life]} />
       ))}
