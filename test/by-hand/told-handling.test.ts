@@ -24,7 +24,7 @@ it.each([
   const { state, choose } = whiteboard(`protocol: ${protocol}`);
   choose(command);
   deliverOldest(state());
-  expect(handlingIn(scenesOf(state())).length).toBeGreaterThan(1);
+  expect(handlingIn(scenesOf(state())).at(-1)).toMatch(/^You deliver/);
   expect(handlingIn(chaptersIn(toldRun(state()), wholeRun).flatMap(({ scenes }) => scenes))).toEqual([]);
 
   const stretch = stretchUpTo(state(), 0);

@@ -88,6 +88,11 @@ describe('a report', () => {
     expect(reasons).toEqual([expect.stringContaining('alone'), 'As in step 23.', 'C is down.', 'As in step 23.']);
   });
 
+  it('names the messages that a loss of power destroys', async () => {
+    const rows = stepRowsOf(await written('---\nservers: 3\n---\nrun settled\nS3 create /a "x"\ndie S3', 'markdown'));
+    expect(rows.at(-1)?.[3]).toMatch(/^S3 loses power\.( “PROPOSAL 1\.1[^”]*” from S3 to S[12] is lost\.){2}$/);
+  });
+
   it('is the only format that takes --every-step', async () => {
     const { status, errors } = await answerTo(['run', 'cell-c3a', '--format', 'csv', '--every-step']);
     expect([status, errors.join()]).toEqual([2, expect.stringContaining('--every-step belongs to --format markdown')]);
@@ -138,7 +143,7 @@ describe('a run by hand', () => {
   });
 
   it('keeps all its claims in the story for programs', async () => {
-    expect(await written(duelByHand, 'story-json')).toContain('You decide what happens next.');
+    expect(await written(electionByHand, 'story-json')).toContain('You decide what happens next.');
   });
 
   it('has the labels of the report in Mermaid, and a cross for a dropped message', async () => {

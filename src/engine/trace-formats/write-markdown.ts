@@ -6,7 +6,7 @@ import type { AnyTrace } from '../runs/any-trace';
 import { exactLines } from '../runs/exact-lines';
 import { madeRunOf } from '../runs/made-run';
 import { scenarioText } from '../runs/scenario-text';
-import { chapterRanges } from './report/chapter-ranges';
+import { chaptersWithin } from './report/chapters-within';
 import { escaped, heading, paragraph } from './report/markdown';
 import { opening } from './report/opening';
 import type { ReportedRun } from './report/reported-run';
@@ -24,7 +24,7 @@ export function* writeMarkdown(trace: AnyTrace, entry: ProtocolEntry, options: W
     exchangeOf(trace, entry.portrait, annotator, length);
     yield '';
   }
-  yield* writeChapters(run, yield* chapterRanges(run, range, notes), options);
+  yield* writeChapters(run, yield* chaptersWithin(run, range, notes), options);
   yield* invariants(run, range.to);
   // No scenario reproduces a run that was observed in real logs.
   if (entry.continued === undefined) yield* scenario(run, title);

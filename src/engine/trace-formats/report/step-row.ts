@@ -3,7 +3,7 @@ import type { Instant, ProcessId, StepIndex } from '../../kernel/ids';
 import type { ProcessEvent, ProtocolTypes } from '../../kernel/protocol';
 import type { Step } from '../../kernel/trace';
 import { nameIn } from '../../kernel/world';
-import type { ExchangeStep } from '../../messages/exchange-types';
+import type { ExchangeStep, SentMessage } from '../../messages/exchange-types';
 import { messageLabel } from '../../story/message-label';
 import { ownName } from '../../story/own-name';
 import { actSentence } from './act-sentence';
@@ -78,24 +78,21 @@ export function rowText(
 const labelOf = ({ trace, entry, words }: ReportedRun, message: ProtocolTypes['message']): string =>
   words(messageLabel(entry.portrait, message, trace.setup));
 
-function causeOf(run: ReportedRun, step: Step<ProtocolTypes>, { sends }: ExchangeStep): string | null {
+function causeOf(run: ReportedRun, step: Step<ProtocolTypes>, { sends, arrivals }: ExchangeStep): string | null {
   const { trace, words } = run;
   const { occurrence } = step;
   switch (occurrence.type) {
     case 'act': {
       const sentence = actSentence(run, occurrence.act, step.index);
-      return sentence && words(sentence);
+      const losses = arrivals
+        .filter(({ isKept }) => isKept)
+        .map(({ send, message }) => lossText(run, send.from, message));
+      return sentence && joined([words(sentence), ...losses]);
     }
     case 'boot':
       return words('export.report.boot');
-    case 'lost': {
-      const { content, from, process } = occurrence;
-      return words('export.report.drop', {
-        label: labelOf(run, content),
-        from: nameIn(trace, from),
-        to: nameIn(trace, process),
-      });
-    }
+    case 'lost':
+      return lossText(run, occurrence.from, { to: occurrence.process, content: occurrence.content });
     case 'event': {
       const { event } = occurrence;
       const isWork = event.kind === 'timer' && trace.protocol.workTimers?.includes(event.timer);
@@ -103,6 +100,13 @@ function causeOf(run: ReportedRun, step: Step<ProtocolTypes>, { sends }: Exchang
     }
   }
 }
+
+const lossText = (run: ReportedRun, from: ProcessId, { to, content }: SentMessage): string =>
+  run.words('export.report.drop', {
+    label: labelOf(run, content),
+    from: nameIn(run.trace, from),
+    to: nameIn(run.trace, to),
+  });
 
 function eventText(run: ReportedRun, event: ProcessEvent<ProtocolTypes>, isIgnored: boolean): string {
   const { trace, entry, words } = run;
