@@ -1,7 +1,6 @@
 import type { ProtocolEntry } from '../kernel/entry';
-import { frameInterval } from '../kernel/run';
 import { toArray } from '../kernel/vector';
-import { exchangeOf } from '../messages/exchange';
+import { exchangeInParts } from '../messages/exchange-in-parts';
 import type { AnyTrace } from '../runs/any-trace';
 import { exactLines } from '../runs/exact-lines';
 import { madeRunOf } from '../runs/made-run';
@@ -20,10 +19,7 @@ export function* writeMarkdown(trace: AnyTrace, entry: ProtocolEntry, options: W
   const run: ReportedRun = { trace, entry, words };
   const range = clipped(trace, options.range ?? wholeRun);
   yield* opening(run, title, range);
-  for (let length = frameInterval; length <= range.to; length += frameInterval) {
-    exchangeOf(trace, entry.portrait, annotator, length);
-    yield '';
-  }
+  for (const _ of exchangeInParts(trace, entry.portrait, annotator, range.to + 1)) yield '';
   yield* writeChapters(run, yield* chaptersWithin(run, range, notes), options);
   yield* invariants(run, range.to);
   // No scenario reproduces a run that was observed in real logs.

@@ -73,8 +73,7 @@ function* rowsIn(
       continue;
     }
     const context = contextOf(step);
-    // The reasons of the shipped rules would be untrue of a rule that the user has written.
-    const account = context && !trace.setup.code ? annotator?.account?.(context) : null;
+    const account = context && annotator?.account?.(context);
     const row = stepRow(run, step, exchanged, account ?? null);
     if (row === null) continue;
     const both: StepRow | null = open && !hasEveryStep ? merged(open, row) : null;

@@ -1,5 +1,5 @@
 import type { Translate } from '../../../engine/i18n/translator';
-import { exchangeOf } from '../../../engine/messages/exchange';
+import { exchangeInParts } from '../../../engine/messages/exchange-in-parts';
 import type { Exchange } from '../../../engine/messages/exchange-types';
 import { rowsOf } from '../../../engine/messages/rows';
 import { type Box, isOutcome, type Scene } from '../../../engine/messages/scene-types';
@@ -8,8 +8,6 @@ import { inParts } from '../../../ui/in-parts';
 import { laneChoiceOf, shownLanes } from '../../../ui/views/messages/lane-choice';
 import type { StagePart } from './stage-svg';
 
-const stepsAtOnce = 500;
-
 /** Reads the messages of a run up to the end of a range, while the page responds. */
 export async function loadExchange(
   { trace, entry }: Pick<StagePart, 'trace' | 'entry'>,
@@ -17,14 +15,7 @@ export async function loadExchange(
   signal: AbortSignal,
 ): Promise<Exchange> {
   const annotator = await entry.annotator?.();
-  function* read(): Generator<void, Exchange> {
-    for (let length = stepsAtOnce; length <= to; length += stepsAtOnce) {
-      exchangeOf(trace, entry.portrait, annotator, length);
-      yield;
-    }
-    return exchangeOf(trace, entry.portrait, annotator, to + 1);
-  }
-  return inParts(read(), signal);
+  return inParts(exchangeInParts(trace, entry.portrait, annotator, to + 1), signal);
 }
 
 interface RowLook {
