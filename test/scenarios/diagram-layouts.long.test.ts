@@ -5,7 +5,7 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { readScript } from '../../src/engine/scenario/read-script';
-import { textWidth } from '../../src/ui/layout/text-width';
+import { textWidth } from '../../src/engine/text/text-width';
 import { chartsOf } from '../../src/ui/views/states/charts';
 import { overlap, type Rect, stripsOf } from '../../src/ui/views/states/geometry';
 import { groupHead, padding } from '../../src/ui/views/states/measure-drawing';

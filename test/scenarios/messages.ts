@@ -7,7 +7,7 @@ import type { Exchange } from '../../src/engine/messages/exchange-types';
 import { layOut } from '../../src/engine/messages/layout';
 import { rowsOf } from '../../src/engine/messages/rows';
 import { sceneOf } from '../../src/engine/messages/scene';
-import { type Scene, sizes } from '../../src/engine/messages/scene-types';
+import { type MessageScene, sizes } from '../../src/engine/messages/scene-types';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { textWidth } from '../../src/engine/text/text-width';
 
@@ -34,7 +34,7 @@ export async function problemsOfMessages(trace: AnyTrace, entry: ProtocolEntry):
   return [...new Set([...problems, ...problemsOfFlights(exchange, everything)])];
 }
 
-const endedArrows = (scenes: readonly Scene[]): string =>
+const endedArrows = (scenes: readonly MessageScene[]): string =>
   scenes
     .flatMap(({ arrows }) => arrows)
     .filter(({ ended }) => ended !== null && ended <= range.to)
@@ -42,7 +42,7 @@ const endedArrows = (scenes: readonly Scene[]): string =>
     .sort()
     .join();
 
-function* problemsOfBoxes({ boxes }: Scene): Generator<string> {
+function* problemsOfBoxes({ boxes }: MessageScene): Generator<string> {
   const sorted = boxes.toSorted((a, b) => a.y - b.y || a.x - b.x);
   for (const [i, { x, y, width, text }] of sorted.entries()) {
     const next = sorted[i + 1];
@@ -52,7 +52,7 @@ function* problemsOfBoxes({ boxes }: Scene): Generator<string> {
   }
 }
 
-function* problemsOfArrows({ arrows, boxes, lanes }: Scene): Generator<string> {
+function* problemsOfArrows({ arrows, boxes, lanes }: MessageScene): Generator<string> {
   const byKey = new Map(boxes.map((box) => [box.key, box]));
   const byLane = new Map(lanes.map(({ y, process }) => [process, boxes.filter((box) => box.y === y)]));
   let previousEnd = 0;
@@ -74,7 +74,7 @@ function* problemsOfArrows({ arrows, boxes, lanes }: Scene): Generator<string> {
 }
 
 /** The arrows that have not ended must be the messages that the world still has. */
-function problemsOfFlights({ trace }: Exchange, { arrows }: Scene): readonly string[] {
+function problemsOfFlights({ trace }: Exchange, { arrows }: MessageScene): readonly string[] {
   const drawn = arrows.filter(({ fate }) => fate === 'flying').map(({ sent, to }) => `${sent} to ${to}`);
   const real = undelivered(trace.head.world)
     .filter(({ parcel }) => parcel.type === 'message')

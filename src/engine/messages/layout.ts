@@ -1,7 +1,7 @@
+import { firstIndex } from '../kernel/first-index';
 import { type StepIndex, stepIndex } from '../kernel/ids';
 import { oncePer } from '../kernel/once-per';
 import type { Exchange } from './exchange-types';
-import { firstIndex } from './first-index';
 import { placeStep } from './place-step';
 import { findOrAdd } from './recent';
 import { emptySheet, gaps, type LayoutOptions, type Sheet } from './sheet';

@@ -1,10 +1,10 @@
+import { firstIndex } from '../kernel/first-index';
 import type { Instant, ProcessId } from '../kernel/ids';
 import type { Exchange, ExchangeStep, Life, Mark, Send, SentMessage } from './exchange-types';
-import { firstIndex } from './first-index';
 import { hasArrow } from './place-arrival';
 import { placeStep, showsStep } from './place-step';
 import { sceneOfSheet } from './scene';
-import type { Scene } from './scene-types';
+import type { MessageScene } from './scene-types';
 import { addLabel, emptySheet, endFlight, firstLives, gaps, type LayoutOptions, rightOf, type Sheet } from './sheet';
 
 /** A picture with more rows is too long to read, and too high for the canvas of some browsers. */
@@ -39,7 +39,11 @@ type Piece = ExchangeStep[];
  * A range of steps, wrapped into rows. An arrow that crosses the end of a row gets its label again in the row in which it ends. A row
  * is wider than `width` only if a single label or arrow is. Null if there are more than `mostRows`.
  */
-export function rowsOf(exchange: Exchange, options: LayoutOptions, { from, to, width }: RowRange): Scene[] | null {
+export function rowsOf(
+  exchange: Exchange,
+  options: LayoutOptions,
+  { from, to, width }: RowRange,
+): MessageScene[] | null {
   const { setup } = exchange.trace;
   const blank = emptySheet(setup, options);
   const steps = exchange.steps.slice(Math.max(0, from), Math.min(to + 1, exchange.length));
@@ -58,7 +62,7 @@ export function rowsOf(exchange: Exchange, options: LayoutOptions, { from, to, w
     lives: livesAfter(firstLives(setup), exchange.steps.slice(0, Math.max(0, from))),
     at: null,
   };
-  const rows: Scene[] = [];
+  const rows: MessageScene[] = [];
   do {
     if (rows.length === mostRows) return null;
     const taken = pieces.splice(0, lengthOfRow(start, pieces.slice(0, mostPieces + 1), width, leftOut)).flat();

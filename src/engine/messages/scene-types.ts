@@ -5,7 +5,7 @@ import type { Life, Mark, SentMessage } from './exchange-types';
 export const sizes = { fontSize: 14, boxHeight: 24, lanePitch: 52 } as const;
 
 /** A part of the diagram, ready to draw in this order: lines, breaks, arrows, boxes. The names stand left of `left`. */
-export interface Scene {
+export interface MessageScene {
   readonly left: number;
   readonly right: number;
   readonly height: number;

@@ -1,8 +1,8 @@
+import { firstIndex } from '../kernel/first-index';
 import { boxText } from './box-text';
-import { firstIndex } from './first-index';
 import { foldText } from './folds';
 import { type Layout, xOfStep } from './layout';
-import { type Arrow, type Box, type LaneLine, type Scene, sizes } from './scene-types';
+import { type Arrow, type Box, type LaneLine, type MessageScene, sizes } from './scene-types';
 import { type Flight, rightOf, type Sheet, type Track } from './sheet';
 
 export interface Sight {
@@ -25,7 +25,7 @@ const approach = { share: 0.8, width: 16 } as const;
 const yOf = (row: number, { lanePitch = sizes.lanePitch }: Sight): number => margins.top + row * lanePitch;
 
 /** What is in sight and has happened. */
-export const sceneOf = (layout: Layout, sight: Sight): Scene =>
+export const sceneOf = (layout: Layout, sight: Sight): MessageScene =>
   sceneOfSheet(
     layout.sheet,
     { ...sight, playhead: Math.min(sight.playhead, layout.length - 1) },
@@ -33,7 +33,7 @@ export const sceneOf = (layout: Layout, sight: Sight): Scene =>
   );
 
 /** Arrows in flight end at `head`. */
-export function sceneOfSheet(sheet: Sheet, sight: Sight, head: number): Scene {
+export function sceneOfSheet(sheet: Sheet, sight: Sight, head: number): MessageScene {
   const { left, right } = sight;
   const tracks = [...sheet.tracks.values()];
   const arrows = sheet.bundles

@@ -1,3 +1,4 @@
+import { firstIndex } from '../kernel/first-index';
 import { type Instant, instant } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
@@ -88,21 +89,9 @@ export const secondAt = ({ seconds, instants }: Scale, when: number): number => 
 
 /** Interpolates linearly. Outside the known range it returns the nearest end. */
 export function between(from: readonly number[], to: readonly number[], value: number): number {
-  const next = firstAbove(from, value);
+  const next = firstIndex(from, (number) => number > value);
   if (next === 0) return to[0] ?? 0;
   if (next >= from.length) return to.at(-1) ?? 0;
   const [a = 0, b = 0, c = 0, d = 0] = [from[next - 1], from[next], to[next - 1], to[next]];
   return c + ((value - a) / (b - a)) * (d - c);
-}
-
-/** The first position with a greater number. */
-function firstAbove(numbers: readonly number[], value: number): number {
-  let low = 0;
-  let high = numbers.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((numbers[middle] ?? 0) > value) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -1,12 +1,12 @@
 import { type ComponentType, createContext, type JSX, use } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { type Claim, isWhatIf } from '../../engine/kernel/story';
+import { textWidth } from '../../engine/text/text-width';
 import { suggestion } from '../../state/page/suggestion';
 import { nextQuestion } from '../../state/page/what-next';
 import { isUsersTurn } from '../../state/player/by-hand';
 import { canUndo } from '../../state/player/history';
 import { usePlayer } from '../../state/player/use-player';
-import { textWidth } from '../layout/text-width';
 import { useLayout } from '../layout/use-layout';
 import { NextQuestion } from './next-question';
 import { useHasUndo } from './undo-button';

@@ -1,9 +1,9 @@
 import { type JSX, type PropsWithChildren, useLayoutEffect, useRef } from 'react';
+import { textWidth } from '../../engine/text/text-width';
 import { isChanged } from '../../state/player/branches';
 import { isUsersTurn } from '../../state/player/by-hand';
 import { headingIn } from '../../state/player/heading';
 import { usePlayer } from '../../state/player/use-player';
-import { textWidth } from '../layout/text-width';
 import { useIsOver, useStoryMeasures } from '../use-story';
 import { useAsked } from './asking';
 import { useOnwardWidth } from './onward';

@@ -1,6 +1,6 @@
+import { textWidth } from '../../engine/text/text-width';
 import { designs } from '../layout/designs';
 import type { Measures } from '../layout/measures';
-import { textWidth } from '../layout/text-width';
 
 /** How much smaller a text is than its design. `double` has two lines. `tiny` is for long answers on a phone. */
 export type Fit = 'full' | 'small' | 'smaller' | 'double' | 'tiny';

@@ -1,5 +1,5 @@
 import { type Cell, isToken } from '../../engine/kernel/story';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { type AlignedLog, type CellRow, cellsIn, columnsOf, hasTermLabels, type Log, linedUp } from './card-cells';
 import { diskRoom, namedCells } from './card-disk';
 import type { CardProps } from './card-props';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { Token } from '../../engine/kernel/story';
 import { isVote } from '../../engine/story/ballot-text';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { eraClass } from './mark';
 
 export type Halves = readonly [title: string, detail: string];

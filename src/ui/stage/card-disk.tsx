@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { type Cell, isToken, type Token } from '../../engine/kernel/story';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { type CellRow, cellsWithin, earlierMark, hasTermLabels, type RowCell } from './card-cells';
 import type { CardProps } from './card-props';
 import { paintOf } from './era-colour';

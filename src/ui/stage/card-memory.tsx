@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { isDown, isToken, type Place, type Token } from '../../engine/kernel/story';
 import { asShortMark, shortLabel } from '../../engine/story/ballot-text';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { entryOf, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
 import { dialOf, isUpright, memoryOf } from './dial';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { describePart } from '../../engine/story/describe-disk';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import type { CardProps } from './card-props';
 import { dialOf, hasHeading, insetOf } from './dial';
 import { padlock, pauseBars, Sign } from './pieces';

@@ -2,7 +2,7 @@ import { type JSX, memo } from 'react';
 import { shallow } from 'zustand/shallow';
 import { isDown, isInferred, type Place } from '../../engine/kernel/story';
 import type { ScaledRing } from '../../engine/story/rings';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { Disk, diskPad } from './card-disk';
 import { CardFooter } from './card-footer';
 import { Memory } from './card-memory';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { sidesOf } from '../../engine/kernel/world';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { paintOf } from './era-colour';
 import { type Sky, within } from './flights';
 import { type HeldMessage as HeldItem, heldScale } from './held';

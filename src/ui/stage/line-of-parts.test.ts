@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { firstFitting } from './line-of-parts';
 
 it('a word on a card becomes a little smaller before it disappears', () => {

@@ -1,7 +1,7 @@
 import type { Translate } from '../../engine/i18n/translator';
 import type { Sentence } from '../../engine/kernel/describe';
 import { isToken, type Token } from '../../engine/kernel/story';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { markWidth } from './mark';
 
 /** A word or a mark in a line on a card. `x` is the left end of a word and the centre of a mark. */

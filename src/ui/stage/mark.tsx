@@ -1,6 +1,6 @@
 import { type JSX, memo } from 'react';
 import type { Era, Token } from '../../engine/kernel/story';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { eraName, paintOf } from './era-colour';
 
 type MarkProps = Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'> & {

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { Token } from '../../engine/kernel/story';
 import { asShortMark } from '../../engine/story/ballot-text';
-import { textWidth } from '../layout/text-width';
+import { textWidth } from '../../engine/text/text-width';
 import { BallotPill, ballotWidths, type Halves } from './ballot-pill';
 import { paintOf } from './era-colour';
 import { eraClass, Mark, markWidth } from './mark';

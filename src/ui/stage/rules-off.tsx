@@ -2,9 +2,9 @@ import { type JSX, useMemo } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { currentTrace } from '../../engine/runs/selectors';
 import { type RulesOfRun, rulesOffText } from '../../engine/story/rules-off';
+import { textWidth } from '../../engine/text/text-width';
 import { usePlayer } from '../../state/player/use-player';
 import type { Kind, Measures } from '../layout/measures';
-import { textWidth } from '../layout/text-width';
 
 /** The banner that names the rules that are off. If all are on, it has no lines and no height. */
 export interface Banner {

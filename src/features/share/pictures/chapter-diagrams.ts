@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import type { Translate } from '../../../engine/i18n/translator';
 import type { Exchange } from '../../../engine/messages/exchange-types';
 import { mostRows } from '../../../engine/messages/rows';
-import type { Scene } from '../../../engine/messages/scene-types';
+import type { MessageScene } from '../../../engine/messages/scene-types';
 import { chapterRanges } from '../../../engine/trace-formats/chapter-ranges';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { inParts } from '../../../ui/in-parts';
@@ -43,7 +43,7 @@ function* drawChapters(
   easel: Easel,
 ): Generator<void, readonly ChapterDiagram[] | null> {
   const print = printer({ theme: 'white', t }, easel);
-  const draw = (Drawing: typeof MessageFigure, rows: readonly Scene[]): string =>
+  const draw = (Drawing: typeof MessageFigure, rows: readonly MessageScene[]): string =>
     print(createElement(Drawing, { rows, families: entry.portrait.families, hasLabels: true }));
   const diagrams: ChapterDiagram[] = [];
   let count = 0;

@@ -1,11 +1,11 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { type Arrow, type Box, type Scene, sizes } from '../../../engine/messages/scene-types';
+import { type Arrow, type Box, type MessageScene, sizes } from '../../../engine/messages/scene-types';
 import { textWidth } from '../../../engine/text/text-width';
 import { baseline, LanesDrawing, MessageRow, namesWidth } from '../../../ui/views/messages/message-row';
 
 interface MessageFigureProps {
-  readonly rows: readonly Scene[];
+  readonly rows: readonly MessageScene[];
   readonly families: readonly string[];
   readonly hasLabels: boolean;
 }
@@ -58,7 +58,7 @@ export function MessageKey({ rows, ...look }: MessageFigureProps): JSX.Element {
   );
 }
 
-const emptyScene: Scene = {
+const emptyScene: MessageScene = {
   left: 0,
   right: sample.width,
   height: keyHeight,
@@ -70,12 +70,15 @@ const emptyScene: Scene = {
 };
 
 /** The first of each kind of sign, in small. */
-function samplesIn(rows: readonly Scene[], hasLabels: boolean): readonly { name: string; scene: Scene }[] {
-  const arrow = (fate: Arrow['fate']): Scene | undefined => {
+function samplesIn(
+  rows: readonly MessageScene[],
+  hasLabels: boolean,
+): readonly { name: string; scene: MessageScene }[] {
+  const arrow = (fate: Arrow['fate']): MessageScene | undefined => {
     const found = rows.flatMap(({ arrows }) => arrows).find((each) => each.fate === fate);
     return found && { ...emptyScene, arrows: [{ ...found, isRefusal: false, x1: 0, y1: 0, x2: sample.width, y2: 0 }] };
   };
-  const box = (isSample: (box: Box) => boolean): Scene | undefined => {
+  const box = (isSample: (box: Box) => boolean): MessageScene | undefined => {
     const found = rows.flatMap(({ boxes }) => boxes).find(isSample);
     return found && { ...emptyScene, boxes: [{ ...found, x: 0, y: 0, width: sample.width, text: '', fullText: '' }] };
   };

@@ -2,7 +2,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import { exchangeInParts } from '../../../engine/messages/exchange-in-parts';
 import type { Exchange } from '../../../engine/messages/exchange-types';
 import { rowsOf } from '../../../engine/messages/rows';
-import { type Box, isOutcome, type Scene } from '../../../engine/messages/scene-types';
+import { type Box, isOutcome, type MessageScene } from '../../../engine/messages/scene-types';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { inParts } from '../../../ui/in-parts';
 import { laneChoiceOf, shownLanes } from '../../../ui/views/messages/lane-choice';
@@ -32,7 +32,7 @@ export function messageRows(
   exchange: Exchange,
   { from, to }: StepRange,
   { width, isBlank, t }: RowLook,
-): readonly Scene[] | null {
+): readonly MessageScene[] | null {
   const { setup } = exchange.trace;
   const choice = laneChoiceOf(setup);
   const options = {

@@ -4,7 +4,7 @@ import type { Era, Token } from '../../../engine/kernel/story';
 import { nameIn, positionOf } from '../../../engine/kernel/world';
 import { isVote, shortLabel } from '../../../engine/story/ballot-text';
 import { messageLabel } from '../../../engine/story/message-label';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { paintOf } from '../../stage/era-colour';
 import type { Sky } from '../../stage/flights';
 import { cargoOf } from '../../stage/pill';

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../engine/i18n/translator';
 import type { LogEntry } from '../../../engine/kernel/story';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 
 /** The sizes of the texts, in the units of the drawing. A label is always the largest. */
 export const sizes = { label: 20, command: 18, small: 16, noOp: 15 } as const;

@@ -1,5 +1,5 @@
 import type { Translate } from '../../../engine/i18n/translator';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import type { Room } from '../../layout/use-room';
 import { cellText, cellWidth, type Detail, inset, sizes } from './cell-text';
 import { type Column, columnsOf, entriesAt, longest, slotsThatFit } from './columns';

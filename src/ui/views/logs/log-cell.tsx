@@ -3,7 +3,7 @@ import type { JSX } from 'react';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { LogEntry, LogRow } from '../../../engine/kernel/story';
-import { cutTo, textWidth } from '../../layout/text-width';
+import { cutTo, textWidth } from '../../../engine/text/text-width';
 import { eraColour, eraInk, paintOf } from '../../stage/era-colour';
 import { cellText, commandOf, type Detail, inset, sizes } from './cell-text';
 import type { Column } from './columns';

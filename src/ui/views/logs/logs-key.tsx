@@ -1,7 +1,7 @@
 // biome-ignore-all lint/a11y/noAriaHiddenOnFocusable: these SVG elements take no focus
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { sizes } from './cell-text';
 import { entriesAt } from './columns';
 import { keySize, type Layout } from './layout';

@@ -5,7 +5,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import { nameIn } from '../../../engine/kernel/world';
 import { boxText } from '../../../engine/messages/box-text';
 import type { Exchange, Send } from '../../../engine/messages/exchange-types';
-import type { Scene } from '../../../engine/messages/scene-types';
+import type { MessageScene } from '../../../engine/messages/scene-types';
 import { fieldsOfMessage } from '../../../engine/story/message-fields';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
@@ -85,7 +85,7 @@ function messageOf({ steps }: Exchange, { step, arrow, label }: Picked, t: Trans
 }
 
 /** What is in sight, in the order of the steps, for a screen reader. */
-export function SceneText({ scene: { lanes, boxes, arrows, breaks } }: { readonly scene: Scene }): JSX.Element {
+export function SceneText({ scene: { lanes, boxes, arrows, breaks } }: { readonly scene: MessageScene }): JSX.Element {
   const t = useWords();
   const nameOf = (id: ProcessId): string => lanes.find(({ process }) => process === id)?.name ?? '';
   const lines = [

@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Arrow, Box, Scene } from '../../../engine/messages/scene-types';
+import type { Arrow, Box, MessageScene } from '../../../engine/messages/scene-types';
 import { MessageRow } from './message-row';
 import { pickAt } from './pick';
 import { fitLanes, followingLeft } from './viewport';
 
-function sceneWith(text: string, isRefusal = false, fate: Arrow['fate'] = 'used'): Scene {
+function sceneWith(text: string, isRefusal = false, fate: Arrow['fate'] = 'used'): MessageScene {
   const family = isRefusal ? 'no' : 'yes';
   const box = {
     key: 'b',
@@ -23,7 +23,7 @@ function sceneWith(text: string, isRefusal = false, fate: Arrow['fate'] = 'used'
   return { left: 0, right: 300, height: 140, lanes: [], lines: [], breaks: [], boxes: [box], arrows: [arrow] };
 }
 
-const drawn = (scene: Scene, hasLabels = true): string =>
+const drawn = (scene: MessageScene, hasLabels = true): string =>
   renderToStaticMarkup(<MessageRow scene={scene} families={['yes', 'no']} hasLabels={hasLabels} />);
 
 it('tells a refusal and each fate apart without colour', () => {

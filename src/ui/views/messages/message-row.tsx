@@ -1,11 +1,11 @@
 import type { JSX } from 'react';
 import type { StepIndex } from '../../../engine/kernel/ids';
-import { type Arrow, type Box, type LaneLine, type Scene, sizes } from '../../../engine/messages/scene-types';
-import { textWidth } from '../../layout/text-width';
+import { type Arrow, type Box, type LaneLine, type MessageScene, sizes } from '../../../engine/messages/scene-types';
+import { textWidth } from '../../../engine/text/text-width';
 import { badColour, boxLook, endOutline, familyColour, shaftOutline } from './looks';
 
 interface MessageRowProps {
-  readonly scene: Scene;
+  readonly scene: MessageScene;
   /** Those of the portrait. They choose the colours. */
   readonly families: readonly string[];
   /** Without labels, messages have empty boxes, and neither colour nor shape tells what belongs there. */
@@ -50,7 +50,7 @@ export function MessageRow(props: MessageRowProps): JSX.Element {
 }
 
 /** The length of each long wait. */
-export const Durations = ({ breaks }: Pick<Scene, 'breaks'>): JSX.Element => (
+export const Durations = ({ breaks }: Pick<MessageScene, 'breaks'>): JSX.Element => (
   <g fontSize={sizes.fontSize} textAnchor="middle" fill="var(--ink-2)">
     {breaks.map(({ step, x, y, width, text }) => (
       <text key={step} x={x + width / 2} y={y + baseline}>

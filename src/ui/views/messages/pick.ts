@@ -1,5 +1,5 @@
 import type { StepIndex } from '../../../engine/kernel/ids';
-import { type Arrow, type Scene, sizes } from '../../../engine/messages/scene-types';
+import { type Arrow, type MessageScene, sizes } from '../../../engine/messages/scene-types';
 import { isShortened } from './looks';
 
 /** A step that the user has chosen in the diagram, and the message by which they did. */
@@ -13,7 +13,7 @@ export interface Picked {
 const reach = 12;
 
 /** A label leads to the step that sends it, and an arrow to the step in which it ends. Null beside everything. */
-export function pickAt({ boxes, arrows }: Scene, x: number, y: number): Picked | null {
+export function pickAt({ boxes, arrows }: MessageScene, x: number, y: number): Picked | null {
   const box = boxes.find(
     (each) => each.x <= x && x <= each.x + each.width && Math.abs(each.y - y) <= sizes.boxHeight / 2,
   );

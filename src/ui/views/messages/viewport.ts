@@ -1,4 +1,4 @@
-import { type Scene, sizes } from '../../../engine/messages/scene-types';
+import { type MessageScene, sizes } from '../../../engine/messages/scene-types';
 
 /** The row above the lanes, which has the durations. */
 export const headHeight = 20;
@@ -17,4 +17,4 @@ export function fitLanes(count: number, room: number): Readonly<Record<'pitch' |
 }
 
 /** Where the strip of the first lane begins. */
-export const topOf = ({ lanes }: Scene, pitch: number): number => (lanes[0]?.y ?? 0) - pitch / 2;
+export const topOf = ({ lanes }: MessageScene, pitch: number): number => (lanes[0]?.y ?? 0) - pitch / 2;

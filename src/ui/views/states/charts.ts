@@ -3,7 +3,7 @@ import { type Diagram, down, type StateChange } from '../../../engine/kernel/dia
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { arrowFor } from '../../../engine/story/state-changes';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { closeUpsOf, hasAll } from './close-ups';
 import { sheetWith } from './figure-now';
 import { cheapest, type Point, type Size } from './geometry';

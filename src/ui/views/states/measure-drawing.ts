@@ -1,6 +1,6 @@
 import { type Arrow, type Drawing, type DrawnState, down } from '../../../engine/kernel/diagram';
 import { oncePer } from '../../../engine/kernel/once-per';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { type Corridor, corridorsOf, isLabelledAbove, sideOfLoop } from './corridors';
 import { type Size, sum } from './geometry';
 import { reserve, type Track, totalOf, tracksFor, widen } from './tracks';

@@ -1,6 +1,6 @@
 import type { Arrow, Drawing, DrawnState } from '../../../engine/kernel/diagram';
 import { oncePer } from '../../../engine/kernel/once-per';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { type Corridor, isLabelledAbove, sideOfLoop, stateIn } from './corridors';
 import { detour, type Route } from './detour';
 import { around, type Point, type Rect, type Size, sum } from './geometry';

@@ -1,4 +1,4 @@
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import type { Point, Rect, Size } from './geometry';
 import { groupHead, padding } from './measure-drawing';
 import { nameSize } from './wording';

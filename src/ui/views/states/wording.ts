@@ -2,7 +2,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import type { Code } from '../../../engine/kernel/code';
 import type { Arrow, DrawnState } from '../../../engine/kernel/diagram';
 import { ownName, type Speaker } from '../../../engine/story/own-name';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { cheapest, type Size } from './geometry';
 
 export const nameSize = 18;

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { isDown, isToken, type Place } from '../../../engine/kernel/story';
 import { at, slice } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { short } from './lanes';
 import type { LanesProps } from './past-time';
 import { laneTop, type TimeLayout } from './time-layout';

@@ -3,7 +3,7 @@ import { oncePer } from '../../../engine/kernel/once-per';
 import { type Cell, isDown, isToken, type Place, type Token } from '../../../engine/kernel/story';
 import { slice } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import type { TimeLayout } from './time-layout';
 import { positionOf, type TimeScale } from './time-scale';
 

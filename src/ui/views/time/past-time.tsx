@@ -2,7 +2,7 @@ import { type ComponentType, type JSX, memo, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Duration } from '../../../engine/kernel/ids';
 import type { Flight, Telling } from '../../../engine/story/telling';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import { eraColour, eraName } from '../../stage/era-colour';
 import { arrowPaths, arrowsOn, headOf, lineOf } from './arrows';
 import { type Bar, barPaths, barsOf, cutLines, roundedBar, short } from './lanes';

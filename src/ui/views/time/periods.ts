@@ -1,6 +1,6 @@
 import { at, lowerBound, type Vector } from '../../../engine/kernel/vector';
 import type { Period } from '../../../engine/story/telling';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import type { TimeLayout } from './time-layout';
 import { positionOf, type TimeScale } from './time-scale';
 

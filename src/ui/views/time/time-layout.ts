@@ -1,6 +1,6 @@
+import { textWidth } from '../../../engine/text/text-width';
 import { usualLanes } from '../../layout/heights-of';
 import type { Kind, Measures } from '../../layout/measures';
-import { textWidth } from '../../layout/text-width';
 
 /** Where the lanes are, in design units of the page. */
 export interface TimeLayout {

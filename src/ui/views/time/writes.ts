@@ -2,7 +2,7 @@ import type { Instant } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { slice } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import type { LanesProps } from './past-time';
 import type { TimeLayout } from './time-layout';
 import { positionOf } from './time-scale';

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../engine/i18n/translator';
 import type { TreeServer, Znode, ZnodeTree } from '../../../engine/kernel/znodes';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 import type { Room } from '../../layout/use-room';
 import { rowWindow, type Viewport } from '../../panels/windowing';
 import { textSizeIn } from '../text-size';

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../engine/i18n/translator';
 import type { Znode, ZnodeCopy, ZnodeNote } from '../../../engine/kernel/znodes';
-import { textWidth } from '../../layout/text-width';
+import { textWidth } from '../../../engine/text/text-width';
 
 /** All texts of the tree have this size, in the units of the drawing. */
 export const fontSize = 20;

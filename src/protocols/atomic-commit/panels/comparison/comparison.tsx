@@ -1,13 +1,13 @@
 import { type CSSProperties, type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { Registry } from '../../../../engine/runs/registry';
+import { textWidth } from '../../../../engine/text/text-width';
 import type { PageState } from '../../../../state/page/contract';
 import { currentState } from '../../../../state/page/current-run';
 import { isStartByHand } from '../../../../state/page/open-and-play';
 import { showAlone } from '../../../../state/page/show-alone';
 import { usePageStore } from '../../../../state/page/use-page';
 import { Button, Tabs } from '../../../../ui/controls';
-import { textWidth } from '../../../../ui/layout/text-width';
 import { Cover } from '../../../../ui/modal/cover';
 import { type FaultName, faultNames, type VariantName } from '../../explain/faults/fault-run';
 import { type Moment, sameMoment } from '../../explain/faults/moments';

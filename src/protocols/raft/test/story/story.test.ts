@@ -12,7 +12,7 @@ import { runLine } from '../../../../engine/runs/command-line';
 import { foresee } from '../../../../engine/runs/foresee';
 import { perform } from '../../../../engine/scenario/play';
 import { tell } from '../../../../engine/story/telling';
-import { textWidth } from '../../../../ui/layout/text-width';
+import { textWidth } from '../../../../engine/text/text-width';
 import { scriptOf } from '../../../shared/test/script';
 import { raftEntry } from '../../entries';
 import { portrait } from '../../explain/portrait';

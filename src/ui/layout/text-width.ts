@@ -1,1 +1,0 @@
-export { cutTo, textWidth } from '../../engine/text/text-width';
