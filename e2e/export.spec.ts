@@ -142,9 +142,9 @@ test('the preview is the figure of the view on the screen, on white, and the use
   await toEnd(page);
   await page.getByTestId('view-logs').click();
   await openExport(page);
-  const [width, height] = pngSize((await saved(page, 'png')).bytes);
-  // Five logs fill less than half of their room.
-  expect(height / 2).toBeLessThan(600);
+  const [width] = pngSize((await saved(page, 'png')).bytes);
+  // Without cropping, the table is about 1100 wide.
+  expect(width / 2).toBeLessThan(900);
   await expect(page.getByRole('img', { name: 'Preview: Logs' })).toHaveJSProperty('naturalWidth', width / 2);
   await page.getByTestId('export-copy-png').click();
   await expect(page.getByTestId('export-said')).toHaveText('Copied.');
