@@ -1,6 +1,6 @@
-import type { Annotator, StepContext } from '../../../engine/kernel/annotator';
+import type { Annotator, LaneMark, StepContext } from '../../../engine/kernel/annotator';
 import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
-import { timerOf } from '../../../engine/kernel/step-event';
+import { messageOf, timerOf } from '../../../engine/kernel/step-event';
 import { isRunning, processOf } from '../../../engine/kernel/world';
 import { type Annotations, annotatorOf, causeOf, hasDeed, recentlySent, signBetween } from '../../shared/annotator';
 import type { DeedWithFacts } from '../../shared/narration';
@@ -63,7 +63,7 @@ export const basicAnnotator: Annotator<Paxos> = annotatorOf(portrait, { ...commo
 export const fastAnnotator: Annotator<FastPaxos> = annotatorOf(fastPortrait, { ...common, moreFacts: proposerFacts });
 export const commitAnnotator: Annotator<PaxosCommit> = annotatorOf(commitPortrait, common);
 export const multiAnnotator: Annotator<MultiPaxos> = {
-  ...annotatorOf(multiPortrait, common),
+  ...annotatorOf(multiPortrait, { ...common, moreMarks: learnedSlots }),
   /** A heartbeat is news if it announces a leader or a chosen slot. */
   isNews(context, message, to) {
     if (message.type !== 'Heartbeat') return false;
@@ -73,6 +73,17 @@ export const multiAnnotator: Annotator<MultiPaxos> = {
     return true;
   },
 };
+
+/** A follower learns from its leader which slots are chosen, and reaches no milestone. */
+function learnedSlots(context: StepContext<MultiPaxos>): readonly LaneMark[] {
+  const { step, process } = context;
+  const written = step.effects.findLast((effect) => effect.type === 'persist');
+  if (written === undefined || messageOf(step) === null || hasDeed(step, ['chosen'])) return [];
+  const before = processOf(context.before(), process);
+  const { open } = written.stable.slots;
+  const hasLearned = isRunning(before) && before.state.context.stable.slots.open < open;
+  return hasLearned ? [{ kind: 'commit', id: 'paxos.mark.chosenUpTo', values: { slot: open - 1 } }] : [];
+}
 
 /** The pause before the next ballot uses the same timer as the wait for answers. */
 function isTimeout<P extends ProtocolTypes>(context: StepContext<P>): boolean {

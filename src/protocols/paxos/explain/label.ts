@@ -51,10 +51,8 @@ export function multiLabel(message: MultiMessage): MessageLabel {
     case 'Prepare':
       return say('fromSlot', message, { slot: message.open });
     case 'Promise':
-      return promise(
-        message,
-        shortList(message.votes.flatMap((vote, i) => (vote === null ? [] : `#${message.open + i} (${textOf(vote)})`))),
-      );
+      // The votes begin at the slot that Prepare has named. This message does not repeat it.
+      return promise(message, shortList(message.votes.map((vote) => (vote === null ? '–' : textOf(vote)))));
     case 'Refused':
       return label(message);
     case 'Accept':

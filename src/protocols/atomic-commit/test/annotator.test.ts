@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { annotated } from '../../shared/test/annotated';
+
+it.each([
+  ['cell-c3a', 'P1', 'logs prepared | VOTE YES | timeout | in doubt, waits for C | DECISION-REQUEST'],
+  ['cell-c3a', 'C', 'logs commit | answers commit | crash'],
+  ['cell-b1-skeen', 'P2', 'timeout | new coordinator | STATE-REQUEST'],
+  ['presumed-abort', 'P3', 'aborts | !VOTE NO, T3 | logs abort'],
+])('in %s, the lane of %s reads: %s', async (id, name, expected) => {
+  expect((await annotated(id)).lane(name)).toContain(expected);
+});
+
+it.each([['rule-commit-needs-all-yes', 'The rule that a commit needs every Yes is off.']])(
+  'the report of %s says: %s',
+  async (id, expected) => {
+    expect((await annotated(id)).accounts.join('\n')).toContain(expected);
+  },
+);

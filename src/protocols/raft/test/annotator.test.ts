@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { annotated } from '../../shared/test/annotated';
+
+it.each([
+  ['raft-election', 'S1', 'has voted for S1 | !Vote: no, term 1 | follower'],
+  ['raft-pre-vote', 'S3', 'timeout | PreVote, term 2, last #1 of term 1 | follower'],
+  ['raft-log-repair', 'S2', '!Refused, term 5, no match at #3 | drops #3–4 | Appended #5, term 5'],
+  ['raft-log-repair', 'S1', 'commits #5 | AppendEntries, term 5, commit 5'],
+  ['raft-stale-read', 'S1', 'get x | AppendEntries, term 1, commit 2'],
+])('in %s, the lane of %s reads: %s', async (id, name, expected) => {
+  expect((await annotated(id)).lane(name)).toContain(expected);
+});
+
+it.each([
+  ['raft-log-repair', 'The log of S1 ends in term 4 > 3.'],
+  ['raft-log-repair', 'Both logs end in term 4, and the last index of S1 is 4 = 4.'],
+])('the report of %s says: %s', async (id, expected) => {
+  expect((await annotated(id)).accounts.join('\n')).toContain(expected);
+});
+
+it('a follower drops conflicting entries before it adds those of the leader', async () => {
+  const { accounts, narration } = await annotated('raft-log-repair');
+  for (const rows of [accounts, narration]) expect(rows.find((row) => row.includes('drops'))).toMatch(/drops.*adds/);
+});
+
+it('the narration tells a No from a Yes', async () => {
+  const { narration } = await annotated('raft-election');
+  expect(narration).toContain('“Vote: yes, term 1” from S4 arrives.');
+  expect(narration).toContain('“Vote: no, term 1” from S4 arrives.');
+});
