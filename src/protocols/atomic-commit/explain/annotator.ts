@@ -17,6 +17,8 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     'asks-decision': 'waiting',
     'repeats-decision': 'waiting',
     'lock-held': 'waiting',
+    'lock-taken': 'note',
+    'lock-released': 'note',
     'votes-missing': 'note',
     'recovers-decision': 'note',
     'recovers-undecided': 'note',

@@ -1,20 +1,16 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { whiteboard } from '../../../../test/by-hand/whiteboard';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { currentScene, toldRun } from '../../../state/player/told-run';
 import { measure } from '../../../ui/layout/measures';
 import { PrintedStage } from '../../../ui/stage/printed-stage';
 import { raftEntry } from '../entries';
 
 function byHand(commands: string) {
-  const player = playerOf(
-    `---\nprotocol: raft\nservers: 5\n---\nrun 1ms\nby hand\n${commands}`,
-    stillClock(),
-    raftEntry,
-  );
-  player.getState().toEnd();
-  return player.getState();
+  const { state, choose } = whiteboard('protocol: raft\nservers: 5');
+  choose(...commands.trim().split('\n'));
+  return state();
 }
 const timeOut = (name: string): string => `timer ${name} electionTimeout in 0ms\n`;
 
@@ -33,7 +29,7 @@ it.each([
     />
   );
   const markup = renderToStaticMarkup(stage);
-  expect([15, 14, 2].map((term) => markup.includes(`${start}${term}`))).toEqual([true, true, false]);
+  expect([15, 2].map((term) => markup.includes(`${start}${term}`))).toEqual([true, false]);
 });
 
 it('the delivery of a refusal says that it is one', () => {

@@ -38,7 +38,7 @@ const smallestFont = 9;
 /** Above a narrower card, the sender gets a line of its own. */
 const oneLineWidth = 110;
 
-/** The waiting messages above their receivers. The oldest is next to the card, and the newest are always in sight. */
+/** The waiting messages above their receivers. The oldest is next to the card, and the newest stay in sight. */
 export function slotsIn(scene: QueueScene): readonly Slot[] {
   const { world, row, measures, size } = scene;
   const waiting = waitingMessages(world);

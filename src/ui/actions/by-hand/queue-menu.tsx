@@ -20,7 +20,7 @@ interface QueueMenuProps {
   close(): void;
 }
 
-/** The fields of a waiting message, and what can happen to it. Of several messages, the user first picks one. */
+/** The fields of a waiting message, and what can happen to it. Of several messages, the user first picks one, and the newest is on top. */
 export function QueueMenu({ title, messages, world, anchor, nameOf, close }: QueueMenuProps): JSX.Element {
   const t = useWords();
   const isSheet = useStoryMeasures().kind === 'phone';
@@ -30,7 +30,7 @@ export function QueueMenu({ title, messages, world, anchor, nameOf, close }: Que
       {picked === undefined ? (
         <section>
           <h2>{title}</h2>
-          {messages.map((message) => (
+          {messages.toReversed().map((message) => (
             <button key={message.id} type="button" onClick={() => pick(message)}>
               {nameOf(message)}
             </button>
