@@ -14,6 +14,8 @@ export interface Annotations<P extends ProtocolTypes> extends Pick<Manner<P>, 'i
   readonly marks: Readonly<Record<string, LaneMark['kind']>>;
   /** These have a reason with values, `why.NAME`. The reason of any other rule is its general text. */
   readonly reasons: readonly string[];
+  /** The report has its own sentence for these, `report.NAME`, because the narration would repeat the reason or the next row. */
+  readonly reworded?: readonly string[];
   /** The rules that need no reason. */
   readonly obvious?: readonly RuleId[];
   /** The report leaves out the sentence of a key if the step also has one of its values, which says the same. */
@@ -26,19 +28,33 @@ export interface Annotations<P extends ProtocolTypes> extends Pick<Manner<P>, 'i
   moreFacts?(deed: DeedWithFacts, context: StepContext<P>): Facts;
   /** Marks that no single deed stands for. They come before those of the deeds. */
   moreMarks?(context: StepContext<P>): readonly LaneMark[];
-  /** The same for the sentences of the report. */
-  moreSentences?(context: StepContext<P>): readonly Sentence[];
+  /** What the report says in place of the event of the step. */
+  eventSentences?(context: StepContext<P>): readonly Sentence[];
 }
 
 export function annotatorOf<P extends ProtocolTypes>(
   { catalogue, readable }: Portrait<P>,
   annotations: Annotations<P>,
 ): Annotator<P> {
-  const { marks, reasons, obvious = [], saidBy, ignoring = [], inOrder = (deeds) => deeds } = annotations;
+  const {
+    marks,
+    reasons,
+    reworded = [],
+    obvious = [],
+    saidBy,
+    ignoring = [],
+    inOrder = (deeds) => deeds,
+  } = annotations;
   const say = (id: string, deed: DeedWithFacts, context: StepContext<P>): Sentence => {
     const { trace, process } = context;
     const facts = { ...deed.facts, ...annotations.moreFacts?.(deed, context) };
-    return { id, values: { name: nameIn(trace, process), ...readable(facts, trace) } };
+    // Lists stay lists, because each language joins them in its own way.
+    const lists = Object.entries(facts).flatMap(([key, value]) =>
+      Array.isArray(value) && value.length > 0
+        ? [[key, value.map((each) => readable({ [key]: each }, trace)[key])]]
+        : [],
+    );
+    return { id, values: { name: nameIn(trace, process), ...readable(facts, trace), ...Object.fromEntries(lists) } };
   };
   const timeout: LaneMark = { kind: 'timeout', id: `${catalogue}.mark.timeout`, values: {} };
   return {
@@ -59,10 +75,18 @@ export function annotatorOf<P extends ProtocolTypes>(
       if (trace.setup.code) return null;
       const deeds = inOrder(deedsIn(step));
       const told = deeds.filter(({ name }) => !hasDeed(step, saidBy[name] ?? []));
+      const event = annotations.eventSentences?.(context) ?? [];
       return {
+        ...(event.length > 0 && { tellsEvent: true }),
         what: [
-          ...(annotations.moreSentences?.(context) ?? []),
-          ...told.map((deed) => say(deedTextId(catalogue, deed), deed, context)),
+          ...event,
+          ...told.map((deed) =>
+            say(
+              reworded.includes(deed.name) ? `${catalogue}.report.${deed.name}` : deedTextId(catalogue, deed),
+              deed,
+              context,
+            ),
+          ),
         ],
         why: deeds.flatMap((deed) => {
           if (reasons.includes(deed.name)) return say(`${catalogue}.why.${deed.name}`, deed, context);

@@ -26,7 +26,7 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     'presumes-commit': 'note',
     'decides-alone': 'note',
   },
-  reasons: ['all-voted-yes'],
+  reasons: ['prepared-before-yes', 'decision-before-sent', 'all-voted-yes'],
   obvious: [
     'ack-counted',
     'precommit-acknowledged',
@@ -36,9 +36,11 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     'cannot-help',
     'answers-decision',
     'decision-before-ack',
-    'decision-before-sent',
+    'asks-everyone',
   ],
   saidBy: {
+    'ack-counted': ['all-acknowledged'],
+    decided: ['recovers-decision'],
     voted: ['vote-yes', 'vote-no'],
     inDoubt: ['asks-decision'],
     ended: ['all-acknowledged', 'forgets'],
@@ -50,7 +52,7 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     ...savedRecords(context).map((record) => decisionMark('logs', { record })),
     ...unsavedDecisions(context),
   ],
-  moreSentences: (context) =>
+  eventSentences: (context) =>
     savedRecords(context).map((record) => ({ id: 'atomic-commit.report.saved', values: { record } })),
 });
 

@@ -53,6 +53,7 @@ const common = {
     'asks-next-leader': ['asked'],
     'everything-chosen': ['decided'],
   },
+  reworded: ['refuses'],
   obvious: ['votes'],
   ignoring: ['one-vote-a-ballot'],
   isTimeout,

@@ -37,6 +37,7 @@ export const annotator: Annotator<Raft> = {
       'majority-has-entry',
       'majority-voted',
     ],
+    reworded: ['vote-refused'],
     obvious: ['entries-taken'],
     saidBy: {
       'majority-voted': ['leaderElected'],

@@ -10,13 +10,13 @@ const t = createTranslator('en');
 /** Everything that the details of the steps say. */
 function saidIn(commands: string, config = '{}'): readonly string[] {
   const trace = played(`---\nprotocol: raft\nservers: 5\nconfig: ${config}\n---\nrun settled\n${commands}`);
-  return toArray(trace.steps).flatMap((step) => portrait.narrate(trace, step).map(({ id, values }) => t(id, values)));
+  return toArray(trace.steps).flatMap((step) => portrait.narrate(trace, step).map((sentence) => t(sentence)));
 }
 
 it.each([
-  ['isolate S5\nrun 60ms', 'The cut stops AppendEntries from S5.'],
-  ['crash S1\nrun 60ms', 'S1 is down, so AppendEntries from S5 is lost.'],
-  ['loss S5 S1 99%\nrun 60ms', 'AppendEntries from S5 is lost on the way.'],
+  ['isolate S5\nrun 60ms', 'The cut stops “AppendEntries, term 1, commit 1” from S5.'],
+  ['crash S1\nrun 60ms', 'S1 is down, so “AppendEntries, term 1, commit 1” from S5 is lost.'],
+  ['loss S5 S1 99%\nrun 60ms', '“AppendEntries, term 1, commit 1” from S5 is lost on the way.'],
 ])('says why a message is lost: %s', (commands, reason) => {
   expect(saidIn(commands)).toContain(reason);
 });

@@ -27,6 +27,7 @@ export const annotator: Annotator<Shop> = annotatorOf(portrait, {
     retries: 'waiting',
   },
   reasons: ['gives-up'],
+  reworded: ['applied', 'compensated'],
   saidBy: { idempotent: ['repeated'] },
   isTimeout: ({ step }) => timerOf(step) !== null,
 });

@@ -8,6 +8,7 @@ import { effectLines } from './effect-lines';
 const t = createTranslator('en');
 const portrait = {
   catalogue: 'zookeeper',
+  quiet: [],
   message: ({ type }: { readonly type: string }) => ({
     name: type,
     family: 'ack',
