@@ -2,7 +2,7 @@ import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../eng
 import type { Portrait, Sentence } from '../../../engine/kernel/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../engine/kernel/run';
-import { nameIn } from '../../../engine/kernel/world';
+import { nameIn, processOf } from '../../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn } from '../../shared/narration';
 import { accountOf, does } from '../../zookeeper/explain/annotator/account';
 import { type MarkKinds, mark, marks } from '../../zookeeper/explain/annotator/marks';
@@ -11,7 +11,7 @@ import { reception } from '../../zookeeper/explain/annotator/reception';
 import type { ServerStep } from '../../zookeeper/explain/annotator/server-step';
 import type { ZooKeeper } from '../../zookeeper/model/state';
 import type { Service } from '../model/state';
-import { ownerOf, withoutZeros } from './overview';
+import { hasLost, ownerOf, withoutZeros } from './overview';
 import { portrait } from './portrait';
 import { recipeIn, say, shown } from './story/say';
 
@@ -76,8 +76,6 @@ function account(context: ServiceStep): StepAccount | null {
   const deeds = deedsIn(context.step);
   const wait = deeds.find(({ name, facts }) => name === 'shows' && facts.key === 'waits');
   if (wait !== undefined) return accountOfWait(context, wait.facts);
-  // The story knows the recipe, and so why a client gets its lock or shows a value.
-  if (deeds.some(({ name }) => name === 'holds' || name === 'shows')) return null;
   const ends = deeds.filter(({ name }) => name === 'sessionExpired' || name === 'sessionClosed');
   const isReply = arrivalIn(context.step)?.message.type === 'REPLY';
   const others = deeds.filter(
@@ -108,6 +106,12 @@ function reasonFor(context: ServiceStep, { name, facts }: DeedWithFacts): Senten
     case 'refuses-newer-client':
     case 'watchFired':
       return why(name, valuesOf(context, facts));
+    case 'holds': {
+      const world = context.after();
+      const client = processOf(world, context.process);
+      if (client && hasLost(world, client)) return say('because.holdsTooLate');
+      return say('because.holds', { ...facts, recipe: recipeIn(world, String(facts.recipe)) });
+    }
     case 'timeout-negotiated':
       return facts.asked === facts.timeout ? null : ruleText(name);
     case 'reads-wait-for-writes':

@@ -80,6 +80,7 @@ function specialCase({ process }: ServerStep, { name, facts }: DeedWithFacts): s
       return facts.fixed ? 'choosesEpoch' : facts.from === process ? 'awaitsFollowers' : null;
     case 'epoch-acked-by-quorum':
     case 'new-leader-acked':
+    case 'ack-counted':
       return facts.from === process ? 'countsItself' : null;
     case 'sync-equal':
     case 'sync-truncate-ahead':

@@ -6,7 +6,7 @@ import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import { supportersOfProposal } from '../../model/election/election';
 import { weightOf } from '../../model/quorum-verifier';
 import { noZxid, parseZxid, startsEpoch, type Zxid } from '../../model/zxid';
-import { readable } from '../narrate';
+import { idFacts, readable } from '../narrate';
 import { decidedBy } from '../otherwise';
 import { type ServerStep, statesAround } from './server-step';
 
@@ -14,7 +14,7 @@ export const why = (key: string, values: Facts = {}): Sentence => ({ id: `zookee
 
 /** Why a rule has decided as it has. Empty if what happens needs no reason. */
 export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts): readonly Sentence[] {
-  const values = readable(facts, context.trace);
+  const values = valuesOf(context, facts);
   switch (name) {
     case 'round-begins':
       return facts.ownLeader === context.process && context.trace.setup.config.variant !== 'paper'
@@ -78,6 +78,14 @@ export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts):
   }
 }
 
+/** A list of servers stays a list, because each language has its own separator. */
+function valuesOf({ trace }: ServerStep, facts: Facts): Facts {
+  const lists = Object.entries(facts).flatMap(([key, value]) =>
+    Array.isArray(value) && idFacts.has(key) ? [[key, value.map((id) => nameIn(trace, id))]] : [],
+  );
+  return { ...readable(facts, trace), ...Object.fromEntries(lists) };
+}
+
 /** Where the last zxid of a learner lies, compared with the committed log of its leader. */
 function learnerPosition({ mode, peerLastZxid, minCommitted, maxCommitted }: Facts): string {
   const zxidIn = (fact: unknown): Zxid => parseZxid(String(fact)) ?? noZxid;
@@ -114,7 +122,7 @@ function sameVote(context: ServerStep): readonly Sentence[] {
   // The reason for a quorum has the same count.
   if (election === undefined || deedsIn(context.step).some(({ name }) => name === 'votes-quorum')) return [];
   const facts = { leader: election.proposal.leader, supporters: supportersOfProposal(election) };
-  return [why('votes-quorum', readable(facts, context.trace))];
+  return [why('votes-quorum', valuesOf(context, facts))];
 }
 
 /** With groups or two sets of members, no single number makes a quorum. */

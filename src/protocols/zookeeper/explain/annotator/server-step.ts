@@ -16,10 +16,18 @@ export function statesAround(context: ServerStep): readonly [before: ServerConte
   return before && after ? [before, after] : null;
 }
 
+/** The last two commit a reconfiguration of the service. */
+const changingLog: ReadonlySet<string> = new Set([
+  'TRUNC',
+  'COMMIT',
+  'INFORM',
+  'COMMITANDACTIVATE',
+  'INFORMANDACTIVATE',
+]);
+
 /** A learner reaches no milestone when it commits or drops writes, so its states must tell. */
 export function logChangeIn(context: ServerStep): { readonly kind: 'commits' | 'drops'; readonly zxid: string } | null {
-  // The service has longer names for the commit of a reconfiguration.
-  if (!/^(COMMIT|INFORM|TRUNC)/.test(arrivalIn(context.step)?.message.type ?? '')) return null;
+  if (!changingLog.has(arrivalIn(context.step)?.message.type ?? '')) return null;
   const [before, after] = statesAround(context) ?? [];
   if (before === undefined || after === undefined) return null;
   const [had, has] = [before.stable.history.length, after.stable.history.length];
