@@ -54,7 +54,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/messages': engine('kernel story i18n'),
   'engine/runs': engine('kernel scenario'),
   'engine/runs/counted-write': engine('kernel scenario story'),
-  'engine/trace-formats': [...engine('kernel i18n story messages runs'), 'yaml', 'valibot'],
+  'engine/trace-formats': [...engine('kernel i18n/translator story messages runs'), 'yaml', 'valibot'],
   'engine/checker': ['engine/kernel'],
   'engine/findings': [...belowPlayer, 'engine/checker'],
   'engine/exam': engine('kernel scenario runs checker findings'),
