@@ -32,7 +32,7 @@ export function boxLook(box: Box, colour: string): BoxLook {
   }
 }
 
-const [longestFlight, stubLength] = [450, 30];
+const [longestFlight, stubLength] = [600, 30];
 
 /** A cut can hold messages back for a whole run. Their lines would cover all others, so a long flight has only its two ends. */
 export function shaftOutline(arrow: Arrow): string {
