@@ -32,5 +32,12 @@ function shows(drawing, move): boolean {
   const [from, to] = [drawing.shownAs.get(move.from), drawing.shownAs.get(move.to)];
   if (from === undefined || to === undefined) return false;
   const arrow = arrowFor(drawing, move)?.arrow;
-  return arrow === undefined ? isWithin(from, to) : isWithin(from, arrow.from) && isWithin(to, arrow.to);
+  if (arrow === undefined) return isWithin(from, to);
+  return (isWithin(from, arrow.from) || beginsAnew(from, arrow)) && isWithin(to, arrow.to);
 }
+
+const outcomes = ['committed', 'aborted', 'ended', 'completed', 'cancelled', 'applied', 'confirmed', 'refused'];
+
+/** After the outcome of one transaction, the next is drawn from the first state. */
+const beginsAnew = (from: string, arrow): boolean =>
+  outcomes.includes(from) && ['idle', 'initial'].includes(arrow.from);

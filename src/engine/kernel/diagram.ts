@@ -1,5 +1,7 @@
 import type { ChartMove } from './chart-moves';
 import type { ProcessId } from './ids';
+import type { ProtocolTypes } from './protocol';
+import type { Process, World } from './world';
 
 /** The state chart of one kind of process. Its names and causes are the texts `chart.NAME` and `cause.NAME` of the protocol. */
 export interface Diagram {
@@ -9,6 +11,8 @@ export interface Diagram {
   readonly processes: readonly ProcessId[];
   /** The innermost state of a running process, such as `looking.gathering`. */
   stateOf(state: unknown): string;
+  /** Where to draw a process, if its own state can be left over from an earlier transaction. With null, in its own state. */
+  shownState?(process: Process<ProtocolTypes>, world: World<ProtocolTypes>): string | null;
   /** The ways to arrange it, the best first. A view takes one that fits. */
   readonly drawings: readonly Drawing[];
 }

@@ -13,7 +13,7 @@ import type { ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
-import { isRunning, type World } from '../kernel/world';
+import { isRunning, processOf, type World } from '../kernel/world';
 
 export interface TokenMove extends StateChange {
   readonly step: number;
@@ -30,6 +30,12 @@ interface Happened {
 export function stateAt(world: World<ProtocolTypes>, diagram: Diagram, id: ProcessId): string {
   const process = world.processes.find((each) => each.id === id);
   return process !== undefined && isRunning(process) ? diagram.stateOf(process.state) : down;
+}
+
+/** The state in which the page draws a process. */
+export function shownStateAt(world: World<ProtocolTypes>, diagram: Diagram, id: ProcessId): string {
+  const process = processOf(world, id);
+  return (process && diagram.shownState?.(process, world)) ?? stateAt(world, diagram, id);
 }
 
 /** How the process of a step has changed its state in each of its diagrams, in order. */

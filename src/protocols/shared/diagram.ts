@@ -31,6 +31,8 @@ export interface Plan {
   readonly labels?: Names;
   /** What an arrow says when a process takes it, by the guard or else the event. By default, it keeps its label. */
   readonly causes?: Names;
+  /** The causes that begin a new transaction, each with the state where its arrow starts. So none leaves a final state. */
+  readonly origins?: Names;
 }
 
 /** The diagram of a chart. Without a plan, its states stand in rows, and its arrows name their events. */
@@ -113,12 +115,13 @@ function arrowsOf(
 ): readonly Arrow[] {
   const arrows = new Map<string, Arrow>();
   for (const transition of chart.transitions) {
-    const ends = endsOf(transition, shownAs, groups);
+    const { event, guard } = transition;
+    const named = plan.causes?.[guard ?? ''] ?? plan.causes?.[event];
+    const from = plan.origins?.[named ?? ''] ?? transition.from;
+    const ends = endsOf({ ...transition, from }, shownAs, groups);
     if (ends === null) continue;
     const id = `${ends.from} > ${ends.to}`;
-    const { event, guard } = transition;
-    const cause =
-      plan.causes?.[guard ?? ''] ?? plan.causes?.[event] ?? plan.labels?.[id] ?? (event || guard || 'always');
+    const cause = named ?? plan.labels?.[id] ?? (event || guard || 'always');
     const label = plan.labels === undefined && ends.to !== down ? cause : (plan.labels?.[id] ?? null);
     const arrow = arrows.get(id) ?? { id, ...ends, label, causes: [] };
     arrows.set(id, { ...arrow, causes: new Map([...arrow.causes, [keyOf(transition), cause]]) });

@@ -1,4 +1,5 @@
 import { currentTrace } from '../../engine/runs/selectors';
+import { isBroken } from './advance';
 import { isByHandNow } from './by-hand';
 import type { PlayerState } from './contract';
 import { firstStretch, isFull } from './live-stretch';
@@ -20,6 +21,14 @@ export function clusterStatus(state: PlayerState): ClusterStatus | null {
   if (!isMoving(state)) return 'paused';
   return stretch.rush === null ? 'busy' : 'rushing';
 }
+
+/** Whether a live cluster stands at a broken property, with more of its story to come. */
+export const isPausedAtAlarm = (state: PlayerState): boolean =>
+  livesOn(state) &&
+  !isMoving(state) &&
+  isBroken(currentTrace(state), state.step) &&
+  !hasEnded(state) &&
+  !isByHandNow(state);
 
 /** Whether nothing changes until the user acts: nothing is due, or the same messages repeat. */
 export const isIdle = (state: PlayerState): boolean => clusterStatus(state) === 'idle';

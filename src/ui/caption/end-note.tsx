@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { clusterStatus, endNote } from '../../state/player/cluster-status';
+import { clusterStatus, endNote, isPausedAtAlarm } from '../../state/player/cluster-status';
 import { mostUnattendedSteps } from '../../state/player/life';
 import { usePlayer } from '../../state/player/use-player';
 
@@ -9,7 +9,8 @@ export function EndNote({ isOver }: { readonly isOver: boolean }): JSX.Element |
   const t = useWords();
   const clockNote = useClockNote();
   const note = usePlayer(endNote);
-  const text = clockNote ?? (isOver && note !== null ? t(note) : null);
+  const pauseNote = usePlayer(isPausedAtAlarm) ? t('story.cluster.paused') : null;
+  const text = clockNote ?? (isOver && note !== null ? t(note) : pauseNote);
   return text === null ? null : <span data-testid={isOver ? 'over' : 'clock-note'}>{text}</span>;
 }
 

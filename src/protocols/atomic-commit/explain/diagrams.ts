@@ -3,6 +3,7 @@ import type { Setup } from '../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../shared/diagram';
 import { chartFor } from '../model/protocol';
 import type { AtomicCommit } from '../model/state';
+import { shownState } from './story/newest';
 
 const coordinator: Plan = {
   tones: {
@@ -14,6 +15,7 @@ const coordinator: Plan = {
     aborted: 'bad',
   },
   folds: { starting: 'down' },
+  origins: { request: 'initial' },
   labels: {
     'down > initial': 'starts',
     'aborted > ended': 'done',
@@ -86,6 +88,7 @@ const neverAsking: Plan = {
 const participant: Plan = {
   tones: { prepared: 'waiting', uncertain: 'waiting', precommitted: 'waiting', committed: 'good', aborted: 'bad' },
   folds: { starting: 'down', working: 'idle' },
+  origins: { votesYes: 'idle', votesNo: 'idle' },
   unsaved: { executing: 'prepared', committing: 'committed', aborting: 'aborted' },
   labels: {
     'down > idle': 'starts',
@@ -185,7 +188,7 @@ export function diagrams({ processes, config }: Setup<AtomicCommit>): readonly D
   const plans = plansFor(config);
   return (['coordinator', 'participant'] as const).map((role) => {
     const own = processes.filter(({ kind }) => kind === role);
-    return diagramOf(role, chartFor(config.variant, role).figure, own, plans[role]);
+    return { ...diagramOf(role, chartFor(config.variant, role).figure, own, plans[role]), shownState };
   });
 }
 

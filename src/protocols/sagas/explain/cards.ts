@@ -3,9 +3,9 @@ import { type Era, type Face, lifeOf, type Place, type Token } from '../../../en
 import { last } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Running, type World } from '../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../shared/story';
-import type { Call, Database, Shop } from '../model/state';
+import type { Call, Database, Shop, StepRecord } from '../model/state';
 import { messageName } from './label';
-import { say, stateOf } from './situation';
+import { say, shownRecord, stateOf } from './situation';
 
 const eras: Readonly<Record<Call['type'], Era>> = {
   Do: 'commit',
@@ -40,23 +40,23 @@ export function tokens(message: Shop['message']): readonly Token[] {
 
 const cached = placeCache<Shop>();
 
-export const place = (process: Process<Shop>, world: World<Shop>): Place =>
-  cached(process, '', () => ({
+export function place(process: Process<Shop>, world: World<Shop>): Place {
+  const { stable } = process.disk;
+  const record = shownRecord(stable, world);
+  return cached(process, String(record?.order), () => ({
     ...plainPlace,
     life: lifeOf(process),
-    stance: isRunning(process) ? [stanceOf(process)] : [],
-    kept: (process.kind === 'order' ? orderDisk : serviceDisk)(process.disk.stable, world),
+    stance: isRunning(process) ? [stanceOf(process, record)] : [],
+    kept: process.kind === 'order' ? orderDisk(stable, world) : serviceDisk(stable, record, world),
   }));
+}
 
-function stanceOf(process: Running<Shop>): Sentence {
-  const {
-    writing,
-    stable: { lastRecord },
-  } = process.disk;
-  if (writing !== null) return say('story.committing');
-  return lastRecord === null
-    ? say(`chart.${stateOf(process)}`)
-    : say(`story.stance.${lastRecord.state}`, { amount: lastRecord.amount });
+function stanceOf(process: Running<Shop>, record: StepRecord | null): Sentence {
+  const isWriting = process.disk.writing !== null;
+  // Below the title "Order", "commits" would read as the outcome.
+  if (process.kind === 'order') return say(isWriting ? 'story.saving' : `chart.${stateOf(process)}`);
+  if (isWriting) return say('story.committing');
+  return record === null ? say('chart.idle') : say(`story.stance.${record.state}`, { amount: record.amount });
 }
 
 export function face(process: Running<Shop>): Face {
@@ -78,7 +78,7 @@ function orderDisk({ orders, calls }: Database, world: World<Shop>): Place['kept
   return [say('story.kept.order', { order: order.id, status: order.status }), ...marks];
 }
 
-function serviceDisk({ free, frozen, lastRecord: record }: Database, { setup }: World<Shop>): Place['kept'] {
+function serviceDisk({ free, frozen }: Database, record: StepRecord | null, { setup }: World<Shop>): Place['kept'] {
   const marks =
     record === null ? [] : [record.state === 'refused' ? answerMark('No') : markOf(record.type, record.type)];
   return [

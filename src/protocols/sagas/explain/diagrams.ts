@@ -4,6 +4,7 @@ import { diagramOf, type Plan } from '../../shared/diagram';
 import { orderCharts } from '../model/order-charts';
 import { serviceCharts } from '../model/service-charts';
 import type { Pattern, Shop } from '../model/state';
+import { shownState } from './situation';
 
 const restarts = [
   'Pending',
@@ -71,7 +72,14 @@ const servicePlans: Readonly<Record<Pattern, Plan>> = {
   outbox: planOf(['idle applied', 'down .'], { 'idle > applied': 'Event' }),
 };
 
-export const diagrams = ({ processes, config: { pattern } }: Setup<Shop>): readonly Diagram[] => [
-  diagramOf('order', orderCharts[pattern], processes.slice(0, 1), orderPlans[pattern]),
-  diagramOf('services', serviceCharts[pattern], processes.slice(1), servicePlans[pattern]),
-];
+const firstCalls: Readonly<Record<string, string>> = { Do: 'idle', Try: 'idle', Event: 'idle', tooLittle: 'idle' };
+
+export function diagrams({ processes, rulesOff, config: { pattern } }: Setup<Shop>): readonly Diagram[] {
+  const order: Plan = { ...orderPlans[pattern], origins: pattern === 'outbox' ? {} : { order: 'idle' } };
+  // Without a rule, a late or repeated call really leaves the final state of its order.
+  const service: Plan = { ...servicePlans[pattern], origins: rulesOff.length > 0 ? {} : firstCalls };
+  return [
+    diagramOf('order', orderCharts[pattern], processes.slice(0, 1), order),
+    { ...diagramOf('services', serviceCharts[pattern], processes.slice(1), service), shownState },
+  ];
+}

@@ -3,7 +3,7 @@ import type { Sentence } from '../../../engine/kernel/describe';
 import { processId, type StepIndex } from '../../../engine/kernel/ids';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Claim, OwnVerb, Past, Story } from '../../../engine/kernel/story';
-import { last, toArray } from '../../../engine/kernel/vector';
+import { last, lowerBound, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
 import { actClaims } from '../../shared/act-claims';
 import { ringOf } from '../../shared/ring';
@@ -76,6 +76,15 @@ const chapters: readonly Milestone[] = [
 const keys: readonly Milestone[] = ['compensated', 'empty', 'late', 'repeated', 'placed'];
 const risky: readonly Milestone[] = ['placed', 'placedAlone', 'confirming', 'cancelling'];
 
+/** One write to the disk can release several milestones. Only the last is told, but any of them can begin a chapter. */
+function chapterAt({ milestones }: Past<Shop>, step: StepIndex): Sentence | null {
+  const first = lowerBound(milestones, (each) => each.step >= step);
+  const opening = toArray(milestones, first).findLast(
+    (each) => each.step === step && chapters.some((name) => name === each.milestone),
+  );
+  return opening === undefined ? null : say(`milestone.${opening.milestone}.name`);
+}
+
 export function milestoneClaim(
   past: Past<Shop>,
   { milestone, process, facts, step }: Reached & { readonly step: StepIndex },
@@ -86,7 +95,7 @@ export function milestoneClaim(
     actor: process,
     about: about(process),
     because: say(`story.why.${milestone}`, values),
-    chapter: isIn(chapters) ? say(`milestone.${milestone}.name`) : null,
+    chapter: chapterAt(past, step),
     next: remedy(past.head.world) ?? (isIn(risky) ? ifDies(past.head.world, process) : null),
     isKey: isIn(keys),
     // Retries can go on forever, and only the first is news.

@@ -1,10 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { last } from '../../../engine/kernel/vector';
 import { perform } from '../../../engine/scenario/play';
 import { readScript } from '../../../engine/scenario/read-script';
+import { shownStateAt } from '../../../engine/story/state-changes';
+import { tell } from '../../../engine/story/telling';
 import { scriptOf } from '../../shared/test/script';
 import { entries } from '../entries';
+import { diagrams } from '../explain/diagrams';
 import { explainer } from '../explain/explainer';
+import { say } from '../explain/situation';
 import { story } from '../explain/story';
 
 const runOf = (setup, commands) =>
@@ -21,6 +26,31 @@ it('the card of the order service counts the messages that wait in its outbox', 
   expect(cardsOf(runOf('outbox', 'crash A; O order 1; O order 1; run settled'))[0]).toEqual([
     { order: 2, status: 'placed' },
     '2→A',
+  ]);
+});
+
+it.each(['saga', 'tcc', 'outbox'])('a service that the newest order has not reached is idle: %s', (pattern) => {
+  const { setup, head } = runOf(pattern, 'O order 1; run settled; isolate A; O order 1; run settled');
+  const account = head.world.processes[2];
+  expect(story.place(account, head.world)).toMatchObject({
+    stance: [say('chart.idle')],
+    kept: [{ values: { free: 70 } }],
+  });
+  expect(shownStateAt(head.world, diagrams(setup)[1], account.id)).toBe('idle');
+});
+
+it('says that an order waits for its dead service, which does not seem to commit it after the restart', () => {
+  const crash = 'O order 2; run until A receives Do; crash O; run settled';
+  const { says, because } = last(tell(runOf('saga', crash), entries[0].story).scenes).claim;
+  const values = { order: 1, name: 'O' };
+  expect([says, because]).toEqual([say('story.waits', values), say('story.waits.because', values)]);
+  const { world } = runOf('saga', `${crash}; start O`).head;
+  expect(story.place(world.processes[0], world).stance).toEqual([say('story.saving')]);
+});
+
+it('an order begins its chapter, although the same step rejects another', () => {
+  expect(story.claims(runOf('saga', 'O order 1; O order 1; run begun'))).toMatchObject([
+    { kind: 'rejected', chapter: say('milestone.begun.name') },
   ]);
 });
 

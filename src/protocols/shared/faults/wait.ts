@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Waiting, WhatIf } from '../../../engine/kernel/story';
+import type { StorySentence, Waiting, WhatIf } from '../../../engine/kernel/story';
 import { nameIn, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { majority } from '../quorum';
 import { about, claim, general, news } from '../story';
@@ -15,10 +15,12 @@ export interface Wait {
   readonly wants: 'answer' | 'ack' | 'outcome' | 'quorum';
   /** The size of the quorum, if one number says it. */
   readonly quorum?: { readonly need: number; readonly of: number };
+  /** They replace the common sentences, if what waits is not a process. */
+  readonly sentences?: Readonly<Record<'says' | 'because' | 'reason', StorySentence>>;
 }
 
 export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wait): Pick<Waiting, 'claim' | 'reason'> {
-  const { who, awaited, missing, wants, quorum } = wait;
+  const { who, awaited, missing, wants, quorum, sentences } = wait;
   const causes = new Set(awaited.map((id) => processOf(world, id)?.status));
   const values = {
     ...nameList(world, 'who', who, 2),
@@ -31,13 +33,13 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
     isMajority: quorum !== undefined && quorum.need === majority(quorum.of),
   };
   return {
-    claim: claim('waiting', general('story.waits', values), news, {
+    claim: claim('waiting', sentences?.says ?? general('story.waits', values), news, {
       actor: who.length === 1 ? (who[0] ?? null) : null,
-      because: general('story.waits.because', values),
+      because: sentences?.because ?? general('story.waits.because', values),
       about: about(...who, ...awaited),
       next: causes.has('up') ? ifHeals : ifReturns(world, awaited),
     }),
-    reason: general('story.waits.reason', values),
+    reason: sentences?.reason ?? general('story.waits.reason', values),
   };
 }
 

@@ -7,7 +7,7 @@ import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../../engine/runs/any-trace';
 import { worldOf } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
-import { arrowFor, stateAt, stateChanges, type TokenMove } from '../../../engine/story/state-changes';
+import { arrowFor, shownStateAt, stateAt, stateChanges, type TokenMove } from '../../../engine/story/state-changes';
 import type { Telling } from '../../../engine/story/telling';
 
 /** Where the processes are after a step, and how they came there. */
@@ -46,7 +46,7 @@ export function momentOf(
         process,
         diagram: diagram.name,
         name: nameIn(world, process),
-        state: stateAt(world, diagram, process),
+        state: shownStateAt(world, diagram, process),
         era: place?.era ?? 'none',
         colour: place?.colour,
         leads: place?.role === 'leads',
@@ -54,7 +54,12 @@ export function momentOf(
     }),
   );
   const previous = at(scenes, lowerBound(scenes, (scene) => scene.step > step) - 2)?.step ?? -1;
-  return { tokens, moves: movesBetween(trace, diagrams, [Math.max(previous, step - mostSteps) + 1, step]) };
+  const moves = movesBetween(trace, diagrams, [Math.max(previous, step - mostSteps) + 1, step]);
+  // Their moves belong to an earlier transaction.
+  const reset = diagrams.flatMap((each) =>
+    each.processes.filter((id) => shownStateAt(world, each, id) !== stateAt(world, each, id)),
+  );
+  return { tokens, moves: moves.filter(({ process }) => !reset.includes(process)) };
 }
 
 /** The diagram of the last move. Of a process with several roles, the first that has moved in that step. */

@@ -1,7 +1,7 @@
 import { waitingMessages } from '../../../../engine/kernel/by-hand';
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { actorOf, newlyBroken } from '../../../../engine/kernel/run';
+import { actorOf, arrivalIn, newlyBroken } from '../../../../engine/kernel/run';
 import { slice, toArray } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { handFired } from '../../../shared/hand-fired';
@@ -93,16 +93,20 @@ function disagreement(past: CommitPast, course: Course): Claim {
   const more = { about: about(...commits, ...aborts) };
   const why = reason(past, course);
   if (why !== 'broken.book') return claimOf('disagree', null, values, { ...more, why });
+  const own = course.milestones.find(({ milestone, process }) => milestone === 'decided' && process === coordinator);
+  const hasForgotten = own !== undefined && rulesIn(choiceBefore(past, own)).has('recovers-undecided');
+  const withCoordinator = { ...values, coordinator: nameIn(past, coordinator) };
   if (!isAmongThem) {
-    const own = course.milestones.find(({ milestone, process }) => milestone === 'decided' && process === coordinator);
-    const hasForgotten = own !== undefined && rulesIn(choiceBefore(past, own)).has('recovers-undecided');
     const alone = hasForgotten ? 'broken.returned' : 'broken.alone';
-    return claimOf('disagree', null, { ...values, coordinator: nameIn(past, coordinator) }, { ...more, why: alone });
+    return claimOf('disagree', null, withCoordinator, { ...more, why: alone });
   }
   // A participant that fails has had PreCommit, and needs no timer to abort.
   const causes = course.milestones
     .filter(({ milestone, process }) => milestone === 'aborted' && process !== coordinator)
-    .map((reached) => ({ id: reached.process, rules: rulesIn(choiceBefore(past, reached)) }));
+    .map((reached) => {
+      const choice = choiceBefore(past, reached);
+      return { id: reached.process, rules: rulesIn(choice), sender: arrivalIn(choice)?.from };
+    });
   const failed = causes.filter(({ rules }) => rules.has('execution-failed')).map(({ id }) => id);
   if (failed.length > 0)
     return claimOf(
@@ -111,6 +115,8 @@ function disagreement(past: CommitPast, course: Course): Claim {
       { ...values, ...namesFor(past, 'who', failed) },
       { ...more, why: 'broken.failed' },
     );
+  const isObeyed = causes.length > 0 && causes.every(({ sender }) => sender === coordinator);
+  if (hasForgotten && isObeyed) return claimOf('disagree', null, withCoordinator, { ...more, why: 'broken.obeyed' });
   const isPartly =
     informed.length > 0 && causes.length > 0 && causes.every(({ rules }) => rules.has('ready-times-out'));
   const { world } = past.head;

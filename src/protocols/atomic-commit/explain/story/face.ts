@@ -2,8 +2,9 @@ import type { Ring } from '../../../../engine/kernel/ring';
 import type { Face } from '../../../../engine/kernel/story';
 import type { Running, World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
-import { type CommitProcess, coordinatorOf, isParticipant, placeOf } from '../../model/processes';
+import { type CommitProcess, coordinatorOf, isParticipant } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
+import { shownState } from './newest';
 import { say } from './parts';
 import { place } from './place';
 import { blockedIn } from './standing';
@@ -16,7 +17,7 @@ export const ring = (process: CommitProcess): Ring | null =>
 
 export function face(process: Running<AtomicCommit>, world: World<AtomicCommit>): Face {
   const { role, stance } = place(process, world);
-  const state = placeOf(process);
+  const state = shownState(process, world);
   const timer = ring(process)?.timer;
   const waiting = timer === undefined ? [] : [[say(`face.awaits.${timer}`)]];
   if (!isParticipant(process)) {

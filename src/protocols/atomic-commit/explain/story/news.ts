@@ -8,7 +8,7 @@ import { isTwoPhase } from '../../model/variants';
 import { chapter, claimOf, ifAllSaidYes, ifCrashes, restingOn, termsOf } from './claim';
 import { type CommitPast, type Course, choiceBefore, decisionsIn, hasVoted, type Milestone, rulesIn } from './course';
 import type { Claim } from './kinds';
-import { decisionNews } from './participant-news';
+import { decisionNews, lateResult } from './participant-news';
 import { namesFor, say } from './parts';
 
 export interface News {
@@ -41,7 +41,7 @@ function tell(past: CommitPast, course: Course, reached: Milestone, before: read
     case 'inDoubt':
       return asks(past, course, reached, before);
     case 'ended':
-      return forgets(past, reached);
+      return forgets(past, reached) ?? lateResult(past, course);
     case 'committed':
     case 'aborted':
       return decisionNews(past, course, reached, before);

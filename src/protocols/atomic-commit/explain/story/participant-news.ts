@@ -11,7 +11,9 @@ import type { AtomicCommit } from '../../model/state';
 import { chapter, claimOf, ifAllSaidYes, waitsForOthers, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone, rulesIn } from './course';
 import type { Claim, ClaimKind } from './kinds';
+import { newerTransaction, shownState } from './newest';
 import { namesFor, say } from './parts';
+import { underWay } from './under-way';
 
 /** A participant commits or aborts. Of several that do so for the same reason, only the first is news, and the last. */
 export function decisionNews(
@@ -125,16 +127,37 @@ function wasPresumed(past: CommitPast, reached: Milestone): boolean {
   return rules.has('presumes-abort') || rules.has('presumes-commit');
 }
 
+/** The participants that come from an earlier transaction, and have missed the question of this aborted one. They reach no milestone. */
+function unaskedIn(
+  { head: { world }, setup }: CommitPast,
+  course: Course,
+  state: 'idle' | 'aborted',
+): readonly ProcessId[] {
+  if (decisionsIn(course).get(setup.config.coordinator) !== 'abort') return [];
+  return world.processes
+    .filter((process) => newerTransaction(process, world) === course.tx && shownState(process, world) === state)
+    .map(({ id }) => id)
+    .filter((id) => course.milestones.every(({ process }) => process !== id))
+    .filter((id) => !underWay(world).some(({ to, message }) => to === id && 'change' in message));
+}
+
+/** The result, if the last acknowledgement has come from a participant that was never asked. */
+export const lateResult = (past: CommitPast, course: Course): Claim | null =>
+  unaskedIn(past, course, 'aborted').length > 0 ? finish(past, course) : null;
+
 /** Whether no running participant is left without a decision. */
 function finish(past: CommitPast, course: Course): Claim | null {
   const { world } = past.head;
   const { config } = past.setup;
   const { participants, coordinator } = config;
-  const decisions = decisionsIn(course);
+  const decisions = new Map(decisionsIn(course));
+  for (const id of unaskedIn(past, course, 'aborted')) decisions.set(id, 'abort');
+  const unasked = unaskedIn(past, course, 'idle');
   const decided = participants.filter((id) => decisions.has(id));
   const open = participants.filter((id) => !decisions.has(id));
   const [decision, ...others] = new Set(decided.map((id) => decisions.get(id)));
-  if (decision === undefined || others.length > 0 || open.some((id) => isRunning(processOf(world, id)))) return null;
+  const isPending = open.some((id) => isRunning(processOf(world, id)) && !unasked.includes(id));
+  if (decision === undefined || others.length > 0 || isPending) return null;
   // A participant that has aborted can crash before that is on its disk.
   const inDoubt = participants.filter((id) => isInDoubt(processOf(world, id) as CommitProcess));
   const values = {
@@ -143,14 +166,9 @@ function finish(past: CommitPast, course: Course): Claim | null {
     ...namesFor(past, 'absent', inDoubt.length > 0 ? inDoubt : open),
   };
   const decidesByTimer = config.variant === 'book' && config.recovery === 'timer';
+  const free = unasked.length === open.length ? 'unasked' : 'absentFree';
   const why =
-    open.length === 0
-      ? `${decision}.because`
-      : inDoubt.length === 0
-        ? 'absentFree'
-        : decidesByTimer
-          ? 'absentTimer'
-          : 'absent';
+    open.length === 0 ? `${decision}.because` : inDoubt.length === 0 ? free : decidesByTimer ? 'absentTimer' : 'absent';
   // Without the rule about its disk, a crash can still undo the commit of a participant.
   const isSure =
     why === 'absent'

@@ -2,16 +2,10 @@ import { lifeOf, type Place } from '../../../../engine/kernel/story';
 import type { World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { TransactionId } from '../../model/messages';
-import {
-  type CommitProcess,
-  contextOf,
-  coordinatorOf,
-  isParticipant,
-  participantOf,
-  placeOf,
-} from '../../model/processes';
-import { decisionIn, hasRecord, openTransaction, type Stable, valueIn } from '../../model/records';
+import { type CommitProcess, coordinatorOf, isParticipant, participantOf } from '../../model/processes';
+import { decisionIn, hasRecord, type Stable, valueIn } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
+import { newerTransaction, ownTransaction, shownState } from './newest';
 import { decisionToken, precommitToken, say, token } from './parts';
 import { blockedIn } from './standing';
 
@@ -19,27 +13,32 @@ const cached = placeCache<AtomicCommit>();
 
 export function place(process: CommitProcess, world: World<AtomicCommit>): Place {
   const isBlocked = blockedIn(world).some(({ id }) => id === process.id);
-  return cached(process, String(isBlocked), () => placeNow(process, isBlocked, world.setup.rulesOff));
+  const tx = newerTransaction(process, world) ?? ownTransaction(process);
+  return cached(process, `${isBlocked} ${tx}`, () => placeNow(process, world, tx, isBlocked));
 }
 
-function placeNow(process: CommitProcess, isBlocked: boolean, rulesOff: readonly string[]): Place {
+function placeNow(
+  process: CommitProcess,
+  world: World<AtomicCommit>,
+  tx: TransactionId | null,
+  isBlocked: boolean,
+): Place {
   const { stable } = process.disk;
-  const context = contextOf(process);
-  const tx = context === null ? openTransaction(stable.log) : context.tx;
+  const { rulesOff } = world.setup;
+  const state = shownState(process, world) ?? '';
   return {
     ...plainPlace,
     group: process.kind,
     life: lifeOf(process),
     role: (participantOf(process)?.lock ?? null) === null ? 'plain' : 'locked',
-    stance: isParticipant(process) ? participantStance(process, isBlocked) : coordinatorStance(process),
+    stance: isParticipant(process) ? participantStance(process, state, isBlocked) : coordinatorStance(process, state),
     kept: isParticipant(process) ? participantDisk(stable, tx) : coordinatorDisk(stable, tx, rulesOff),
   };
 }
 
-function participantStance(process: CommitProcess, isBlocked: boolean): Place['stance'] {
+function participantStance(process: CommitProcess, state: string, isBlocked: boolean): Place['stance'] {
   const participant = participantOf(process);
-  const state = placeOf(process);
-  if (participant === null || state === null) return [];
+  if (participant === null) return [];
   if (participant.lock !== null) {
     const leads = state === 'leading' || state === 'spreading' ? [say('stance.replaces')] : [];
     const readers = participant.readers.length > 0 ? [token('request', 'read')] : [];
@@ -57,8 +56,7 @@ const asking: Readonly<Record<string, string>> = {
 /** It has not decided until its disk has the decision. */
 const writing = ['precommitting', 'committing', 'aborting'];
 
-function coordinatorStance(process: CommitProcess): Place['stance'] {
-  const state = placeOf(process) ?? '';
+function coordinatorStance(process: CommitProcess, state: string): Place['stance'] {
   const coordinator = coordinatorOf(process);
   if (coordinator === null) return [];
   if (state === 'ended') return [say(coordinator.decision === 'commit' ? 'stance.committed' : 'stance.aborted')];
@@ -92,5 +90,6 @@ function coordinatorDisk({ log }: Stable, tx: TransactionId | null, rulesOff: re
     return [say('kept.forgotten')];
   const decision = decisionIn(log, tx);
   if (decision !== null) return [decisionToken(decision)];
-  return [hasRecord(log, tx, 'precommit') ? precommitToken : say('kept.noRecord')];
+  if (hasRecord(log, tx, 'precommit')) return [precommitToken];
+  return [say(hasRecord(log, tx, 'start', 'collecting') ? 'kept.begun' : 'kept.noRecord')];
 }
