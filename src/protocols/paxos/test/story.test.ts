@@ -21,6 +21,15 @@ describe('the story of Paxos', () => {
     expect(quorum?.have.length).toBeGreaterThanOrEqual(quorum?.need ?? 99);
   });
 
+  it('names the highest promise that a late proposer has missed', () => {
+    const alone = ['run 1ms', 'partition P2 A3 | P1 A1 A2', 'P2 propose y', 'run 2s', 'crash P2', 'P1 propose x'];
+    const { trace, said } = told('protocol: paxos', ...alone, 'run until proposed');
+    const a3 = trace.setup.processes.findIndex(({ name }) => name === 'A3');
+    const { promised } = trace.head.world.processes[a3].disk.stable;
+    expect(promised).toBeGreaterThan(2);
+    expect(said).toContain(`It does not know yet that A3 has promised ballot ${promised}.`);
+  });
+
   describe('when an acceptor promises ballot 2 before the proposal of ballot 1 arrives', () => {
     const setup = 'protocol: paxos\ntiming: {latency: 5ms, disk: 1ms}\nconfig: {patience: none}';
     const slow = ['run 1ms', 'slow disk A1 10x', 'slow disk A2 10x', 'slow disk A3 10x'];

@@ -319,11 +319,13 @@ const acceptsOf = ({ steps }: PaxosPast, { by, ballot, step }: Choice): readonly
 const onlyFirst = (past: PaxosPast, { milestone, step }: Milestone): Partial<Claim> =>
   [...slice(past.milestones)].some((each) => each.milestone === milestone && each.step < step) ? { because: null } : {};
 
-/** A promise for a newer ballot that an acceptor has made before this proposal. */
+/** The highest promise for a newer ballot that an acceptor has made before this proposal. */
 const newerPromise = (past: PaxosPast, { facts, step }: Milestone): Milestone | null =>
-  [...slice(past.milestones)].find(
-    (each) => each.milestone === 'promised' && each.step < step && Number(each.facts.ballot) > Number(facts.ballot),
-  ) ?? null;
+  [...slice(past.milestones)]
+    .filter(
+      (each) => each.milestone === 'promised' && each.step < step && Number(each.facts.ballot) > Number(facts.ballot),
+    )
+    .sort((a, b) => Number(b.facts.ballot) - Number(a.facts.ballot))[0] ?? null;
 
 /**
  * The two proposers that have tried in turn because acceptors refused them, the latest first. Empty if there is no duel. If one of
