@@ -2,7 +2,8 @@ import { type CSSProperties, type JSX, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { instant } from '../../engine/kernel/ids';
 import { instantAt, secondAt } from '../../engine/story/reading';
-import { usePlayerStore } from '../../state/player/use-player';
+import { usePlayer, usePlayerStore } from '../../state/player/use-player';
+import { newsOf } from '../../state/player/watched';
 import { ChapterList } from '../actions/menu/chapter-list';
 import { usePresentChapter } from '../caption/chapters';
 import { eraColour, eraName } from '../stage/era-colour';
@@ -114,8 +115,10 @@ const Position = (): JSX.Element => <div className="chapters-position" {...useSl
 function Knob({ from, to }: Seconds): JSX.Element {
   const { reading } = useToldRun();
   const knob = useRef<HTMLSpanElement>(null);
+  // The last chapter of a live cluster keeps growing. A share of it would jump back each time.
+  const isAfterStory = usePlayer(({ life }) => newsOf(life) !== null);
   usePlayhead((when) => {
-    const share = shareOf(secondAt(reading, when), from, to);
+    const share = isAfterStory ? 1 : shareOf(secondAt(reading, when), from, to);
     knob.current?.style.setProperty('transform', `translateX(${(share * 100).toFixed(1)}%)`);
   });
   return <span className="chapter-knob" ref={knob} />;

@@ -10,4 +10,5 @@ test('without a majority, Play lets the terms rise, and revives nobody', async (
   await page.getByTestId('play').click();
   await expect(page.locator('[data-life="up"]').first()).toHaveAccessibleName(/term [1-9]\d\b/, { timeout: 30_000 });
   await expect(page.locator('[data-life="down"]')).toHaveCount(3);
+  expect(await page.locator('.chapter-knob').getAttribute('style')).toContain('translateX(100%)');
 });
