@@ -52,8 +52,8 @@ function lastCounted({ setup, processes, requests, agenda }: World<ZooKeeper>): 
     if (item.type !== 'arrive' || item.parcel.type !== 'message') continue;
     const { type, zxid } = item.parcel.message;
     if (type !== 'COMMIT' && type !== 'INFORM') continue;
-    // A new leader also sends COMMIT for older writes, before a quorum has them.
-    const isOwn = epochOf(zxid) === processes.find(({ id }) => id === item.from)?.disk.stable.currentEpoch;
+    // A new leader also sends COMMIT for older writes, before a quorum has them. Its current epoch can still be theirs.
+    const isOwn = epochOf(zxid) === processes.find(({ id }) => id === item.from)?.disk.stable.acceptedEpoch;
     if (isOwn) proofs.push(zxid);
   }
   for (const currentEpoch of new Set(processes.map(({ disk }) => disk.stable.currentEpoch))) {

@@ -72,10 +72,14 @@ function awaitedClaim(world: World<ZooKeeper>, { config, candidate }: Overview):
   return claimOf('awaitsDisk', awaited, values, { chapter: say('chapter.whoLeads'), about: about(awaited) });
 }
 
-/** Whether a server has chosen its leader in the present round of that leader. One that has stepped down is in a later round. */
+/**
+ * Whether a server has chosen its leader in the present election of that leader. One that has stepped down is in a later round.
+ * One that has restarted counts its rounds anew, but its old followers are past discovery.
+ */
 export function isChosenBy(world: World<ZooKeeper>, id: ProcessId, leader: ProcessId): boolean {
   const [own = 0, theirs = 0] = [id, leader].map((each) => contextOf(processOf(world, each))?.election.round);
-  return leaderKnownTo(processOf(world, id)) === leader && own >= theirs;
+  const server = processOf(world, id);
+  return placeOf(server)?.phase === 'discovery' && leaderKnownTo(server) === leader && own >= theirs;
 }
 
 /** The servers have elected one that stopped before it could lead, and try to connect to it. */

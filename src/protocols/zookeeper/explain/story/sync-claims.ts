@@ -4,7 +4,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
-import { at, last, lowerBound, type Vector } from '../../../../engine/kernel/vector';
+import { at, last, lowerBound, toArray, type Vector } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { isSame } from '../../model/memory';
@@ -112,6 +112,15 @@ function whyHarmful(past: Past<ZooKeeper>, name: string, { count, first }: Dropp
   return was === 'no' ? null : say(`because.sync.${was}`, { name, count });
 }
 
+/** TRUNC can leave writes that it should remove. Then the learner drops fewer than its leader has demanded. */
+function whyFewer(world: World<ZooKeeper>, { context }: Lead, sid: ProcessId, { first }: Dropped): Sentence | null {
+  const log = logAt(world, sid);
+  const end = lowerBound(log, ({ zxid }) => zxid >= first);
+  const kept = toArray(log, sharedLength(context.stable.history, log, end), end).map(({ zxid }) => shortZxid(zxid));
+  const [from, to] = [kept[0], kept.at(-1)];
+  return from && to ? say('because.sync.kept', { from, to, kept: kept.length }) : null;
+}
+
 /** The log of a server, or the one before the step in which it dropped this write. */
 function logWith(past: Past<ZooKeeper>, sid: ProcessId, zxid: Zxid): Vector<Transaction> {
   const now = logAt(past.head.world, sid);
@@ -191,9 +200,10 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
           : usual;
   const rules: readonly Switch[] = hasDropped ? ['commit-before-apply'] : why === 'snapshot' ? wholeLog : [];
   const reason = say(`because.sync.${why}`, way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range });
+  const fewer = lost && hasDropped && handler.syncMode === 'TRUNC' ? whyFewer(world, lead, sid, lost) : null;
   const actor = way === 'equal' ? null : way === 'missing' ? lead.id : sid;
   return claimOf(`sync.${told}`, actor, way === 'equal' ? { name } : values, {
-    because: (lost && whyHarmful(past, name, lost)) ?? restingOn(rules, past.setup, reason),
+    because: (lost && whyHarmful(past, name, lost)) ?? fewer ?? restingOn(rules, past.setup, reason),
     chapter: role.serves ? null : say('chapter.sameLog'),
     isKey: hasDropped,
     about: about(lead.id, sid),

@@ -9,7 +9,7 @@ import type { ZooKeeperMessage } from '../../model/messages';
 import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
 import { epochOf, shortZxid, type Zxid, zxidOf } from '../../model/zxid';
-import { contextOf, isLeaving, placeOf, voteOf } from '../ensemble';
+import { contextOf, isLeaving, voteOf } from '../ensemble';
 import { hasOwnLists, listText } from '../voter-lists';
 import { adoptedCandidate } from './ballot';
 import { hasCounted, isChosenBy } from './election-claims';
@@ -34,9 +34,7 @@ function votes(world: World<ZooKeeper>, { config, leads, electors }: Overview): 
   // Some servers already follow the winner while others still vote.
   const have = config.voters.filter(
     (id) =>
-      voteOf(processOf(world, id))?.leader === candidate &&
-      (electors.includes(id) ||
-        (placeOf(processOf(world, id))?.phase === 'discovery' && isChosenBy(world, id, candidate))),
+      voteOf(processOf(world, id))?.leader === candidate && (electors.includes(id) || isChosenBy(world, id, candidate)),
   );
   const counters = have.filter((id) => hasCounted(world, id));
   const isEnough = isQuorum(config, have);
