@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Effect, Facts } from '../../../../engine/kernel/protocol';
-import { arrivalIn, isSave, worldAt } from '../../../../engine/kernel/run';
+import { arrivalIn, isSave, rewind, worldAt } from '../../../../engine/kernel/run';
 import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, toArray } from '../../../../engine/kernel/vector';
@@ -241,8 +241,8 @@ function givesUp(event: Event, term: number): Claim | null {
   const { past, step, world, actor } = event;
   if (overviewOf(world).leader !== null) return null;
   const before = worldAt(past, step.index - 1);
-  if (stateOf(processOf(before, actor)) !== 'candidate' || !rivalsIn(before).some(({ by }) => by === actor))
-    return null;
+  if (stateOf(processOf(before, actor)) !== 'candidate') return null;
+  if (!rivalsIn(before).some(({ by }) => by === actor) && !wasJustRefused(event)) return null;
   return claimOf(
     'givesUp',
     actor,
@@ -251,6 +251,13 @@ function givesUp(event: Event, term: number): Claim | null {
       ...{ because: heardOfTerm(event, term), about: about(actor) },
     },
   );
+}
+
+/** Whether the latest news is that this candidate does not get a vote. That must not outlast its election. */
+function wasJustRefused({ past, step, actor }: Event): boolean {
+  const told = latestNews(rewind(past, step.index - 1))?.claim;
+  const isAbout = told?.about.some((each) => each.type === 'process' && each.id === actor) ?? false;
+  return isAbout && told?.kind === 'refuses' && told.actor !== actor;
 }
 
 /** A candidate has found the leader that it has missed. Telling who leads would sound like a new election. */
