@@ -12,10 +12,12 @@ it('does not call a restarted leader elected because an old follower has not not
 });
 
 it('draws a surviving write as committed only once the new leader serves', () => {
-  const write = ['run settled', 'cut S5 S1', 'S5 create /a', 'cut S2 -> S5', 'cut S3 -> S5', 'run 20ms'];
+  // With an empty log, S1 would get a snapshot instead of a DIFF.
+  const first = ['run settled', 'S5 create /a', 'run settled'];
+  const write = [...first, 'cut S5 S1', 'S5 create /b', 'cut S2 -> S5', 'cut S3 -> S5', 'run 20ms'];
   const { trace } = performanceOf([...write, 'partition S4 S5 / S1 S2 S3', 'run 15s'].join('\n'));
   const spans = tell(trace, story).lanes.flatMap((lane) => (lane.id === 3 ? toArray(lane.spans) : []));
-  expect(spans.find(({ place }) => place.cells[0]?.committed)?.place.role).toBe('leads');
+  expect(spans.find(({ place }) => place.cells[1]?.committed)?.place.role).toBe('leads');
 });
 
 it('says why a server drops fewer writes than TRUNC demands', () => {
