@@ -22,7 +22,7 @@ describe('the story of Paxos', () => {
   });
 
   it('names the highest promise that a late proposer has missed', () => {
-    const alone = ['run 1ms', 'partition P2 A3 | P1 A1 A2', 'P2 propose y', 'run 2s', 'crash P2', 'P1 propose x'];
+    const alone = ['run 1ms', 'partition P2 A3 / P1 A1 A2', 'P2 propose y', 'run 2s', 'crash P2', 'P1 propose x'];
     const { trace, said } = told('protocol: paxos', ...alone, 'run until proposed');
     const a3 = trace.setup.processes.findIndex(({ name }) => name === 'A3');
     const { promised } = trace.head.world.processes[a3].disk.stable;
