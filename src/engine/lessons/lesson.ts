@@ -14,6 +14,9 @@ export const lessonVersion = 2;
 
 export const mostSlides = 500;
 
+/** Of a PDF. They do not count as `mostSlides`. */
+export const mostPages = 500;
+
 export const stopKinds = ['watch', 'predict', 'try', 'break', 'remember', 'slide'] as const;
 export type StopKind = (typeof stopKinds)[number];
 
@@ -55,6 +58,8 @@ export interface Lesson extends LessonHead {
   readonly sources: readonly string[];
   readonly stops: readonly [Stop, ...Stop[]];
   readonly notes?: readonly Note[];
+  /** The id of the PDF whose pages its slides show. */
+  readonly pdf?: string | undefined;
 }
 
 /** Tells the author that something is not shown as it was meant. The text `course.note.ABOUT` says why. */
@@ -87,6 +92,8 @@ export interface Stop {
   readonly bodies: Readonly<Record<string, Body>>;
   /** For the author and the speaker only. */
   readonly comments?: string | undefined;
+  /** The page of the lesson's PDF that this slide shows, from 1. */
+  readonly page?: number | undefined;
 }
 
 /** The line of a stage that leaves a stop without a run. */

@@ -31,6 +31,7 @@ export type PerformedStop = {
   /** Whether it shows only its text. Its stretches are then those of an idle run, because a talk and a class need one. */
   readonly hasNoRun?: boolean;
   readonly comments?: Stop['comments'];
+  readonly page?: Stop['page'];
 } & Sequel;
 
 /** What each kind of stop has besides its first stretch. */
@@ -65,7 +66,7 @@ function performStops({ stops, ...head }: Lesson, library: Library): Tried<Perfo
       means,
     );
     if (done.ok) stage = done.value.stage;
-    return done.ok ? succeed({ ...done.value.stop, comments: stop.comments }) : done;
+    return done.ok ? succeed({ ...done.value.stop, comments: stop.comments, page: stop.page }) : done;
   });
   return performed.ok ? succeed({ ...head, stops: performed.value }) : performed;
 }

@@ -6,7 +6,17 @@ import type { Diagnostic } from '../scenario/problem';
 import { type CutSource, readHeader } from '../scenario/script';
 import { noteMistypedKinds } from './heading-notes';
 import { noteLatexBrackets } from './latex-brackets';
-import { type Lesson, type Link, lessonVersion, longestLesson, mostSlides, type Note, parts } from './lesson';
+import {
+  type Lesson,
+  type Link,
+  lessonVersion,
+  longestLesson,
+  mostPages,
+  mostSlides,
+  type Note,
+  parts,
+} from './lesson';
+import { isPdfId, readPage } from './pdf-pages';
 import { foldPictures } from './pictures';
 import { expectedStop, readStop } from './read-stop';
 import { readStopNames } from './read-stop-names';
@@ -38,7 +48,8 @@ export function readLesson({ file, text: whole }: Source): Tried<Lesson> {
   const stops = tryEach([...sections.entries()], ([i, each]) =>
     readStop(each, sections[i + 1]?.line ?? Number.POSITIVE_INFINITY, reading),
   );
-  const named = stops.ok ? readStopNames(stops.value) : stops;
+  const paged = stops.ok ? tryEach(stops.value, (stop) => readPage(stop, isPdfId(cut.parts.fields.pdf))) : stops;
+  const named = paged.ok ? readStopNames(paged.value) : paged;
   if (!named.ok) return named;
   const [first, ...others] = named.value.stops;
   const foreign = foreignKeys(cut.parts.fields, reading.version);
@@ -49,8 +60,10 @@ export function readLesson({ file, text: whole }: Source): Tried<Lesson> {
   );
   if (!head.ok) return head;
   if (first === undefined) return fail({ ...start, line: cut.parts.firstLine }, '', expectedStop);
-  const excess = named.value.stops.filter(({ kind }) => kind === 'slide')[mostSlides];
+  const excess = named.value.stops.filter(({ kind, page }) => kind === 'slide' && page === undefined)[mostSlides];
   if (excess !== undefined) return fail(excess.place, `${mostSlides + 1}`, `course.expected.slides ${mostSlides}`);
+  const extra = named.value.stops.filter(({ page }) => page !== undefined)[mostPages];
+  if (extra !== undefined) return fail(extra.place, `${mostPages + 1}`, `course.expected.slides ${mostPages}`);
   const unused = foreign
     .slice(0, 1)
     .map((key): Note => ({ about: 'keys', line: placeOf(source, [key]).line, found: foreign.join(', ') }));
@@ -92,6 +105,7 @@ function foreignKeys(fields: Fields, version: number): readonly string[] {
   const isOwn = (key: string): boolean => {
     if (key === 'part') return version === 1 || parts.some((part) => part === fields.part);
     if (key === 'place') return version === 1 || Number.isFinite(Number(fields.place));
+    if (key === 'pdf') return isPdfId(fields.pdf);
     if (Object.hasOwn(deeperKeys, key)) return version === 1 || isListOfTexts(fields[key]);
     return ['version', 'title', 'sources'].includes(key);
   };
@@ -120,7 +134,8 @@ function readHead(
       : wrong(key, 'course.expected.ids');
   });
   const id = source.file.replace(/^.*[/\\]/, '').replace(/\.\w+$/, '');
-  return deeper.ok ? succeed({ id, title, part, place, sources, deeper: deeper.value.flat() }) : deeper;
+  const pdf = isPdfId(fields.pdf) ? fields.pdf : undefined;
+  return deeper.ok ? succeed({ id, title, part, place, sources, pdf, deeper: deeper.value.flat() }) : deeper;
 }
 
 const isListOfTexts = (value: unknown): value is readonly string[] =>

@@ -6,6 +6,8 @@ import type { Texts } from '../../../engine/scenario/command';
 export interface Lecture {
   readonly title: Texts;
   readonly sources?: readonly string[];
+  /** The id of its PDF. */
+  readonly pdf?: string | undefined;
   /** About the file from which it was made. They are not saved. */
   readonly notes?: readonly Note[];
   readonly stops: readonly LectureStop[];
@@ -14,6 +16,8 @@ export interface Lecture {
 export interface LectureStop {
   readonly kind: StopKind;
   readonly comments?: string | undefined;
+  /** The page of the PDF that a slide shows, from 1. */
+  readonly page?: number | undefined;
   /** Its stage block. */
   readonly lines: readonly string[];
   /** By language, as in a lesson. */

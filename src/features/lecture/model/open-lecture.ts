@@ -21,9 +21,10 @@ export function performSource(source: Source, library: Library): Tried<Performed
 }
 
 /** Any lesson as a lecture with the same runs and texts. */
-export const lectureOf = ({ title, sources, notes = [], stops }: PerformedLesson): Lecture => ({
+export const lectureOf = ({ title, sources, pdf, notes = [], stops }: PerformedLesson): Lecture => ({
   title,
   sources,
+  pdf,
   notes,
   stops: stops.map(lectureStopOf),
 });
@@ -33,6 +34,7 @@ export const lectureStopOf = (stop: PerformedStop): LectureStop => ({
   lines: stageLines(stop),
   texts: stop.texts,
   comments: stop.comments,
+  page: stop.page,
 });
 
 /** Typing changes no run, so each stage block is performed once. */
@@ -50,24 +52,24 @@ export function reopenLecture(text: string, library: Library): Tried<Lecture> {
     staged.set(stop.lines, succeed(performed));
     return stop;
   });
-  return succeed({ title: lesson.value.title, sources: lesson.value.sources, stops });
+  return succeed({ title: lesson.value.title, sources: lesson.value.sources, pdf: lesson.value.pdf, stops });
 }
 
 /** One stop with its runs. */
 export function performAlone(stop: LectureStop, library: Library): Tried<PerformedStop> {
   const known = staged.get(stop.lines) ?? stageAlone(stop, library);
   staged.set(stop.lines, known);
-  return known.ok ? succeed({ ...known.value, texts: stop.texts, comments: stop.comments }) : known;
+  return known.ok ? succeed({ ...known.value, texts: stop.texts, comments: stop.comments, page: stop.page }) : known;
 }
 
 function stageAlone(stop: LectureStop, library: Library): Tried<PerformedStop> {
-  const text = lectureMarkdown({ title: { en: '' }, stops: [stop] });
+  const text = lectureMarkdown({ title: { en: '' }, stops: [{ ...stop, page: undefined }] });
   const lesson = performSource({ file: lectureFile, text }, library);
   return lesson.ok ? succeed(lesson.value.stops[0] as PerformedStop) : lesson;
 }
 
 /** The lecture as the reader and the presenter take it. */
-export function performLecture({ title, sources = [], stops }: Lecture, library: Library): Tried<PerformedLesson> {
+export function performLecture({ title, sources = [], pdf, stops }: Lecture, library: Library): Tried<PerformedLesson> {
   const performed = tryEach(stops, (stop) => performAlone(stop, library));
   return performed.ok
     ? succeed({
@@ -76,6 +78,7 @@ export function performLecture({ title, sources = [], stops }: Lecture, library:
         part: null,
         place: 0,
         sources,
+        pdf,
         deeper: [],
         stopNames: [],
         stops: performed.value,
