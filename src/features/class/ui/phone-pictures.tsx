@@ -5,6 +5,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { textOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../../engine/lessons/position';
+import { isVoteLine, voteLine } from '../../../engine/lessons/vote-line';
 import { lastStep } from '../../../engine/runs/timeline';
 import { showAlone } from '../../../state/page/show-alone';
 import { PageProvider, usePage } from '../../../state/page/use-page';
@@ -40,10 +41,11 @@ export function LiveStop({ stop, isTurned, moment, leave, ballot }: LiveStopProp
   const t = useWords();
   const { main, loadedRegistry } = useCourse();
   const { kind } = useStoryMeasures();
-  const { headline, richHeadline, blocks, afterwards, keyPoints } = textOf(
+  const text = textOf(
     stop,
     usePage(({ language }) => language),
   );
+  const { headline, richHeadline, blocks, afterwards, keyPoints } = text;
   const { page, reset } = useStopPage(stop, isTurned);
   const { first: player } = page.getState();
   const stretch = stretchOf(stop, isTurned);
@@ -69,6 +71,11 @@ export function LiveStop({ stop, isTurned, moment, leave, ballot }: LiveStopProp
       </>
     );
   const { trace } = stretch;
+  // A student can vote before the picture has arrived, so the premise does not wait for it.
+  const line = hasArrived || !isTurned ? voteLine(stop, text, isTurned) : [];
+  const below = (isTurned && hasArrived ? [...blocks, ...afterwards] : blocks).filter(
+    (block) => !isVoteLine(stop, block),
+  );
   return (
     <>
       <div
@@ -79,12 +86,12 @@ export function LiveStop({ stop, isTurned, moment, leave, ballot }: LiveStopProp
         {stop.kind === 'predict' && heading}
         <PageProvider page={page}>
           <HeadlineWaits value={moment?.headlineWaits ?? true}>
-            <StopPicture {...{ stop, isTurned, kind, reset }} />
+            <StopPicture line={line} {...{ stop, isTurned, kind, reset }} />
           </HeadlineWaits>
         </PageProvider>
       </div>
       {ballot(isTurned && hasArrived)}
-      {(hasArrived || isTurned) && <Prose blocks={isTurned && hasArrived ? [...blocks, ...afterwards] : blocks} />}
+      {(hasArrived || isTurned) && <Prose blocks={below} />}
       {!isAsking(stop, isTurned) && stop.history === undefined && (
         <Button
           data-testid="class-try"

@@ -1,6 +1,6 @@
 import { createContext, type JSX, use, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { plainText } from '../../../../engine/lessons/lesson';
+import { type Block, plainText } from '../../../../engine/lessons/lesson';
 import { textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../../engine/lessons/position';
@@ -14,18 +14,20 @@ import { NoticeLine } from '../../../../ui/caption/notice-line';
 import { sayingOf } from '../../../../ui/caption/saying';
 import { useStoryMeasures, useToldRun } from '../../../../ui/use-story';
 import { Phrases } from '../lesson/prose';
+import { StopLine } from './stop-line';
 import { isOnlyHeartbeats, progressIn } from './stretch-player';
 
 interface StopHeadlineProps {
   readonly stop: PerformedStop;
   readonly isTurned: boolean;
+  readonly line?: readonly Block[] | undefined;
 }
 
 /** Whether a headline waits until the picture is at its end. A reader has the text beside it, but an audience has only the headline. */
 export const HeadlineWaits = createContext(true);
 
 /** What the stop says, and below it what the run says. */
-export function StopHeadline({ stop, isTurned }: StopHeadlineProps): JSX.Element {
+export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): JSX.Element {
   const t = useWords();
   const measures = useStoryMeasures();
   const { headline, richHeadline, choices } = textOf(
@@ -61,6 +63,8 @@ export function StopHeadline({ stop, isTurned }: StopHeadlineProps): JSX.Element
       </h2>
       {isRefused ? (
         <NoticeLine />
+      ) : line.length > 0 && !isOwn ? (
+        <StopLine blocks={line} />
       ) : (
         <p className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="stop-claim">
           {run !== '' && <strong>{run}</strong>}

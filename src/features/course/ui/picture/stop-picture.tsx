@@ -1,5 +1,6 @@
 import { type CSSProperties, type JSX, useLayoutEffect, useMemo, useRef } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
+import type { Block } from '../../../../engine/lessons/lesson';
 import { textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../../../engine/lessons/position';
@@ -32,6 +33,8 @@ import './picture.css';
 export interface StopPictureProps {
   readonly stop: PerformedStop;
   readonly isTurned: boolean;
+  /** Replaces the sentence of the run, unless it is empty. */
+  readonly line?: readonly Block[] | undefined;
   /** That of the page around it. */
   readonly kind: Kind;
   /** The name of a process, or an entry of the logs, that lights up. */
@@ -50,7 +53,16 @@ export function StopPicture(props: StopPictureProps): JSX.Element {
   return history === undefined ? <RunPicture {...props} /> : <StopHistory key={history} {...props} history={history} />;
 }
 
-function RunPicture({ stop, isTurned, kind, pointed = null, room, isFull, reset }: StopPictureProps): JSX.Element {
+function RunPicture({
+  stop,
+  isTurned,
+  kind,
+  pointed = null,
+  room,
+  isFull,
+  line,
+  reset,
+}: StopPictureProps): JSX.Element {
   const stretch = stretchOf(stop, isTurned);
   const picture = pictureOf(stop, isTurned, kind);
   const isSealed = isAsking(stop, isTurned);
@@ -83,7 +95,7 @@ function RunPicture({ stop, isTurned, kind, pointed = null, room, isFull, reset 
         data-sealed={isSealed || undefined}
         data-testid="stop-picture"
       >
-        <StopHeadline stop={stop} isTurned={isTurned} />
+        <StopHeadline line={line} stop={stop} isTurned={isTurned} />
         {hidesStage ? (
           <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />
         ) : (

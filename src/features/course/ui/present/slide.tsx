@@ -1,9 +1,11 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { unquoted } from '../../../../engine/lessons/blocks';
+import type { Block } from '../../../../engine/lessons/lesson';
 import { letterOf, projected, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { positionAfter, stretchOf } from '../../../../engine/lessons/position';
+import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
 import { usePage } from '../../../../state/page/use-page';
 import { usePlayer } from '../../../../state/player/use-player';
 import { Phrases, Prose } from '../lesson/prose';
@@ -84,12 +86,14 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
       {audience?.side}
     </div>
   );
+  const line = progress === 'arrived' ? voteLine(stop, text, isTurned) : [];
+  const isBelow = (block: Block): boolean => block.type === 'remark' && !isVoteLine(stop, block);
   const remark = (progress === 'arrived' || isTurned || stop.kind === 'remember') && (
     <div className="slide-remark" data-testid="slide-remark">
-      <Prose blocks={shown.filter(({ type }) => type === 'remark')} />
+      <Prose blocks={shown.filter(isBelow)} />
     </div>
   );
-  const hasRemark = [...blocks, ...afterwards].some(({ type }) => type === 'remark');
+  const hasRemark = [...blocks, ...afterwards].some(isBelow);
   const stageHeight = stop.picture === 'time' ? undefined : stageHeights[hasRemark ? 'aboveRemark' : 'alone'];
   const isText = stop.kind === 'remember' || stop.hasNoRun;
   if (!isText && !isFull && [...blocks, ...afterwards].some(({ type }) => type === 'quote'))
@@ -97,6 +101,7 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
       <>
         <div className="slide-halves">
           <StopPicture
+            line={line}
             kind="projector"
             room={{ width: besideText, height: stageHeight }}
             {...{ stop, isTurned, reset }}
@@ -117,6 +122,7 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
         <SlideText text={text} blocks={material} />
       ) : (
         <StopPicture
+          line={line}
           kind="projector"
           isFull={isFull}
           room={{ height: stop.kind === 'predict' ? undefined : stageHeight }}
