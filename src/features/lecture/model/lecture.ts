@@ -1,4 +1,5 @@
 import type { Note, StopKind } from '../../../engine/lessons/lesson';
+import type { Stretch } from '../../../engine/lessons/staging';
 import type { StopText } from '../../../engine/lessons/stop-text';
 import type { Texts } from '../../../engine/scenario/command';
 
@@ -20,6 +21,8 @@ export interface LectureStop {
   readonly page?: number | undefined;
   /** Its stage block. */
   readonly lines: readonly string[];
+  /** The run that the answer of a question no longer plays, in case the lecturer wants it back. It is not saved. */
+  readonly unplayed?: Stretch | undefined;
   /** By language, as in a lesson. */
   readonly texts: Readonly<Record<string, StopText>>;
 }

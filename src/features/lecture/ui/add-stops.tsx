@@ -20,7 +20,7 @@ import {
   watchStop,
 } from '../model/new-stops';
 import { AddPicture } from './add-picture';
-import { LessonChoice } from './lesson-choice';
+import { StopChoice } from './stop-choice';
 import { useDesk } from './use-desk';
 import { insertStops, useEditing } from './use-editing';
 
@@ -55,7 +55,7 @@ export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.
       <Button data-testid="lecture-add-run" onClick={() => main.getState().navigate(playRoute)}>
         {t('lecture.add.run')}
       </Button>
-      <LessonChoice label={t('lecture.add.lesson')} take={({ stops }) => insertStops(editing, stops)} />
+      <StopChoice />
     </div>
   );
 }

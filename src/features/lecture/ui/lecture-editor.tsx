@@ -126,7 +126,6 @@ function Opened({
                   <Button kind="primary" data-testid="lesson-present" onClick={() => present(0)}>
                     {t('story.present')}
                   </Button>
-                  {at > 0 && <Button onClick={() => present(at)}>{t('lecture.presentHere')}</Button>}
                   <PrintButtons lesson={lesson} />
                   <Button data-testid="lecture-link" onClick={() => main.getState().openDialog('share')}>
                     {t('share.link')}
@@ -149,7 +148,7 @@ function Opened({
             <ProblemLine problem={problem} about="change" />
             <NoteList notes={lecture.notes} />
           </header>
-          <StopList />
+          <StopList presentHere={() => present(at)} />
           {stop === undefined && <AddStops moment={null} />}
         </article>
         <div className="lesson-side">

@@ -67,7 +67,10 @@ export function LectureList(): JSX.Element {
         )}
       </ul>
       <div className="course-row">
-        <LessonChoice label={t('lecture.fromLesson')} take={(lecture) => setProblem(beginLecture(desk, lecture))} />
+        <LessonChoice
+          label={t('lecture.fromLesson')}
+          take={(lesson) => setProblem(beginLecture(desk, lectureOf(lesson)))}
+        />
         <Button
           data-testid="lecture-new"
           onClick={() => beginLecture(desk, { title: { en: t('lecture.untitled') }, stops: [] })}

@@ -1,17 +1,16 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
 import { Select } from '../../../ui/controls';
 import { useNamed } from '../../course/ui/around/links';
 import { useCourse } from '../../course/ui/use-course';
-import type { Lecture } from '../model/lecture';
-import { lectureOf } from '../model/open-lecture';
 
 interface LessonChoiceProps {
   readonly label: string;
-  take(lecture: Lecture): void;
+  take(lesson: PerformedLesson): void;
 }
 
-/** Chooses a shipped lesson, and hands it over as a lecture. */
+/** Chooses a shipped lesson. */
 export function LessonChoice({ label, take }: LessonChoiceProps): JSX.Element {
   const t = useWords();
   const named = useNamed();
@@ -28,7 +27,7 @@ export function LessonChoice({ label, take }: LessonChoiceProps): JSX.Element {
       value=""
       values={[...names.keys()]}
       say={(id: string) => names.get(id) ?? id}
-      choose={(id) => void lateLesson(id).then(({ links: _, ...lesson }) => take(lectureOf(lesson)), fail)}
+      choose={(id) => void lateLesson(id).then(({ links: _, ...lesson }) => take(lesson), fail)}
     >
       <option value="" disabled>
         {label}

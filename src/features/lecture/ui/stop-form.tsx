@@ -6,8 +6,8 @@ import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import type { StopText } from '../../../engine/lessons/stop-text';
 import { usePage } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
+import { playsOn, withAnswer, withPlaying } from '../model/answers';
 import { type LectureStop, shownText, withOptionCount, withText } from '../model/lecture';
-import { stageLines } from '../model/stage-lines';
 import { lineOf, notesIn, paragraphOf, remarkIn, withNotes, withRemark } from '../model/typed-text';
 import { MarkdownField } from './markdown-field';
 import { TextField } from './text-field';
@@ -25,6 +25,15 @@ export function StopForm({ stop }: { readonly stop: PerformedStop }): JSX.Elemen
     blocks: value,
     set: (typed: readonly Block[]) => changeStop(editing, (each) => withText(each, language, changes(typed)), name),
   });
+  const privateNotes = (
+    <TextField
+      name="comments"
+      value={stop.comments ?? ''}
+      set={(comments) => changeStop(editing, (each) => ({ ...each, comments }), 'comments')}
+      hasLines
+    />
+  );
+  if (stop.page !== undefined) return <div className="lecture-form">{privateNotes}</div>;
   const hasChoices = choices.length > 0;
   const isPoints = stop.kind === 'remember' && keyPoints === null;
   return (
@@ -57,12 +66,7 @@ export function StopForm({ stop }: { readonly stop: PerformedStop }): JSX.Elemen
       {hasChoices && (
         <MarkdownField {...field('afterwards', afterwards, (typed) => ({ afterwards: typed }))} hasLines />
       )}
-      <TextField
-        name="comments"
-        value={stop.comments ?? ''}
-        set={(comments) => changeStop(editing, (each) => ({ ...each, comments }), 'comments')}
-        hasLines
-      />
+      {privateNotes}
     </div>
   );
 }
@@ -82,7 +86,7 @@ function Options({ stop }: { readonly stop: PerformedStop }): JSX.Element {
     changeStop(editing, (each) => withText(each, language, { choices: choices.with(i, lineOf(typed)) }), `option ${i}`);
   const answer = stop.kind === 'predict' ? stop.answer : null;
   const marked = (each: LectureStop, right: number | null): LectureStop =>
-    stop.kind === 'predict' ? { ...each, lines: stageLines({ ...stop, answer: right }) } : each;
+    stop.kind === 'predict' ? withAnswer(each, stop, right) : each;
   const count = (length: number): void =>
     changeStop(editing, (each) => withOptionCount(answer === length ? marked(each, null) : each, length));
   return (
@@ -122,6 +126,17 @@ function Options({ stop }: { readonly stop: PerformedStop }): JSX.Element {
             {t('lecture.options.remove')}
           </Button>
         </div>
+      )}
+      {stop.kind === 'predict' && answer !== null && !stop.hasNoRun && stop.history === undefined && (
+        <label className="lecture-tick">
+          <input
+            type="checkbox"
+            data-testid="lecture-plays-on"
+            checked={playsOn(stop)}
+            onChange={({ target }) => changeStop(editing, (each) => withPlaying(each, stop, target.checked))}
+          />
+          {t('lecture.options.playsOn')}
+        </label>
       )}
     </fieldset>
   );

@@ -1,17 +1,15 @@
 import { type JSX, useEffect, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { headingOf, textOf } from '../../../engine/lessons/lesson-text';
-import { usePage } from '../../../state/page/use-page';
-import { Button } from '../../../ui/controls';
+import { Button, Select } from '../../../ui/controls';
 import { withStopMoved, withStops } from '../model/lecture';
 import { StopForm } from './stop-form';
 import { useEditing } from './use-editing';
+import { useStopName } from './use-stop-name';
 
 /** The stops in their order. One is open, with its texts. */
-export function StopList(): JSX.Element {
-  const t = useWords();
-  const language = usePage((page) => page.language);
+export function StopList({ presentHere }: { presentHere(): void }): JSX.Element {
   const { lesson, at, select } = useEditing();
+  const names = lesson.stops.map(useStopName());
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     if (at > 0) list.current?.children[at]?.scrollIntoView({ block: 'nearest' });
@@ -20,12 +18,12 @@ export function StopList(): JSX.Element {
     <ol ref={list} className="lecture-stops">
       {lesson.stops.map((stop, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a stop is known by its number
-        <li key={i} aria-current={i === at ? 'step' : undefined}>
+        <li key={i} data-page={stop.page} aria-current={i === at ? 'step' : undefined}>
           <button type="button" data-testid="lecture-stop" aria-expanded={i === at} onClick={() => select(i)}>
             <small>{i + 1}</small>
-            <span>{headingOf(stop, textOf(stop, language).headline || '…', t)}</span>
+            <span>{names[i]}</span>
           </button>
-          {i === at && <Moves />}
+          {i === at && <StopTools names={names} presentHere={presentHere} />}
           {i === at && <StopForm stop={stop} />}
         </li>
       ))}
@@ -33,15 +31,17 @@ export function StopList(): JSX.Element {
   );
 }
 
-function Moves(): JSX.Element {
+function StopTools({ names, presentHere }: { readonly names: readonly string[]; presentHere(): void }): JSX.Element {
   const t = useWords();
   const { lecture, at, change } = useEditing();
+  const moveTo = (stop: number): void => change(withStopMoved(lecture, at, stop), { stop });
+  const places = [t('lecture.place.start'), ...names.map((name, i) => `${i + 1}. ${name}`).toSpliced(at, 1)];
   const move = (name: string, stop: number): JSX.Element => (
     <Button
       kind="quiet"
       data-testid={`lecture-${name}`}
       disabled={lecture.stops[stop] === undefined}
-      onClick={() => change(withStopMoved(lecture, at, stop), { stop })}
+      onClick={() => moveTo(stop)}
     >
       {t(`lecture.${name}`)}
     </Button>
@@ -50,9 +50,23 @@ function Moves(): JSX.Element {
     <div className="lesson-tools">
       {move('up', at - 1)}
       {move('down', at + 1)}
+      <Select
+        className="lecture-place"
+        aria-label={t('lecture.place')}
+        data-testid="lecture-place"
+        value={at}
+        values={[...places.keys()]}
+        say={(place) => (place === at ? t('lecture.place') : (places[place] ?? ''))}
+        choose={moveTo}
+      />
       <Button kind="quiet" data-testid="lecture-remove" onClick={() => change(withStops(lecture, at, 1, []))}>
         {t('lecture.remove')}
       </Button>
+      {at > 0 && (
+        <Button kind="quiet" onClick={presentHere}>
+          {t('lecture.presentHere')}
+        </Button>
+      )}
     </div>
   );
 }

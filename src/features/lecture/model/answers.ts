@@ -1,0 +1,25 @@
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import { foresee } from '../../../engine/runs/foresee';
+import type { LectureStop } from './lecture';
+import { sequelTo } from './new-stops';
+import { stageLines } from './stage-lines';
+
+export type Prediction = Extract<PerformedStop, { readonly kind: 'predict' }>;
+
+/** Whether the answer has another picture than the question. */
+export const playsOn = ({ stretch, second }: Prediction): boolean =>
+  second.to !== stretch.to || second.trace.steps.length !== stretch.trace.steps.length;
+
+/** Lets the run go on at the answer, or keeps the picture of the question. */
+export function withPlaying(stop: LectureStop, performed: Prediction, plays: boolean): LectureStop {
+  if (performed.hasNoRun || plays === playsOn(performed)) return { ...stop, lines: stageLines(performed) };
+  const { stretch } = performed;
+  const second = plays
+    ? (stop.unplayed ?? sequelTo(stretch, foresee(stretch.trace, stretch.entry)))
+    : sequelTo(stretch, stretch.trace);
+  return { ...stop, lines: stageLines({ ...performed, second }), unplayed: plays ? undefined : performed.second };
+}
+
+/** The first tick keeps the picture that was asked about. Without a tick, only the run can reveal the answer. */
+export const withAnswer = (stop: LectureStop, performed: Prediction, answer: number | null): LectureStop =>
+  withPlaying(stop, { ...performed, answer }, answer === null || (performed.answer !== null && playsOn(performed)));
