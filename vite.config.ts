@@ -7,6 +7,7 @@ import { builtData, isLessonModule } from './scripts/vite-built.mjs';
 import { compiledCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
 import { licences } from './scripts/vite-licences.mjs';
 import { pageStyles } from './scripts/vite-page-styles.mjs';
+import { pdfjs } from './scripts/vite-pdfjs.mjs';
 import { scenarioParts } from './scripts/vite-scenarios.mjs';
 import { shell } from './scripts/vite-shell.mjs';
 
@@ -47,6 +48,7 @@ export default defineConfig({
     builtData(),
     compiledCatalogues(),
     pageStyles(),
+    pdfjs(),
     shell(),
     strictPolicy(),
     licences(),

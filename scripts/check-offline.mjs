@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sizesOf } from './check-dist.mjs';
+import { pdfjsPrefix } from './offline.mjs';
 
 /**
  * The reasons why a build does not work offline, such as a file that the service worker does not cache.
@@ -17,11 +18,14 @@ function problemsOfWorker(dist) {
   if (worker === null) return ['The build has no service worker.'];
   const kept = new Set([...worker.matchAll(/\burl: ?"([^"]+)"|"url": ?"([^"]+)"/g)].map(([, a, b]) => a ?? b ?? ''));
   const lessons = new Set(JSON.parse(textOf(dist, 'lessons.json') ?? '[]'));
-  const forgotten = sizesOf(dist).filter(({ path }) => !kept.has(path) && !lessons.has(path));
+  const forgotten = sizesOf(dist).filter(
+    ({ path }) => !kept.has(path) && !lessons.has(path) && !path.startsWith(pdfjsPrefix),
+  );
   const missing = [...kept].filter((path) => !existsSync(join(dist, path)));
   return [
     ...forgotten.map(({ path }) => `The service worker does not cache ${path}.`),
     ...[...kept].filter((path) => lessons.has(path)).map((path) => `A first visit loads the lesson ${path}.`),
+    ...[...kept].filter((path) => path.startsWith(pdfjsPrefix)).map((path) => `A first visit loads ${path}.`),
     ...missing.map((path) => `The service worker caches ${path}, which does not exist.`),
     ...(/\bclients\.claim\(\)/.test(worker) ? [] : ['The service worker does not serve the first visit.']),
     ...(/importScripts\(/.test(worker) ? ['The service worker loads other scripts.'] : []),

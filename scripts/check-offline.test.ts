@@ -24,6 +24,14 @@ describe('a build that works offline', () => {
     expect(problems({})).toEqual([]);
   });
 
+  it('leaves pdf.js to those who open a PDF', () => {
+    const path = 'assets/pdfjs-dist-1/pdf.js';
+    expect(problems({ [path]: '1' })).toEqual([]);
+    expect(problems({ [path]: '1', 'sw.js': `${worker};e([{url:"${path}"}])` })).toEqual([
+      `A first visit loads ${path}.`,
+    ]);
+  });
+
   it.each([
     ['no service worker', { 'sw.js': null }],
     ['a file that is not kept', { 'assets/b.js': '2' }],

@@ -1,7 +1,10 @@
 // Makes the page installable, and lets it work without a network.
 
-/** A first visit loads no lesson. The page caches them once the user has opened the course (src/app/offline/keep-lessons.ts). */
+/** A first visit loads no lesson. The page caches them once the user has opened the course (src/ui/late/keep-offline.ts). */
 export const lessonFolder = 'assets/lessons/';
+
+/** How the folder of pdf.js begins. The page caches it in the same way, at the first PDF. */
+export const pdfjsPrefix = 'assets/pdfjs-dist-';
 
 /** @type {Partial<import('vite-plugin-pwa').VitePWAOptions>} */
 export const offline = {
@@ -31,12 +34,17 @@ export const offline = {
     // Cache the whole page in both languages.
     globPatterns: ['**/*.{html,js,css,svg,woff2,wasm}', 'icons/icon-192.png', 'lessons.json'],
     // Other programs use the schemas, not the page.
-    globIgnores: ['schema/**', `${lessonFolder}**`],
+    globIgnores: ['schema/**', `${lessonFolder}**`, `${pdfjsPrefix}*/**`],
     runtimeCaching: [
       {
         urlPattern: /\/lessons\/[\w-]+\.js$/,
         handler: 'CacheFirst',
         options: { cacheName: 'lessons', matchOptions: { ignoreVary: true } },
+      },
+      {
+        urlPattern: new RegExp(`/${pdfjsPrefix}`),
+        handler: 'CacheFirst',
+        options: { cacheName: 'pdfjs', matchOptions: { ignoreVary: true } },
       },
     ],
     // The query only says what to show, so ignore it. The server answers all other paths.

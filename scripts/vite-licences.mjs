@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from './dependencies.mjs';
+import { pdfjsLicences } from './vite-pdfjs.mjs';
 
 /** Vite's `build.license` writes the licences of the bundled libraries into this file. */
 export const licenceFile = 'licenses.txt';
@@ -10,6 +11,7 @@ const unbundled = {
   Ensemble: 'LICENSE',
   'Source Sans 3, the font (OFL-1.1)': 'src/ui/fonts/source-sans-3-license.txt',
   'Workbox, in sw.js (MIT)': 'node_modules/workbox-core/LICENSE',
+  ...pdfjsLicences,
 };
 
 /**

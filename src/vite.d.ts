@@ -34,3 +34,8 @@ declare module 'virtual:built/outline' {
   const outline: import('./app/built/built-files').BuiltFiles['outline'];
   export default outline;
 }
+
+interface ImportMetaEnv {
+  /** Relative to the page, with a slash at its end (`scripts/vite-pdfjs.mjs`). */
+  readonly PDFJS_FOLDER: string;
+}

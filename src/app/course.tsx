@@ -9,13 +9,13 @@ import { rulesToWrite } from '../protocols/rules-to-write';
 import type { PageStore } from '../state/page/contract';
 import { browserClock } from '../ui/browser-clock';
 import type { FrameProps } from '../ui/late/framed';
+import { keepOffline } from '../ui/late/keep-offline';
 import { lateData } from '../ui/late/late';
 import { lateListing } from './late-listing';
 import { LectureList } from './late-parts';
 import { shippedLessons as lessons } from './lessons';
 import { loadLesson } from './load-lesson';
 import { loadOpenings, loadRun } from './load-run';
-import { keepLessons } from './offline/keep-lessons';
 import { loadedRegistry } from './registry';
 import { startRound } from './start-round';
 
@@ -30,7 +30,7 @@ let keepsLessons = false;
 
 export function courseFrame(main: PageStore): ComponentType<FrameProps> {
   const course = courseOf(main);
-  if (!keepsLessons) void keepLessons(window, 'from now on');
+  if (!keepsLessons) void keepOffline(window, 'lessons', 'from now on');
   keepsLessons = true;
   return ({ children }) => <CoursePage course={course}>{children}</CoursePage>;
 }

@@ -135,6 +135,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'features/practice/ui': [...belowFeatureUi, 'valibot'],
   'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice')],
   'features/course/ui/lesson/typeset': ['temml'],
+  'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [
     ...engine('kernel scenario runs story questions lessons sharing'),
     ...models('practice'),

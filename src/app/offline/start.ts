@@ -1,8 +1,8 @@
 import type { PageStore } from '../../state/page/contract';
 import { unreadLink } from '../../state/page/unread-link';
+import { keepOffline } from '../../ui/late/keep-offline';
 import { reloadPage } from '../../ui/late/reload-page';
 import { whenWhere } from '../when-where';
-import { keepLessons } from './keep-lessons';
 import { type Update, updates } from './updates';
 import { workOffline } from './work-offline';
 
@@ -27,5 +27,6 @@ export function startOffline(page: PageStore, window: Window): void {
   whenWhere(page, ({ route }) => route.screen !== 'join' || place.container.controller !== null)
     .then(() => workOffline(place, new URL('sw.js', document.baseURI), offer))
     .catch(() => undefined);
-  void keepLessons(window, 'if kept');
+  void keepOffline(window, 'lessons', 'if kept');
+  void keepOffline(window, 'pdfjs', 'if kept');
 }

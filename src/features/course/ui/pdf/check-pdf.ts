@@ -1,0 +1,32 @@
+import type { Translate } from '../../../../engine/i18n/translator';
+import { mostPages } from '../../../../engine/lessons/lesson';
+import { pageTitle } from './page-text';
+import { type OpeningProblem, openPdf } from './pdfjs';
+
+const mostMegabytes = 100;
+
+export type PdfProblem = OpeningProblem | 'too-large' | 'too-many-pages';
+
+/** A title for each page, which can be empty, or why the file cannot give slides. */
+export type CheckedPdf = { readonly titles: readonly string[] } | { readonly problem: PdfProblem };
+
+/** Reads every page, so that a damaged one shows now and not in the lecture hall. */
+export async function checkPdf(file: Blob, open: typeof openPdf = openPdf): Promise<CheckedPdf> {
+  if (file.size > mostMegabytes * 2 ** 20) return { problem: 'too-large' };
+  const bytes = await file.arrayBuffer().catch(() => null);
+  const pdf = bytes === null ? 'damaged' : await open(new Uint8Array(bytes));
+  if (typeof pdf === 'string') return { problem: pdf };
+  try {
+    if (pdf.pageCount > mostPages) return { problem: 'too-many-pages' };
+    const titles: string[] = [];
+    for (let page = 1; page <= pdf.pageCount; page++) titles.push(pageTitle(await pdf.read(page)));
+    return titles.length === 0 ? { problem: 'damaged' } : { titles };
+  } catch {
+    return { problem: 'damaged' };
+  } finally {
+    await pdf.close();
+  }
+}
+
+export const pdfProblemText = (problem: PdfProblem, t: Translate): string =>
+  t(`course.pdf.problem.${problem}`, { megabytes: mostMegabytes, pages: mostPages });

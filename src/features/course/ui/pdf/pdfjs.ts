@@ -1,0 +1,98 @@
+// The only file that calls pdf.js.
+import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist';
+import { keepOffline } from '../../../../ui/late/keep-offline';
+import type { TextPiece } from './page-text';
+
+/** In pixels of the device. */
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Use it for one page at a time. Pages count from 1. */
+export interface Pdf {
+  readonly pageCount: number;
+  /** The largest picture of the page that fits into `room`. */
+  draw(page: number, room: Size, signal: AbortSignal): Promise<HTMLCanvasElement>;
+  read(page: number): Promise<readonly TextPiece[]>;
+  close(): Promise<void>;
+}
+
+export type OpeningProblem = 'damaged' | 'locked' | 'no-library';
+
+const addressOf = (path: string): string => new URL(import.meta.env.PDFJS_FOLDER + path, document.baseURI).href;
+
+/** Takes the bytes away from the caller. */
+export async function openPdf(data: Uint8Array): Promise<Pdf | OpeningProblem> {
+  const library = await loadLibrary().catch(() => null);
+  if (library === null) return 'no-library';
+  library.GlobalWorkerOptions.workerSrc = addressOf('pdf.worker.js');
+  // Otherwise drawing the next page would stall the run on the screen.
+  library.GlobalWorkerOptions.rendererSrc = addressOf('pdf.renderer.js');
+  const task = library.getDocument({
+    data,
+    cMapUrl: addressOf('cmaps/'),
+    iccUrl: addressOf('iccs/'),
+    standardFontDataUrl: addressOf('standard_fonts/'),
+    wasmUrl: addressOf('wasm/'),
+    verbosity: library.VerbosityLevel.ERRORS,
+  });
+  try {
+    return wrap(await task.promise);
+  } catch (error) {
+    await task.destroy();
+    return error instanceof Error && error.name === 'PasswordException' ? 'locked' : 'damaged';
+  } finally {
+    void keepOffline(window, 'pdfjs', 'from now on');
+  }
+}
+
+async function loadLibrary(): Promise<typeof import('pdfjs-dist')> {
+  // A failed import stays failed until a reload, and pdf.js never retries its worker. A fetch can be repeated.
+  await Promise.all(['pdf.js', 'pdf.worker.js'].map(download));
+  return import('pdfjs-dist/legacy/build/pdf.mjs');
+}
+
+async function download(path: string): Promise<void> {
+  const response = await fetch(addressOf(path));
+  if (!response.ok) throw new Error(`${path} has status ${response.status}`);
+  await response.arrayBuffer();
+}
+
+/** pdf.js keeps fonts and repeated images until it is told to drop them. */
+const pagesBetweenCleanups = 40;
+
+function wrap(file: PDFDocumentProxy): Pdf {
+  let uses = 0;
+  async function withPage<T>(number: number, work: (page: PDFPageProxy) => Promise<T>): Promise<T> {
+    // It refuses while a cancelled drawing winds down. The next cleanup makes up for that.
+    if (++uses % pagesBetweenCleanups === 0) await file.cleanup().catch(() => undefined);
+    const page = await file.getPage(number);
+    return work(page).finally(() => page.cleanup());
+  }
+  return {
+    pageCount: file.numPages,
+    draw: (number, room, signal) => withPage(number, (page) => draw(page, room, signal)),
+    read: (number) => withPage(number, read),
+    close: () => file.loadingTask.destroy(),
+  };
+}
+
+async function draw(page: PDFPageProxy, room: Size, signal: AbortSignal): Promise<HTMLCanvasElement> {
+  if (signal.aborted) throw signal.reason;
+  const { width, height } = page.getViewport({ scale: 1 });
+  const viewport = page.getViewport({ scale: Math.min(room.width / width, room.height / height) });
+  const canvas = document.createElement('canvas');
+  canvas.width = Math.max(1, Math.round(viewport.width));
+  canvas.height = Math.max(1, Math.round(viewport.height));
+  const task = page.render({ canvas, viewport });
+  const cancel = (): void => task.cancel();
+  signal.addEventListener('abort', cancel);
+  await task.promise.finally(() => signal.removeEventListener('abort', cancel));
+  return canvas;
+}
+
+async function read(page: PDFPageProxy): Promise<readonly TextPiece[]> {
+  const { items } = await page.getTextContent();
+  return items.flatMap((item) => ('str' in item ? { text: item.str, size: item.height, endsLine: item.hasEOL } : []));
+}

@@ -1,0 +1,27 @@
+/**
+ * Caches a part of this version that a first visit leaves out, and removes that of other versions. `scripts/offline.mjs` makes
+ * the service worker answer from the cache of the same name. Without a network or a service worker, nothing changes.
+ */
+export async function keepOffline(
+  { caches, document, navigator }: Window,
+  part: 'lessons' | 'pdfjs',
+  when: 'from now on' | 'if kept',
+): Promise<void> {
+  try {
+    if (when === 'if kept' && !(await caches.has(part))) return;
+    const cache = await caches.open(part);
+    await navigator.serviceWorker.ready;
+    const list = part === 'lessons' ? 'lessons.json' : `${import.meta.env.PDFJS_FOLDER}files.json`;
+    const paths: readonly string[] = await (await fetch(new URL(list, document.baseURI))).json();
+    const wanted = paths.map((path) => new URL(path, document.baseURI).href);
+    const kept = (await cache.keys()).map(({ url }) => url);
+    await cache.addAll(wanted.filter((url) => !kept.includes(url)));
+    // Another copy of the page can be in another folder of this host.
+    const folder = new URL('assets/', document.baseURI).href;
+    await Promise.all(
+      kept.filter((url) => url.startsWith(folder) && !wanted.includes(url)).map((url) => cache.delete(url)),
+    );
+  } catch {
+    // The next visit tries again.
+  }
+}
