@@ -5,6 +5,8 @@ import { loadTexts } from '../../engine/i18n/load-texts';
 import { createTranslator } from '../../engine/i18n/translator';
 import { useWordsOf, WordsContext } from '../../engine/i18n/use-words';
 import { browserShelf } from '../../engine/sharing/shelf';
+import { PdfPage } from '../../features/course/ui/pdf/pdf-page';
+import { NotedPageView } from '../../features/present/ui/noted-slide';
 import { type Channel, channelNameOf, type NotesState } from '../../features/present/ui/notes-channel';
 import { NotesPage, type OwnNotes } from '../../features/present/ui/notes-page';
 import type { Language } from '../../state/player/contract';
@@ -47,7 +49,9 @@ function Notes({ channel, first }: { readonly channel: Channel; readonly first: 
   };
   return (
     <WordsContext value={words}>
-      <NotesPage channel={channel} follow={follow} own={own} />
+      <NotedPageView value={PdfPage}>
+        <NotesPage channel={channel} follow={follow} own={own} />
+      </NotedPageView>
     </WordsContext>
   );
 }

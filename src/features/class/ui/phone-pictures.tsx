@@ -2,7 +2,7 @@
 import { type JSX, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
-import { textOf } from '../../../engine/lessons/lesson-text';
+import { headingOf, textOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../engine/lessons/vote-line';
@@ -32,12 +32,14 @@ export interface Shown {
 }
 
 interface LiveStopProps extends Shown {
+  /** That of the slide on the projector. */
+  readonly number: number;
   readonly moment: Moment | undefined;
   leave(): void;
   ballot(isRevealed: boolean): JSX.Element | false;
 }
 
-export function LiveStop({ stop, isTurned, moment, leave, ballot }: LiveStopProps): JSX.Element {
+export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: LiveStopProps): JSX.Element {
   const t = useWords();
   const { main, loadedRegistry } = useCourse();
   const { kind } = useStoryMeasures();
@@ -60,6 +62,15 @@ export function LiveStop({ stop, isTurned, moment, leave, ballot }: LiveStopProp
       <HeadingText heading={headline} text={{ headline, richHeadline }} />
     </h2>
   );
+  if (stop.page !== undefined)
+    return (
+      <>
+        <h2 data-testid="class-page">{t('course.pdf.onProjector', { number })}</h2>
+        <p>{headingOf(stop, headline, t)}</p>
+        <Prose blocks={blocks} />
+        {ballot(isTurned)}
+      </>
+    );
   if (stop.kind === 'remember' || stop.hasNoRun)
     return (
       <>

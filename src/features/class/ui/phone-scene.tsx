@@ -61,7 +61,14 @@ export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.E
         </>
       )}
       {pictures !== null && shown !== null ? (
-        <pictures.LiveStop key={visit} {...shown} moment={moment} leave={() => setOwn(shown)} ballot={ballot} />
+        <pictures.LiveStop
+          key={visit}
+          {...shown}
+          number={place.stop + 1}
+          moment={moment}
+          leave={() => setOwn(shown)}
+          ballot={ballot}
+        />
       ) : pictures !== null && stop !== null && aside !== null ? (
         <>
           <pictures.AsidePictures key={aside.type} {...{ stop, isTurned, aside, kind, moment }} />

@@ -4,6 +4,7 @@ import type { NotedRun, NotedSentence } from '../../../state/page/talk/speaker-n
 import { clockText } from '../../../state/player/clock-text';
 import { Button, Notice, TextArea } from '../../../ui/controls';
 import { useFieldLimits } from '../../../ui/use-field-limits';
+import { NotedSlide } from './noted-slide';
 import { type Channel, isToNotes, type NotesAsk, type NotesState, type ToNotes } from './notes-channel';
 import './presenter.css';
 
@@ -192,8 +193,9 @@ const Part = ({ id, name, children }: PartProps): JSX.Element => (
   </section>
 );
 
-const Noted = ({ sentence: { says, because } }: { readonly sentence: NotedSentence }): JSX.Element => (
+const Noted = ({ sentence: { says, because, slide } }: { readonly sentence: NotedSentence }): JSX.Element => (
   <>
+    {slide && <NotedSlide {...slide} />}
     <p className="notes-says">{says}</p>
     <p>{because}</p>
   </>

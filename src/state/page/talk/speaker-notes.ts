@@ -17,9 +17,16 @@ import { headingOf } from '../../player/own-acts';
 import { sceneAt, toldRun } from '../../player/told-run';
 import { speakersQuestion } from '../suggestion';
 
+/** A page of the stored PDF with this id. */
+export interface NotedPage {
+  readonly pdf: string | undefined;
+  readonly page: number;
+}
+
 export interface NotedSentence {
   readonly says: string;
   readonly because: string;
+  readonly slide?: NotedPage | undefined;
 }
 
 /** What the speaker reads about one run. */

@@ -8,6 +8,8 @@ import { presenting } from '../../../../state/page/talk/presenting';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
 import { useStoryMeasures } from '../../../../ui/use-story';
+import { PagesAhead } from '../pdf/pages-ahead';
+import { PdfPage, PdfText } from '../pdf/pdf-page';
 import { StopPicture, type StopPictureProps } from '../picture/stop-picture';
 import type { StageRoom } from '../picture/stop-stage';
 import { useStopPage } from '../picture/use-stop-page';
@@ -84,6 +86,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           >
             <section data-stop={i + 1} aria-current={i === stop ? 'step' : undefined} onClickCapture={() => goTo(i)}>
               <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
+              {each.page !== undefined && <PdfText pdf={lesson.pdf} page={each.page} />}
             </section>
           </ResponsesContext>
         ))}
@@ -93,9 +96,17 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
         </footer>
       </article>
       <div className="lesson-side">
+        <PagesAhead lesson={lesson} at={stop} />
         {present?.hasNoRun && (
           <div className="lesson-slide" inert>
-            <SlideText text={textOf(present, language)} blocks={projected(present, textOf(present, language).blocks)} />
+            {present.page !== undefined ? (
+              <PdfPage pdf={lesson.pdf} page={present.page} />
+            ) : (
+              <SlideText
+                text={textOf(present, language)}
+                blocks={projected(present, textOf(present, language).blocks)}
+              />
+            )}
           </div>
         )}
         {present && !present.hasNoRun && (

@@ -23,6 +23,7 @@ import { PrintedStage } from '../../../../ui/stage/printed-stage';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
 import { usePrint } from '../../../../ui/use-print';
+import { PrintedPage, type PrintedPages, usePagePrinter } from '../pdf/printed-pages';
 import { shownTrace, stretchPlayer } from '../picture/stretch-player';
 import { pictureFor, quotesIn, viewBelow } from '../picture/view-of';
 import { useCourse } from '../use-course';
@@ -34,11 +35,14 @@ import { SourceList } from './source-list';
 /** Print the lesson with its answers, or without. */
 export function PrintButtons({ lesson }: { readonly lesson: PerformedLesson }): JSX.Element {
   const t = useWords();
-  const [printed, print] = useState<Pick<PrintedLessonProps, 'hasAnswers' | 'views' | 'History'> | null>(null);
+  const [printed, print] = useState<Pick<PrintedLessonProps, 'hasAnswers' | 'views' | 'History' | 'pages'> | null>(
+    null,
+  );
   const language = usePage((page) => page.language);
   const { whenLoaded } = useWhenLoaded();
   const { clock } = useCourse();
   const load = () => Promise.all(lesson.stops.map((stop) => loadViews(stop, { language, clock })));
+  const { progress, loadPages } = usePagePrinter(lesson);
   const done = useCallback(() => print(null), []);
   return (
     <>
@@ -47,14 +51,16 @@ export function PrintButtons({ lesson }: { readonly lesson: PerformedLesson }): 
           key={what}
           data-testid={`lesson-print-${what}`}
           onClick={() =>
-            whenLoaded(Promise.all([load(), loadHistory(lesson), loadMaterial(lesson)]), ([views, History]) =>
-              print({ hasAnswers: what === 'answers', views, History }),
+            whenLoaded(
+              Promise.all([load(), loadHistory(lesson), loadPages(), loadMaterial(lesson)]),
+              ([views, History, pages]) => print({ hasAnswers: what === 'answers', views, History, pages }),
             )
           }
         >
           {t(`course.lesson.print.${what}`)}
         </Button>
       ))}
+      {progress && <span>{t('course.pdf.printing', progress)}</span>}
       {printed && <PrintedLesson lesson={lesson} {...printed} done={done} />}
     </>
   );
@@ -89,6 +95,7 @@ function loadMaterial({ stops }: PerformedLesson): Promise<unknown> {
 }
 
 interface PrintedLessonProps {
+  readonly pages: PrintedPages;
   readonly History: typeof JudgedHistory | null;
   readonly views: readonly StopViews[];
   readonly lesson: PerformedLesson;
@@ -96,7 +103,7 @@ interface PrintedLessonProps {
   done(): void;
 }
 
-function PrintedLesson({ lesson, views, History, hasAnswers, done }: PrintedLessonProps): JSX.Element {
+function PrintedLesson({ lesson, pages, views, History, hasAnswers, done }: PrintedLessonProps): JSX.Element {
   const language = usePage((page) => page.language);
   usePrint(done);
   return createPortal(
@@ -104,7 +111,7 @@ function PrintedLesson({ lesson, views, History, hasAnswers, done }: PrintedLess
       <h1>{titleOf(lesson, language)}</h1>
       {lesson.stops.map((stop, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a stop is known by its number
-        <PrintedStop key={i} number={i + 1} views={views[i] ?? []} {...{ stop, History, hasAnswers }} />
+        <PrintedStop key={i} pages={pages} number={i + 1} views={views[i] ?? []} {...{ stop, History, hasAnswers }} />
       ))}
       <SourceList sources={lesson.sources} />
     </div>,
@@ -112,14 +119,14 @@ function PrintedLesson({ lesson, views, History, hasAnswers, done }: PrintedLess
   );
 }
 
-interface PrintedStopProps extends Pick<PrintedLessonProps, 'History'> {
+interface PrintedStopProps extends Pick<PrintedLessonProps, 'History' | 'pages'> {
   readonly stop: PerformedStop;
   readonly number: number;
   readonly views: StopViews;
   readonly hasAnswers: boolean;
 }
 
-function PrintedStop({ stop, number, views, History, hasAnswers }: PrintedStopProps): JSX.Element {
+function PrintedStop({ stop, pages, number, views, History, hasAnswers }: PrintedStopProps): JSX.Element {
   const t = useWords();
   const text = textOf(
     stop,
@@ -128,6 +135,7 @@ function PrintedStop({ stop, number, views, History, hasAnswers }: PrintedStopPr
   const { headline, blocks, choices, afterwards, keyPoints } = text;
   const { picture, kind, history } = stop;
   const hasRun = history === undefined && !stop.hasNoRun;
+  const image = stop.page === undefined ? undefined : pages.get(stop.page);
   const isRevealed = hasAnswers || kind === 'break';
   const quotes = quotesIn(text, isRevealed);
   const choice = (i: number): JSX.Element => (
@@ -141,6 +149,7 @@ function PrintedStop({ stop, number, views, History, hasAnswers }: PrintedStopPr
       <h2>
         <HeadingText heading={`${number}. ${headingOf(stop, headline, t)}`} text={text} />
       </h2>
+      {image && <PrintedPage image={image} />}
       {keyPoints && <KeyPointList keyPoints={keyPoints} />}
       <Prose blocks={blocks} />
       {kind === 'break' && choice(0)}

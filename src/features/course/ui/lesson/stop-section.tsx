@@ -39,7 +39,7 @@ export function StopSection({ stop, choice, choose }: StopSectionProps): JSX.Ele
     case 'slide':
       return (
         <>
-          {headline !== '' && heading}
+          {(headline !== '' || stop.page !== undefined) && heading}
           <Prose blocks={blocks} />
         </>
       );

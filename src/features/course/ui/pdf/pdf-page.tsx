@@ -34,7 +34,7 @@ function Page({ pdf, page }: PdfPageProps): JSX.Element {
     const { current } = canvas;
     return () => void (current && freeCanvas(current));
   }, []);
-  const name = t('course.pdf.page', { page });
+  const name = t('course.kind.untitledPage', { page });
   const isDrawn = typeof shown === 'object';
   return (
     <div className="pdf-page" data-testid="pdf-page" data-page={page} data-state={isDrawn ? 'drawn' : shown}>

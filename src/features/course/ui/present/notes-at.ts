@@ -3,7 +3,7 @@ import { paragraphsOf } from '../../../../engine/lessons/lesson-paragraphs';
 import { textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import type { Position } from '../../../../engine/lessons/position';
-import type { Noted } from '../../../../state/page/talk/speaker-notes';
+import type { Noted, NotedPage } from '../../../../state/page/talk/speaker-notes';
 
 /** The paragraphs of a stop are the notes of the speaker, with the answer of a prediction. */
 export function notesAt(lesson: PerformedLesson, { stop }: Position, language: string, t: Translate): Noted {
@@ -11,10 +11,22 @@ export function notesAt(lesson: PerformedLesson, { stop }: Position, language: s
   const next = lesson.stops[stop + 1];
   const run = {
     name: t('course.talk.stop', { number: stop + 1, all: lesson.stops.length }),
-    now: { says, because: paragraphs.concat(lesson.stops[stop]?.comments ?? []).join('\n\n') },
-    next: next === undefined ? null : { says: textOf(next, language).headline, because: '' },
+    now: {
+      says,
+      because: paragraphs.concat(lesson.stops[stop]?.comments ?? []).join('\n\n'),
+      slide: pageAt(lesson, stop),
+    },
+    next:
+      next === undefined
+        ? null
+        : { says: textOf(next, language).headline, because: '', slide: pageAt(lesson, stop + 1) },
     nextChapter: null,
     chapter: `${lesson.id}.${stop}`,
   };
   return { title: titleOf(lesson, language), runs: [run], about: [], isCover: false };
+}
+
+function pageAt({ pdf, stops }: PerformedLesson, stop: number): NotedPage | undefined {
+  const page = stops[stop]?.page;
+  return page === undefined ? undefined : { pdf, page };
 }

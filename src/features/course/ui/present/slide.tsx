@@ -9,6 +9,8 @@ import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
 import { usePage } from '../../../../state/page/use-page';
 import { usePlayer } from '../../../../state/player/use-player';
 import { Phrases, Prose } from '../lesson/prose';
+import { PagesAhead } from '../pdf/pages-ahead';
+import { PdfPage } from '../pdf/pdf-page';
 import { StopPicture } from '../picture/stop-picture';
 import { progressIn } from '../picture/stretch-player';
 import type { LessonTalkProps } from './lesson-talk';
@@ -33,6 +35,7 @@ export function Slide({ lesson, position, stop, audience, isPreview, isFull, res
       className="story slide"
       data-kind="projector"
       data-stop-kind={audience?.instead ? undefined : stop.kind}
+      data-pdf={(!audience?.instead && stop.page !== undefined) || undefined}
       data-testid="slide"
     >
       <header>
@@ -50,7 +53,13 @@ export function Slide({ lesson, position, stop, audience, isPreview, isFull, res
         {positionAfter(lesson, position, 1) === null && <span>{t('course.talk.end')}</span>}
         <span className="slide-audience">{audience?.head}</span>
       </header>
-      {audience?.instead || <Body {...{ position, stop, audience, reset }} isFull={isFull} />}
+      <PagesAhead lesson={lesson} at={position.stop} />
+      {audience?.instead ||
+        (stop.page !== undefined ? (
+          <PdfPage pdf={lesson.pdf} page={stop.page} />
+        ) : (
+          <Body {...{ position, stop, audience, reset }} isFull={isFull} />
+        ))}
     </Root>
   );
 }
