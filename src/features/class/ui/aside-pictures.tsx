@@ -95,7 +95,7 @@ function Run({
   readonly kind: Kind;
 }): JSX.Element {
   const stop = useMemo((): PerformedStop => ({ kind: 'watch', stretch, picture, texts }), [stretch, picture]);
-  const { page, reset } = useStopPage(stop, false);
+  const { page, reset } = useStopPage(stop, false, 'read');
   const takeKeys = use(TakeKeys);
   useLayoutEffect(() => takeKeys?.({ page, stretch }), [takeKeys, page, stretch]);
   useProjected(page.getState().first, stretch, moment);

@@ -29,7 +29,7 @@ export function EditedPicture({ stop }: { readonly stop: PerformedStop }): JSX.E
   const unit = (useRoom(frame)?.width ?? 0) / slideWidth;
   const [wantsSecond, setWantsSecond] = useState(false);
   const isTurned = wantsSecond && 'second' in stop;
-  const { page, reset } = useStopPage(stop, isTurned, true);
+  const { page, reset } = useStopPage(stop, isTurned, 'end');
   return (
     <PageProvider page={page}>
       <div ref={frame} className="lecture-preview" style={{ '--preview-unit': `${unit}px` } as CSSProperties}>

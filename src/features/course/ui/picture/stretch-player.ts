@@ -80,23 +80,26 @@ function stopAtEnd(player: PlayerStore, to: Instant): void {
   player.setState({ haste: 1 });
 }
 
-/** The text of the stop explains it, so the sentences of the run may pass quickly. */
+/** A reader has the text of the stop, and may `skim` the sentences of its run. An audience must `read` each one. */
+export type Pace = 'skim' | 'read';
+
 const [leastHaste, mostSeconds] = [1.5, 9];
 
 /** Plays the stretch from its beginning. */
-export function playStretch(player: PlayerStore, { from, to }: Stretch): void {
+export function playStretch(player: PlayerStore, { from, to }: Stretch, pace: Pace = 'skim'): void {
   if (from >= to) return;
   const { reading } = toldRun(player.getState());
   player.getState().stopAt(from);
-  player.setState({ haste: Math.max(leastHaste, (secondAt(reading, to) - secondAt(reading, from)) / mostSeconds) });
+  const seconds = secondAt(reading, to) - secondAt(reading, from);
+  player.setState({ haste: pace === 'read' ? 1 : Math.max(leastHaste, seconds / mostSeconds) });
   player.getState().play();
 }
 
 /** Pauses or plays. At its end, the stretch repeats unless it `isOpen`. It never goes back to what came before it. */
-export function toggleStretch(player: PlayerStore, stretch: Stretch, isOpen: boolean): void {
+export function toggleStretch(player: PlayerStore, stretch: Stretch, isOpen: boolean, pace: Pace = 'skim'): void {
   const state = player.getState();
   if (isMoving(state)) return state.pause();
-  if (progressIn(stretch, state) === 'arrived' && !isOpen) return playStretch(player, stretch);
+  if (progressIn(stretch, state) === 'arrived' && !isOpen) return playStretch(player, stretch, pace);
   if (state.life !== null) return state.togglePlay();
   if (hasEnded(state)) state.stopAt(stretch.from);
   if (!hasEnded(player.getState())) state.play();

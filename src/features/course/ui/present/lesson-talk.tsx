@@ -55,7 +55,7 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
   const language = useStore(useCourse().main, (state) => state.language);
   const { stop: at, isTurned } = position;
   const { tools = [], instead, takesBack, takesPress, follow } = audience ?? {};
-  const [arrival, setArrival] = useState<Press>('next');
+  const [arrival, setArrival] = useState<Press | null>(null);
   const written = lesson.stops[at] as PerformedStop;
   const [stop, toggleView] = useView(written);
   const [filled, fill] = useState<PerformedStop | null>(null);

@@ -14,6 +14,7 @@ export interface Situation {
 
 /** `showResult` puts an improvisation aside, and `showImprovisation` brings it back. `leave` passes the press on to the talk. */
 export type Move =
+  | 'playThrough'
   | 'playSentence'
   | 'nextSentence'
   | 'previousSentence'
@@ -30,10 +31,11 @@ export const wayOf = (press: Press): 1 | -1 =>
 export const moveFor = (press: Press, situation: Situation): Move =>
   wayOf(press) > 0 ? forward(press, situation) : backward(press, situation);
 
-function forward(press: Press, { mode, isPlaying, isAtEnd }: Situation): Move {
+function forward(press: Press, { mode, isPlaying, isAtStart, isAtEnd }: Situation): Move {
   if (isAtEnd && !isPlaying) return mode === 'improvisation' ? 'showResult' : 'leave';
   if (press === 'nextChapter') return 'showResult';
   if (press === 'stepForward') return 'nextSentence';
+  if (mode === 'film' && isAtStart && !isPlaying) return 'playThrough';
   return isAtEnd || (mode === 'film' && isPlaying) ? 'toEnd' : 'playSentence';
 }
 

@@ -8,7 +8,7 @@ import { viewStop } from '../../../../state/page/talk/view-stops';
 import { walkOver } from '../../../../state/page/talk/walk';
 import { deliverOldest } from '../../../../state/player/by-hand';
 import type { PlayerState } from '../../../../state/player/contract';
-import { hasActed, progressIn, toggleStretch } from '../picture/stretch-player';
+import { hasActed, playStretch, progressIn, toggleStretch } from '../picture/stretch-player';
 import { type Move, moveFor, type Press, type Situation } from './presses';
 import { preparedIn, type ShownRun, snapshotOf } from './shown-run';
 
@@ -24,7 +24,7 @@ export interface StopWalk {
 /** The improvisations that are not on the screen. They last as long as their lesson is loaded. */
 const putAside = new WeakMap<Stretch, Partial<PlayerState>>();
 
-/** Carries out the presses at a stop. If `isStill` returns true, it jumps to each sentence. */
+/** Carries out the presses at a stop. If `isStill` returns true, it jumps instead of playing. */
 export function walkStop(run: ShownRun, isStill: () => boolean): StopWalk {
   const { page, stretch, isOpen = false } = run;
   const player = page.getState().first;
@@ -40,12 +40,13 @@ export function walkStop(run: ShownRun, isStill: () => boolean): StopWalk {
     putAside.set(stretch, snapshotOf(player));
   };
   const moves: Readonly<Record<StopMove, () => void>> = {
+    playThrough: () => (isStill() ? stopWithin(stretch.to) : playStretch(player, stretch, 'read')),
     playSentence: sentences.on,
     nextSentence: () => stopWithin(stopAfter([now()]) ?? last()),
     previousSentence: () => stopWithin(stopBefore([now()]) ?? stretch.from),
     toStart: () => stopWithin(stretch.from),
     toEnd: () => stopWithin(last()),
-    togglePlay: () => toggleStretch(player, stretch, isOpen),
+    togglePlay: () => toggleStretch(player, stretch, isOpen, 'read'),
     showResult: () => {
       keep();
       player.setState(prepared);
@@ -89,10 +90,12 @@ const isRecordedByHand = ({ stretch, isOpen }: ShownRun): boolean =>
   stretch.from < stretch.to &&
   toArray(stretch.trace.interventions).some(({ act }) => act.type === 'deliverNow');
 
+const walkingMoves: readonly (StopMove | null)[] = ['playSentence', 'nextSentence', 'previousSentence', 'toStart'];
+
 function situationOf({ page, stretch }: ShownRun, lastMove: StopMove | null): Situation {
   const state = page.getState().first.getState();
   const progress = progressIn(stretch, state);
-  const isWalking = lastMove === 'playSentence' || lastMove === 'nextSentence';
+  const isWalking = walkingMoves.includes(lastMove);
   return {
     mode: progress === 'own' ? 'improvisation' : isWalking ? 'walk' : 'film',
     isPlaying: state.isPlaying,

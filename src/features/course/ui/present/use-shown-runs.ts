@@ -1,20 +1,22 @@
-import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Instant } from '../../../../engine/kernel/ids';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../../engine/lessons/position';
 import type { PageStore } from '../../../../state/page/contract';
 import { prefersCalm } from '../../../../state/page/prefers-calm';
-import { hasActed } from '../picture/stretch-player';
-import { useStopPage } from '../picture/use-stop-page';
+import { type Opening, useStopPage } from '../picture/use-stop-page';
 import { type Press, wayOf } from './presses';
 import type { ShownRun } from './shown-run';
 import { type StopMove, type StopWalk, walkStop } from './stop-walk';
+
+/** The press that has led to a stop, or the instant at which the talk goes on there. Null after a jump or a reload. */
+export type Arrival = Press | Instant | null;
 
 interface Visit {
   readonly isTurned: boolean;
   /** Whether the audience sees something else in the place of the stop. */
   readonly isCovered: boolean;
-  /** The press that has led here. */
-  readonly arrival: Press;
+  readonly arrival: Arrival;
 }
 
 interface ShownRuns extends Omit<StopWalk, 'end'> {
@@ -29,7 +31,7 @@ const showsRun = (stop: PerformedStop): boolean =>
 
 /** Walks the run of a stop, or the runs that cover it. */
 export function useShownRuns(stop: PerformedStop, { isTurned, isCovered, arrival }: Visit): ShownRuns {
-  const { page, reset } = useStopPage(stop, isTurned, wayOf(arrival) < 0 || !showsRun(stop));
+  const { page } = useStopPage(stop, isTurned, openingOf(stop, isTurned, arrival));
   const [covering, setCovering] = useState<readonly ShownRun[]>([]);
   const takeKeys = useCallback((run: ShownRun) => {
     setCovering((others) => [...others, run]);
@@ -52,12 +54,9 @@ export function useShownRuns(stop: PerformedStop, { isTurned, isCovered, arrival
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: each arrival has a new page
   useLayoutEffect(() => {
-    if (arrival === 'stepForward') make('toStart');
-    else if (wayOf(arrival) < 0) make('showImprovisation');
+    if (isBackwards(arrival)) make('showImprovisation');
   }, [page]);
-  const uncover = useEffectEvent(() => (hasActed(page.getState().first.getState()) ? undefined : reset()));
-  // The audience has not seen the stretch that has played behind the cover.
-  useEffect(() => (isCovered ? () => uncover() : undefined), [isCovered]);
+  useEffect(() => (isCovered ? page.getState().first.getState().pause() : undefined), [isCovered, page]);
   return {
     page,
     runs,
@@ -65,4 +64,14 @@ export function useShownRuns(stop: PerformedStop, { isTurned, isCovered, arrival
     make,
     takes: (press) => walks.current.map((walk) => walk.takes(press)).includes(true),
   };
+}
+
+const isBackwards = (arrival: Arrival): boolean => typeof arrival === 'string' && wayOf(arrival) < 0;
+
+function openingOf(stop: PerformedStop, isTurned: boolean, arrival: Arrival): Opening {
+  if (!showsRun(stop) || isBackwards(arrival)) return 'end';
+  if (typeof arrival === 'number') return arrival;
+  // An answer begins with the picture of its question, which has already waited.
+  const isAnswer = isTurned && stop.kind !== 'break';
+  return isAnswer && (arrival === 'next' || arrival === 'nextChapter') ? 'read' : stretchOf(stop, isTurned).from;
 }
