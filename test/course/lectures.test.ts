@@ -7,6 +7,7 @@ import { headlineOf, plainText } from '../../src/engine/lessons/lesson';
 import { performLesson } from '../../src/engine/lessons/perform-lesson';
 import { writeBlocks, writePhrases } from '../../src/engine/lessons/write-blocks';
 import { fingerprint } from '../../src/engine/sharing/fingerprint';
+import { withAnswer, withPlaying } from '../../src/features/lecture/model/answers';
 import { withStopMoved, withText } from '../../src/features/lecture/model/lecture';
 import { packLecture, unpackLecture } from '../../src/features/lecture/model/lecture-link';
 import { lectureMarkdown } from '../../src/features/lecture/model/lecture-markdown';
@@ -57,6 +58,19 @@ describe('a lecture about a crash', () => {
   it('takes a question that is still empty, and marks nothing', () => {
     const { answer, texts } = performAlone(openQuestion(crash, null), library).value;
     expect([answer, texts.en.choices.length]).toEqual([null, 2]);
+  });
+
+  it('shows a ticked answer beside the state of the question, unless the run should go on', () => {
+    const performed = (stop) => performAlone(stop, library).value;
+    const tick = (stop, answer) => withAnswer(stop, performed(stop), answer);
+    const endOf = (stop) => fingerprint(performed(stop).second.trace.steps);
+    const restart = text.replace('crash leader', 'crash leader\nrun 1s\nstart S3');
+    const future = performSource({ file: 'own.md', text: restart }, library).value.stops[0].stretch.trace;
+    const ticked = tick(openQuestion(crash, future), 0);
+    const playing = withPlaying(ticked, performed(ticked), true);
+    const [asked, later] = [crash.stretch.trace, future].map(({ steps }) => fingerprint(steps));
+    expect([ticked, tick(ticked, 1)].map(endOf)).toEqual([asked, asked]);
+    expect([playing, tick(playing, 1), tick(ticked, null)].map(endOf)).toEqual([later, later, later]);
   });
 
   it('moves a stop', () => {

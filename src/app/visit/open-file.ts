@@ -3,7 +3,7 @@ import type { Notice } from '../../engine/runs/notice';
 import { scenarioLimits } from '../../engine/scenario/limits';
 import { readBlob } from '../../engine/text/read-blob';
 import { traceLimits } from '../../engine/trace-formats/limits';
-import { droppedFiles, isPicture } from '../../features/lecture/ui/dropped-files';
+import { droppedFiles, isPdf, isPicture, needsExport } from '../../features/lecture/ui/dropped-files';
 import { openAsLogs } from '../../features/real-logs/ui/log-files';
 import { packages } from '../../protocols/packages';
 import type { PageStore } from '../../state/page/contract';
@@ -13,11 +13,16 @@ import { openTool } from '../../state/page/open-link';
 import { factsOf } from '../../state/page/routes';
 import { codeRefused, withConsent } from '../own-rule/guard-code';
 import { loadProtocols } from '../registry';
+import { withPassingNotice } from './file-notice';
 
 /** Shows the run of a trace file, or plays a scenario. If the file has a mistake, the page reports it and keeps the current run. Only logs, lectures and the study mode take several files. */
-export async function openFile(page: PageStore, file: File, ...more: readonly File[]): Promise<boolean> {
+export const openFile = (page: PageStore, file: File, ...more: readonly File[]): Promise<boolean> =>
+  withPassingNotice(page, () => openByKind(page, file, more));
+
+async function openByKind(page: PageStore, file: File, more: readonly File[]): Promise<boolean> {
   if (factsOf(page.getState().where.route).frame === 'study') return openInStudy(page, [file, ...more]);
   if (openInEditor(page, [file, ...more])) return true;
+  if (openAsSlides(page, [file, ...more])) return true;
   if (await openAsLogs(page, [file, ...more])) return true;
   return readBlob(file, limitFor(file.name)).then(
     async (read) => {
@@ -54,6 +59,15 @@ function openInEditor(page: PageStore, files: readonly File[]): boolean {
   if (screen === 'logs' || (lecture === null && (screen !== 'edit' || pictures.length === 0))) return false;
   if (lecture !== null) page.getState().navigate({ screen: 'teach' });
   droppedFiles.setState(lecture === null ? { pictures } : { lecture: { file: lecture, pictures } });
+  return true;
+}
+
+/** An open lecture takes them. Anywhere else they begin a new one. */
+function openAsSlides(page: PageStore, files: readonly File[]): boolean {
+  const slides = files.find(isPdf) ?? files.find(needsExport);
+  if (slides === undefined || page.getState().where.route.screen === 'logs') return false;
+  if (!droppedFiles.getState().takesSlides) page.getState().navigate({ screen: 'teach' });
+  droppedFiles.setState({ slides });
   return true;
 }
 

@@ -19,7 +19,11 @@ export function paragraphsOf(stop: PerformedStop, language: string, t: Translate
     answerOf(stop, t),
     ...written(afterwards),
   ];
-  return [line(headlinePhrases(text)), ...paragraphs.filter((each) => each !== '')];
+  const headline = line(headlinePhrases(text));
+  return [
+    stop.page === undefined ? headline : headingOf(stop, headline, t),
+    ...paragraphs.filter((each) => each !== ''),
+  ];
 }
 
 const plainLine = (phrases: readonly Phrase[]): string =>
@@ -47,7 +51,7 @@ const pointsText = ({ points, followUp, notes }: KeyPoints, t: Translate): reado
 export function lessonMarkdown(lesson: PerformedLesson, language: string, t: Translate): string {
   const stops = lesson.stops.flatMap((stop, i) => {
     const [headline = '', ...others] = paragraphsOf(stop, language, t, markdownLine);
-    return [`## ${i + 1}. ${headingOf(stop, headline, t)}`, ...others];
+    return [`## ${i + 1}. ${stop.kind === 'slide' ? headline : headingOf(stop, headline, t)}`, ...others];
   });
   const sources = lesson.sources.map((source) => `- ${escaped(source)}`).join('\n');
   const end = sources === '' ? [] : [`## ${t('course.sources')}`, sources];

@@ -26,6 +26,9 @@ export function withPicture(lecture: Lecture, { name, source }: PictureFile, at:
       notes: (lecture.notes ?? []).filter(({ about, found }) => about !== 'picture' || !paths.includes(found)),
       stops: lecture.stops.map((stop) => withPhrases(stop, (each) => (isNamed(each) ? { ...each, source } : each))),
     };
+  // A page of a PDF fills its slide.
+  if (lecture.stops[at]?.page !== undefined)
+    return withPicture(withStops(lecture, at + 1, 0, [slideStop()]), { name, source }, at + 1, language);
   const stop = lecture.stops[at] ?? slideStop();
   const before = shownText(stop, language).blocks;
   const added = paragraphOf([{ style: 'picture', text: name.replace(/\.\w+$/, ''), source }]);

@@ -4,7 +4,9 @@ import type { Diagnostic } from '../../../engine/scenario/problem';
 import { changed, type Draft, draftOf } from '../model/draft';
 import { type Lecture, type LectureStop, withStops } from '../model/lecture';
 import { fileOf, reopenLecture } from '../model/open-lecture';
+import { withPdf } from '../model/pdf-slides';
 import type { Desk } from './use-desk';
+import type { PdfFile } from './use-pdf-file';
 
 type Keeper = Pick<Desk, 'store' | 'library' | 'now'>;
 
@@ -37,6 +39,10 @@ export function beginLecture(desk: Desk, lecture: Lecture): Diagnostic | null {
   if (problem === null) desk.main.getState().navigate({ screen: 'edit', id, stop: 0 });
   return problem;
 }
+
+/** The same with the pages of a PDF. Its name becomes the title. */
+export const beginWithPdf = (desk: Desk, pdf: PdfFile): Diagnostic | null =>
+  beginLecture(desk, withPdf({ title: { en: pdf.name.replace(/\.pdf$/i, '') }, stops: [] }, pdf, 0));
 
 /** Adds a stop after the one that the editor showed last, or else at the end. Then it opens the editor there. */
 export function addStop(desk: Desk, id: string, stop: LectureStop): Diagnostic | null {

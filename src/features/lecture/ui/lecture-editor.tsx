@@ -17,15 +17,18 @@ import { useFollow } from '../../course/ui/use-course';
 import { changed, type Draft, firstDifference, redone, undone } from '../model/draft';
 import { shownKey } from '../model/lecture';
 import { performLecture } from '../model/open-lecture';
+import { highestPage } from '../model/pdf-slides';
 import { AddStops } from './add-stops';
 import { EditedPicture } from './edited-picture';
 import { draftIn, keep } from './lecture-actions';
 import { NoteList } from './note-list';
+import { PdfChoice } from './pdf-choice';
 import { ProblemLine } from './problem-line';
 import { SaveFile } from './save-lecture';
 import { StopList } from './stop-list';
 import { TextField } from './text-field';
 import { useDesk } from './use-desk';
+import { useEditedPdf } from './use-edited-pdf';
 import { type Editing, EditingContext, useUndoKeys } from './use-editing';
 
 interface Place {
@@ -91,6 +94,7 @@ function Opened({
     select,
     change: (next, { field = null, stop = null } = {}) => take(changed(draft, next, field), stop),
   };
+  const pdfNotice = useEditedPdf(editing);
   useResumedTalk();
   useUndoKeys(isPresenting ? null : { undo, redo });
   useHeading(inLanguage(lecture.title, language));
@@ -133,6 +137,7 @@ function Opened({
                   <SaveFile id={id} />
                 </>
               )}
+              <PdfChoice label={t(highestPage(lecture) > 0 ? 'lecture.pdf.replace' : 'lecture.pdf.first')} />
               <Button kind="quiet" data-testid="lecture-undo" disabled={draft.past.length === 0} onClick={undo}>
                 {t('lecture.undo')}
               </Button>
@@ -146,6 +151,7 @@ function Opened({
               </Notice>
             )}
             <ProblemLine problem={problem} about="change" />
+            {pdfNotice}
             <NoteList notes={lecture.notes} />
           </header>
           <StopList presentHere={() => present(at)} />

@@ -11,12 +11,14 @@ import { Button, buttonClass, Notice } from '../../../ui/controls';
 import { PlaceLink } from '../../course/ui/around/links';
 import { largestLecture } from '../model/lecture-link';
 import { lectureOf, performSource } from '../model/open-lecture';
-import { droppedFiles } from './dropped-files';
-import { beginLecture } from './lecture-actions';
+import { droppedFiles, isPdf, needsExport } from './dropped-files';
+import { beginLecture, beginWithPdf } from './lecture-actions';
 import { newestFirst } from './lecture-store';
 import { LessonChoice } from './lesson-choice';
+import { PdfChoice, PdfNotice } from './pdf-choice';
 import { ProblemLine } from './problem-line';
 import { useDesk } from './use-desk';
+import { usePdfFile } from './use-pdf-file';
 
 /** The user's lectures, and the ways to begin one. */
 export function LectureList(): JSX.Element {
@@ -27,6 +29,7 @@ export function LectureList(): JSX.Element {
   const [problem, setProblem] = useState<Diagnostic | null>(null);
   const [unread, setUnread] = useState<Sentence | null>(null);
   const openFile = async (file: File, pictures: readonly File[] = []): Promise<void> => {
+    if (isPdf(file) || needsExport(file)) return droppedFiles.setState({ slides: file });
     const read = await readBlob(file, largestLecture).catch(() => null);
     const lesson = read?.ok
       ? await gate.opening(() => performSource({ file: file.name, text: read.text }, desk.library), gate.ask)
@@ -36,6 +39,10 @@ export function LectureList(): JSX.Element {
     setUnread(read?.ok ? refusal : (read?.problem ?? { id: 'share.unreadable', values: { name: file.name } }));
     setProblem(lesson && (lesson.ok ? beginLecture(desk, lectureOf(lesson.value)) : lesson.problem));
   };
+  const pdfStatus = usePdfFile((pdf) => {
+    setProblem(beginWithPdf(desk, pdf));
+    return null;
+  });
   const dropped = useStore(droppedFiles, ({ lecture }) => lecture);
   const openDropped = useEffectEvent(openFile);
   useEffect(() => {
@@ -67,6 +74,7 @@ export function LectureList(): JSX.Element {
         )}
       </ul>
       <div className="course-row">
+        <PdfChoice label={t('lecture.pdf.first')} isPrimary />
         <LessonChoice
           label={t('lecture.fromLesson')}
           take={(lesson) => setProblem(beginLecture(desk, lectureOf(lesson)))}
@@ -81,7 +89,7 @@ export function LectureList(): JSX.Element {
           {t('lecture.open')}
           <input
             type="file"
-            accept=".md,.markdown,.txt"
+            accept=".pdf,.md,.markdown,.txt"
             className="visually-hidden"
             data-testid="lecture-open"
             onChange={({ target }) =>
@@ -90,6 +98,7 @@ export function LectureList(): JSX.Element {
           />
         </label>
       </div>
+      <PdfNotice status={pdfStatus} />
       <ProblemLine problem={problem} about="file" />
       {unread && <Notice tone="error">{t(unread)}</Notice>}
     </>

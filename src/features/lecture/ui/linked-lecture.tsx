@@ -13,10 +13,12 @@ import { LessonView } from '../../course/ui/lesson-view';
 import { useFollow } from '../../course/ui/use-course';
 import { unpackLecture } from '../model/lecture-link';
 import { lectureFile, lectureOf, performSource } from '../model/open-lecture';
-import { beginLecture } from './lecture-actions';
+import { beginLecture, beginWithPdf } from './lecture-actions';
 import { NoteList } from './note-list';
+import { PdfChoice, PdfNotice } from './pdf-choice';
 import { ProblemLine } from './problem-line';
 import { useDesk } from './use-desk';
+import { usePdfFile } from './use-pdf-file';
 
 interface Place {
   readonly code: string;
@@ -54,11 +56,18 @@ function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLess
       usePage(({ language }) => language),
     ),
   );
+  const pdfStatus = usePdfFile((pdf) => {
+    if (lesson.pdf === undefined) setProblem(beginWithPdf(desk, pdf));
+    else if (lesson.pdf !== pdf.id) return { tone: 'error', text: t('lecture.pdf.other', { name: pdf.name }) };
+    return null;
+  });
   const tools = (
     <>
       <Button data-testid="lecture-copy" onClick={() => setProblem(beginLecture(desk, lectureOf(lesson)))}>
         {t('lecture.copy')}
       </Button>
+      {lesson.pdf !== undefined && <PdfChoice label={t('lecture.pdf.own')} />}
+      <PdfNotice status={pdfStatus} />
       <ProblemLine problem={problem} about="file" />
       <NoteList notes={lesson.notes} />
     </>

@@ -1,0 +1,47 @@
+import { type JSX, useState } from 'react';
+import { useWords } from '../../../engine/i18n/use-words';
+import { Button } from '../../../ui/controls';
+import type { Lecture } from '../model/lecture';
+import { highestPage, missingPages, type Pdf, withPages, withPdf, withPdfReplaced } from '../model/pdf-slides';
+import { PdfNotice } from './pdf-choice';
+import type { Editing } from './use-editing';
+import { type PdfStatus, usePdfFile } from './use-pdf-file';
+
+interface Replacement {
+  readonly pdf: Pdf;
+  readonly lecture: Lecture;
+  readonly status: PdfStatus;
+}
+
+/** Gives the edited lecture the PDF that the user brings, also during the talk. It returns the notice about that. */
+export function useEditedPdf({ lecture, at, change }: Editing): JSX.Element | null {
+  const t = useWords();
+  const [last, setLast] = useState<Replacement | null>(null);
+  const status = usePdfFile((pdf) => {
+    if (highestPage(lecture) === 0) {
+      const stop = Math.min(at + 1, lecture.stops.length);
+      change(withPdf(lecture, pdf, stop), { stop });
+      return null;
+    }
+    const next = withPdfReplaced(lecture, pdf, pdf.oldLength ?? highestPage(lecture));
+    const values = { name: pdf.name, count: pdf.titles.length, kept: ownStops(next) - ownStops(lecture) };
+    const done: PdfStatus = { tone: 'info', text: t('lecture.pdf.replaced', values) };
+    change(next);
+    setLast({ pdf, lecture: next, status: done });
+    return done;
+  }, lecture.pdf);
+  if (last === null || status !== last.status) return <PdfNotice status={status} />;
+  if (last.lecture !== lecture) return null;
+  const missing = missingPages(lecture, last.pdf);
+  return (
+    <PdfNotice status={status}>
+      {missing.length > 0 && (
+        <Button data-testid="lecture-pdf-restore" onClick={() => change(withPages(lecture, last.pdf, missing))}>
+          {t('lecture.pdf.restore', { count: missing.length })}
+        </Button>
+      )}
+    </PdfNotice>
+  );
+}
+
+const ownStops = ({ stops }: Lecture): number => stops.filter(({ page }) => page === undefined).length;
