@@ -43,6 +43,10 @@ export const shownKey = (texts: object, language: string): string => (Object.has
 export const shownText = ({ texts }: Pick<LectureStop, 'texts'>, language: string): StopText =>
   texts[shownKey(texts, language)] as StopText;
 
+/** Whether it has any text below its headline. */
+export const hasText = ({ texts }: LectureStop): boolean =>
+  Object.values(texts).some(({ blocks }) => blocks.length > 0);
+
 export const withText = (stop: LectureStop, language: string, changes: Partial<StopText>): LectureStop => ({
   ...stop,
   texts: { ...stop.texts, [shownKey(stop.texts, language)]: { ...shownText(stop, language), ...changes } },

@@ -1,11 +1,13 @@
 import { deadLinks } from '../../../engine/lessons/dead-links';
+import { type Lesson, longestLesson } from '../../../engine/lessons/lesson';
 import { type PerformedLesson, type PerformedStop, performLesson } from '../../../engine/lessons/perform-lesson';
+import { foldPictures } from '../../../engine/lessons/pictures';
 import { readLesson } from '../../../engine/lessons/read-lesson';
 import type { Library } from '../../../engine/lessons/staging';
 import { isOverLimit } from '../../../engine/questions/limits';
 import { succeed, type Tried, tooMuch, tryEach } from '../../../engine/questions/mistake';
 import type { Source } from '../../../engine/scenario/cut';
-import type { Lecture, LectureStop } from './lecture';
+import { hasText, type Lecture, type LectureStop } from './lecture';
 import { lectureMarkdown } from './lecture-markdown';
 import { stageLines } from './stage-lines';
 
@@ -86,11 +88,24 @@ export function performLecture({ title, sources = [], pdf, stops }: Lecture, lib
     : performed;
 }
 
+/** Pages of a PDF that are known to read back. They have no text that counts towards a limit, except that of the length. */
+const checkedPages = new WeakSet<LectureStop>();
+
+/** Reads the file without those pages, because parsing hundreds of them at each key would slow typing down. */
+function readChanges(lecture: Lecture, whole: string): Tried<Lesson> {
+  // A file needs a stop, so the first always stays.
+  const stops = lecture.stops.filter((stop, i) => i === 0 || !checkedPages.has(stop));
+  const needsWhole = stops.length === lecture.stops.length || foldPictures(whole, []).length > longestLesson;
+  const read = readLesson({ file: lectureFile, text: needsWhole ? whole : lectureMarkdown({ ...lecture, stops }) });
+  if (read.ok) for (const stop of stops) if (stop.page !== undefined && !hasText(stop)) checkedPages.add(stop);
+  return read;
+}
+
 /** The file of a lecture, unless it is too large to open again. It is empty for a lecture without stops. */
 export function fileOf(lecture: Lecture, library: Library): Tried<string> {
   if (lecture.stops.length === 0) return succeed('');
   const text = lectureMarkdown(lecture);
-  const read = readLesson({ file: lectureFile, text });
+  const read = readChanges(lecture, text);
   const lesson = read.ok ? performLecture(lecture, library) : read;
   if (!lesson.ok) return lesson;
   const stretches = lesson.value.stops.flatMap((stop) =>

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { getFile, putFile } from '../../course/ui/files/stored-files';
 import { checkPdf, pdfProblemText } from '../../course/ui/pdf/check-pdf';
+import { openPdf } from '../../course/ui/pdf/pdfjs';
 import type { Pdf } from '../model/pdf-slides';
 import { droppedFiles, needsExport } from './dropped-files';
 
@@ -61,6 +62,8 @@ export function usePdfFile(take: (pdf: PdfFile) => PdfStatus | null, replaces?: 
 
 async function lengthOf(id: string): Promise<number | null> {
   const bytes = await getFile(id);
-  const checked = bytes && (await checkPdf(new Blob([bytes])));
-  return checked && 'titles' in checked ? checked.titles.length : null;
+  const pdf = bytes && (await openPdf(bytes));
+  if (pdf === null || typeof pdf === 'string') return null;
+  await pdf.close();
+  return pdf.pageCount;
 }

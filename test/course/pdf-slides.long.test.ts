@@ -63,6 +63,14 @@ it('the titles of pages stay text', () => {
 it('the longest PDF leaves room for other slides', () =>
   expect(reopened(withStops(lectureWith(pdfOf(500)), 0, 0, [slideStop()])).stops).toHaveLength(501));
 
+it('pages that were saved before count towards the length of the file', () => {
+  const annotated = (lecture, at) =>
+    withStops(lecture, at, 1, [{ ...lecture.stops[at], comments: 'note\n'.repeat(25_000) }]);
+  const saved = annotated(lectureWith(pdfOf(3)), 1);
+  expect(fileOf(saved, library).ok).toBe(true);
+  expect(fileOf(annotated(saved, 2), library).problem.expected.id).toBe('course.expected.shorter');
+});
+
 it('a picture gets its own slide after a page', () =>
   expect(orderOf(withPicture(lectureWith(pdfOf(2)), { name: 'a.png', source: 'a.png' }, 0, 'en'))).toBe('1 slide 2'));
 
