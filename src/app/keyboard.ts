@@ -4,9 +4,10 @@ import { turnToOther } from '../state/page/compare/pair';
 import type { PageStore } from '../state/page/contract';
 import { currentRun, currentState, isRunInFront } from '../state/page/current-run';
 import { isViewFull, setViewFull } from '../state/page/full-view';
-import { factsOf } from '../state/page/routes';
+import { factsOf, hasRun } from '../state/page/routes';
 import { wasOnAir } from '../state/page/talk/on-air';
 import { presenting } from '../state/page/talk/presenting';
+import { returnToSlide } from '../state/page/talk/return-to-slide';
 import type { Player } from '../state/player/contract';
 import { offeredViews } from '../ui/band/views';
 import { ask, askedNow, openQuestion, stopAsking } from '../ui/caption/asking';
@@ -28,7 +29,7 @@ export function attachKeyboard(
 ): void {
   bindKeys('page', (event) => {
     const focused = event.target instanceof Element ? event.target : null;
-    if (keepForTalk(event, focused, page)) return true;
+    if (readDetour(event, focused, page) || keepForTalk(event, focused, page)) return true;
     const action = actionOf(event, focused);
     if (action === null || !isOffered(action)) return false;
     // A dialog that is still loading does not have the focus yet. What the user types is meant for it.
@@ -39,11 +40,23 @@ export function attachKeyboard(
   });
 }
 
+/** On a detour to a page of text, a clicker scrolls. Beyond either end, it returns to the slide. */
+function readDetour(event: KeyboardEvent, focused: Element | null, page: PageStore): boolean {
+  const { route, dialog } = page.getState().where;
+  if (presenting.get().detour === null || dialog !== null || hasRun(route) || 'stop' in route) return false;
+  const action = presenterActionOf(event, focused) ?? actionOf(event, focused);
+  const isForward = action === 'next' || action === 'stepForward';
+  if (!isForward && action !== 'previous' && action !== 'stepBack') return false;
+  const { scrollY, innerHeight } = window;
+  window.scrollBy(0, (isForward ? 0.8 : -0.8) * innerHeight);
+  return window.scrollY !== scrollY || returnToSlide(page);
+}
+
 /** A talk takes the presses of a clicker first. So they get here only while it loads. */
 function keepForTalk(event: KeyboardEvent, focused: Element | null, page: PageStore): boolean {
   const { route, dialog } = page.getState().where;
   const { frame } = factsOf(route);
-  const isTalk = presenting.get().isOn || ('stop' in route && wasOnAir());
+  const isTalk = presenting.get().isOn || ('stop' in route && wasOnAir(route));
   if (!isTalk || dialog !== null || frame === 'cover' || event.repeat) return false;
   const action = presenterActionOf(event, focused) ?? (frame === 'course' ? actionOf(event, focused) : null);
   if (action === 'next' || action === 'stepForward') presenting.keepPress('next');

@@ -10,10 +10,12 @@ interface DialogProps {
   readonly title: string;
   readonly children: ReactNode;
   readonly footer?: ReactNode;
+  /** For a dialog that is not part of the page's whereabouts. */
+  onClose?(): void;
 }
 
 /** A native dialog: it keeps the focus inside, closes with Escape, and returns the focus. */
-export function Dialog({ id, title, children, footer }: DialogProps): JSX.Element {
+export function Dialog({ id, title, children, footer, onClose }: DialogProps): JSX.Element {
   const t = useWords();
   const element = useRef<HTMLDialogElement>(null);
   const closeDialog = usePage((page) => page.closeDialog);
@@ -36,7 +38,7 @@ export function Dialog({ id, title, children, footer }: DialogProps): JSX.Elemen
       tabIndex={-1}
       data-testid={`dialog-${id}`}
       aria-labelledby={`${id}-title`}
-      onClose={closeDialog}
+      onClose={onClose ?? closeDialog}
       onClick={closeOnBackdrop}
       onKeyDown={({ key, target }) => key === 'Enter' && target === element.current && submit(element.current)}
     >

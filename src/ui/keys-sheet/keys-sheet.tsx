@@ -57,6 +57,7 @@ export function KeysLists({
       <h3>{t('presenter.keys')}</h3>
       <dl className="keys-sheet">
         {Object.entries(presenterCaps).map(([action, caps]) => row(`presenter.key.${action}`, caps))}
+        {isLesson && row('presenter.key.jump', ['g'])}
         {isLesson && row('presenter.key.code', ['q'])}
         {isLesson && row('presenter.key.vote', ['v', 'w'])}
       </dl>

@@ -4,6 +4,7 @@ import type { OverviewId, PageStore, Whereabouts } from '../../state/page/contra
 import { currentState } from '../../state/page/current-run';
 import { factsOf, sections } from '../../state/page/routes';
 import { presenting, usePresenting } from '../../state/page/talk/presenting';
+import { returnToSlide } from '../../state/page/talk/return-to-slide';
 import { useDialogId, usePage, usePageStore } from '../../state/page/use-page';
 import { isFindingTold, leaveCover, restoreFinding } from '../../state/page/way-back';
 import { Button } from '../controls';
@@ -126,6 +127,7 @@ function takeKey(event: KeyboardEvent, cover: HTMLDialogElement, page: PageStore
     if (way < 0 || !isOn || !cover.querySelector('[data-next]')) cover.scrollTop += pageOf(cover, way);
     if (!isOn || cover.scrollTop !== scrollTop) return;
     if (way > 0) return cover.querySelector<HTMLElement>(main)?.click();
+    if (returnToSlide(page)) return;
     // The speaker may have pressed once too often.
     restoreFinding(page);
     if (isFindingTold(page.getState())) cover.close();

@@ -46,6 +46,10 @@ export function ClassTalk({ session, lesson, stop: at, moveTo }: ClassTalkProps)
     const poll = shownPoll(state.class);
     return poll?.phase === 'open' ? null : poll;
   });
+  const hasVotes = useStore(store, (state) => {
+    const poll = shownPoll(state.class);
+    return poll !== null && answeredIn(poll) > 0;
+  });
   const announce = (): void => {
     offer(parcel);
     change((before) => movedTo(before, place, topicAt(lesson, place, language, t)));
@@ -109,6 +113,8 @@ export function ClassTalk({ session, lesson, stop: at, moveTo }: ClassTalkProps)
     below: (option) =>
       result !== null && answeredIn(result) > 0 && <VoteBar session={session} poll={result} option={option} />,
     instead: instead(),
+    closeCode: isJoining ? () => setJoining(false) : undefined,
+    hasVoted: isVoting && place === last && hasVotes,
     takesPress,
     takesBack: result?.phase === 'closed',
     follow,

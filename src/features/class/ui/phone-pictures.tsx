@@ -48,7 +48,7 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
     usePage(({ language }) => language),
   );
   const { headline, richHeadline, blocks, afterwards, keyPoints } = text;
-  const { page, reset } = useStopPage(stop, isTurned);
+  const { page, reset } = useStopPage(stop, isTurned, 'read');
   const { first: player } = page.getState();
   const stretch = stretchOf(stop, isTurned);
   const hasArrived = useStore(player, (state) => progressIn(stretch, state) !== 'coming');
@@ -82,8 +82,10 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
       </>
     );
   const { trace } = stretch;
-  // A student can vote before the picture has arrived, so the premise does not wait for it.
-  const line = hasArrived || !isTurned ? voteLine(stop, text, isTurned) : [];
+  // The projector can wait at a picture that the question is not about.
+  const isBeforeQuestion = moment !== undefined && isAsking(stop, isTurned) && !hasArrived;
+  // Otherwise a student can vote before the picture has arrived, so the premise does not wait for it.
+  const line = hasArrived || !(isTurned || isBeforeQuestion) ? voteLine(stop, text, isTurned) : [];
   const below = (isTurned && hasArrived ? [...blocks, ...afterwards] : blocks).filter(
     (block) => !isVoteLine(stop, block),
   );
@@ -101,7 +103,7 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
           </HeadlineWaits>
         </PageProvider>
       </div>
-      {ballot(isTurned && hasArrived)}
+      {!isBeforeQuestion && ballot(isTurned && hasArrived)}
       {(hasArrived || isTurned) && <Prose blocks={below} />}
       {!isAsking(stop, isTurned) && stop.history === undefined && (
         <Button

@@ -2,6 +2,7 @@ import { type JSX, useLayoutEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
 import { setOnAir } from '../../../state/page/talk/on-air';
+import { usePageStore } from '../../../state/page/use-page';
 import { type Audience, LessonTalk } from '../../course/ui/present/lesson-talk';
 import type { LecturerSession } from '../model/lecturer-session';
 import { presentClass } from './giving';
@@ -16,14 +17,15 @@ interface TalkProps {
 /** A talk for the class that this browser gives, or else for an audience without a relay. */
 export function Talk(props: TalkProps): JSX.Element | null {
   const [session, setSession] = useState<LecturerSession | null | 'unknown'>('unknown');
+  const page = usePageStore();
   useLayoutEffect(() => {
     const found = presentClass();
     // A class without a room has never found a relay.
     const given = found?.store.getState().class.room ? found : null;
     setSession(given);
-    setOnAir(given !== null);
-    return () => setOnAir(false);
-  }, []);
+    setOnAir(page.getState().where.route);
+    return () => setOnAir(null);
+  }, [page]);
   if (session === 'unknown') return null;
   return session === null ? <PlainTalk {...props} /> : <ClassTalk {...props} session={session} />;
 }
@@ -34,6 +36,7 @@ function PlainTalk({ lesson, stop, moveTo }: TalkProps): JSX.Element {
   const [hasCode, setCode] = useState(false);
   const audience: Audience = {
     instead: hasCode && <MomentCode {...{ lesson, stop }} />,
+    closeCode: hasCode ? () => setCode(false) : undefined,
     takesPress: () => {
       setCode(false);
       return hasCode;

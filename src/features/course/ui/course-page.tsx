@@ -29,12 +29,13 @@ export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
   useEffect(
     () => () => {
       if (factsOf(main.getState().where.route).frame === 'course') return;
-      presenting.leave();
+      if (presenting.get().detour === null) presenting.leave();
       window.scrollTo(0, 0);
     },
     [main],
   );
-  const isInVain = usePresenting(({ isOn }) => isOn) && !('stop' in route);
+  const isFoundText = route.screen === 'question' || route.screen === 'background';
+  const isInVain = usePresenting(({ isOn, detour }) => isOn && !(detour !== null && isFoundText)) && !('stop' in route);
   useEffect(() => (isInVain ? presenting.leave() : undefined), [isInVain]);
   const scrollsToStop = route.screen === 'lesson' || route.screen === 'lecture';
   useLayoutEffect(() => (scrollsToStop ? undefined : void window.scrollTo(0, 0)), [scrollsToStop]);
@@ -61,7 +62,11 @@ function CourseHeader({ hasLesson }: { readonly hasLesson: boolean }): JSX.Eleme
   const share = { id: 'open-share', label: t('story.share'), act: () => openDialog('share') };
   // The link to an unknown lesson shows the contents.
   const hasTabs = route.screen === 'lesson' ? !hasLesson : !('stop' in route) && route.screen !== 'join';
-  return <Header tools={section === 'course' ? [share] : []}>{hasTabs && <ScreenTabs section={section} />}</Header>;
+  // The lesson's own button has scrolled away by then.
+  const isFurtherDown = (hasLesson || route.screen === 'lecture') && 'stop' in route && route.stop !== 0;
+  const present = { id: 'present-here', label: t('story.present'), act: () => presenting.begin(Date.now()) };
+  const tools = isFurtherDown ? [present, share] : [share];
+  return <Header tools={section === 'course' ? tools : []}>{hasTabs && <ScreenTabs section={section} />}</Header>;
 }
 
 function WaitingLesson({ lesson }: { readonly lesson: LessonHead }): JSX.Element {

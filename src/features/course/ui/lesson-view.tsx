@@ -1,6 +1,8 @@
 import { type ComponentType, createContext, type JSX, use, useEffect } from 'react';
 import { assert } from '../../../engine/kernel/assert';
+import type { Route } from '../../../state/page/route';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
+import { usePageStore } from '../../../state/page/use-page';
 import { startInParts } from '../../../ui/in-parts';
 import { LessonReader, type LessonReaderProps } from './lesson/lesson-reader';
 import { prepareStops } from './picture/stretch-player';
@@ -8,8 +10,8 @@ import { prepareStops } from './picture/stretch-player';
 /** What a presented lesson needs from the app. */
 export interface Talking {
   readonly Talk: ComponentType<Pick<LessonReaderProps, 'lesson' | 'stop' | 'moveTo'>>;
-  /** Whether this tab was presenting to a class before a reload. */
-  wasOnAir(): boolean;
+  /** Whether this tab was presenting this lesson before a reload. */
+  wasOnAir(route: Route): boolean;
 }
 
 export const TalkingContext = createContext<Talking | null>(null);
@@ -31,10 +33,13 @@ export function LessonView(props: LessonReaderProps): JSX.Element {
   );
 }
 
-/** After a reload in front of a class, the talk goes on. */
+/** After a reload, the talk goes on. */
 export function useResumedTalk(): void {
   const { wasOnAir } = useTalking();
-  useEffect(() => (wasOnAir() ? presenting.begin(Date.now()) : undefined), [wasOnAir]);
+  const page = usePageStore();
+  useEffect(() => {
+    if (!presenting.get().isOn && wasOnAir(page.getState().where.route)) presenting.begin(Date.now());
+  }, [wasOnAir, page]);
 }
 
 function useTalking(): Talking {

@@ -20,6 +20,7 @@ import { performLecture } from '../model/open-lecture';
 import { highestPage } from '../model/pdf-slides';
 import { AddStops } from './add-stops';
 import { EditedPicture } from './edited-picture';
+import { EditorCover, useEditorCover } from './editor-cover';
 import { draftIn, keep } from './lecture-actions';
 import { NoteList } from './note-list';
 import { PdfChoice } from './pdf-choice';
@@ -96,10 +97,12 @@ function Opened({
   };
   const pdfNotice = useEditedPdf(editing);
   useResumedTalk();
-  useUndoKeys(isPresenting ? null : { undo, redo });
+  const [isCovered, uncover] = useEditorCover(id, isPresenting);
+  useUndoKeys(isCovered ? null : { undo, redo });
   useHeading(inLanguage(lecture.title, language));
   useEffect(() => main.setState({ editing: { id, stop: at } }), [main, id, at]);
   if (isPresenting) return <LessonView {...{ lesson, follow }} stop={at} moveTo={select} caption={null} />;
+  if (isCovered) return <EditorCover title={inLanguage(lecture.title, language)} uncover={uncover} />;
   const stop = lesson.stops[at];
   const present = (from: number): void => {
     select(from);

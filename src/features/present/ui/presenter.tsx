@@ -1,6 +1,7 @@
 import { type ComponentProps, type JSX, useEffect, useMemo } from 'react';
 import { currentState } from '../../../state/page/current-run';
 import { prefersCalm } from '../../../state/page/prefers-calm';
+import { returnToSlide } from '../../../state/page/talk/return-to-slide';
 import { walkOver } from '../../../state/page/talk/walk';
 import { usePageStore, usePair } from '../../../state/page/use-page';
 import { StoryPage } from '../../../ui/story-page';
@@ -16,7 +17,7 @@ type Props = ComponentProps<typeof StoryPage> & ComponentProps<typeof PresenterS
 export function Presenter({ answer, workshop }: Props): JSX.Element {
   const isPair = usePair((pair) => pair !== null);
   const page = usePageStore();
-  const walk = useMemo(() => walkOver(page, prefersCalm), [page]);
+  const walk = useMemo(() => walkOver(page, prefersCalm, undefined, () => returnToSlide(page)), [page]);
   useEffect(() => {
     // The speaker talks first.
     currentState(page).pause();

@@ -1,7 +1,9 @@
 import { memoryOver } from '../memory';
+import type { Route } from '../route';
+import { placeOf } from '../routes';
 
 const tab = memoryOver(() => window.sessionStorage);
 
-/** A clicker cannot choose “Present” again after a reload. */
-export const wasOnAir = (): boolean => tab.read('class.onAir') === 'yes';
-export const setOnAir = (isOn: boolean): void => tab.write('class.onAir', isOn ? 'yes' : 'no');
+/** Whether this tab was presenting this lesson. A clicker cannot choose “Present” again after a reload. Earlier releases wrote `yes`. */
+export const wasOnAir = (route: Route): boolean => ['yes', placeOf(route)].includes(tab.read('class.onAir') ?? '');
+export const setOnAir = (route: Route | null): void => tab.write('class.onAir', route === null ? 'no' : placeOf(route));

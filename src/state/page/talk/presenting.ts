@@ -1,5 +1,14 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { Instant } from '../../../engine/kernel/ids';
+import type { Route } from '../route';
+
+/** The slide that a speaker has left through the search. */
+export interface Detour {
+  readonly route: Route;
+  readonly isTurned: boolean;
+  readonly playhead: Instant;
+}
 
 /** The state of a presentation. It is not part of the run, and the page does not save it. */
 export interface Presenting {
@@ -13,11 +22,12 @@ export interface Presenting {
   readonly since: number;
   /** The presses of a clicker that came while the talk was loading, the oldest first. */
   readonly earlyPresses: readonly ('next' | 'previous')[];
+  readonly detour: Detour | null;
 }
 
 const off = { isOn: false, isBlank: false, isPointing: false, notesAskedAt: null, earlyPresses: [] };
 
-const store = createStore<Presenting>()(() => ({ ...off, since: 0 }));
+const store = createStore<Presenting>()(() => ({ ...off, since: 0, detour: null }));
 const { getState: get, setState: change, subscribe } = store;
 
 export const presenting = {
@@ -25,7 +35,8 @@ export const presenting = {
   subscribe,
   begin: (now: number, { withNotes } = { withNotes: false }): void =>
     change({ ...off, isOn: true, notesAskedAt: withNotes ? now : null, since: now, earlyPresses: get().earlyPresses }),
-  leave: (): void => change(off),
+  leave: (): void => change({ ...off, detour: null }),
+  setDetour: (detour: Detour | null): void => change({ detour }),
   toggle: (now: number): void => (get().isOn ? presenting.leave() : presenting.begin(now)),
   setBlank: (isBlank: boolean): void => change({ isBlank }),
   setPointing: (isPointing: boolean): void => change({ isPointing }),

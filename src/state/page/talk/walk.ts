@@ -24,9 +24,14 @@ const haste = 4;
 
 /**
  * If `isStill` returns true, the talk jumps to each stop, for users who prefer less motion. While `limit` returns an instant,
- * the walk only shows the run up to there.
+ * the walk only shows the run up to there. A press beyond either end calls `leave`, which returns whether it has used the press.
  */
-export function walkOver(page: PageStore, isStill: () => boolean, limit: () => Instant | null = () => null): Walk {
+export function walkOver(
+  page: PageStore,
+  isStill: () => boolean,
+  limit: () => Instant | null = () => null,
+  leave: () => boolean = () => false,
+): Walk {
   let goal: Instant | null = null;
   // Two runs that differ only in a rule tell the same sentence at different instants. One clock cannot play to both.
   const isAligned = (): boolean => pairOf(page)?.crux !== undefined;
@@ -62,11 +67,13 @@ export function walkOver(page: PageStore, isStill: () => boolean, limit: () => I
       if (isFindingTold(page.getState())) return returnToOpener(page);
       const ofView = viewStop(runsOf(page.getState()), 1);
       if (ofView !== null) return arrive(ofView);
+      if (isAligned() && pairOf(page)?.isAtLastStop() && leave()) return;
       if (isAligned()) return currentState(page).nextScene();
       const start = startOfComparison(pairOf(page));
       if (start !== null) return arrive(start);
       const next = goal ?? stopAfter(runs());
       if (next === null) {
+        if (leave()) return;
         // A run that never comes to rest has more to say than the page knows.
         if (!runs().every(hasEnded)) currentState(page).play();
         return;
@@ -82,8 +89,14 @@ export function walkOver(page: PageStore, isStill: () => boolean, limit: () => I
       const ofView = viewStop(runsOf(page.getState()), -1);
       if (ofView !== null) return arrive(ofView);
       const earlier = stopBefore(runs());
-      if (!isAligned())
-        return earlier === null && isChecker(openerOf(page.getState().where)) ? returnToOpener(page) : arrive(earlier);
+      if (!isAligned()) {
+        if (earlier === null && isChecker(openerOf(page.getState().where))) return returnToOpener(page);
+        const { playhead } = currentState(page);
+        arrive(earlier);
+        // A prepared start hides the sentences before it.
+        if (earlier === null || currentState(page).playhead === playhead) leave();
+        return;
+      }
       const before = runs();
       currentState(page).previousScene();
       // The slide before a counterexample is the answer that has opened it.

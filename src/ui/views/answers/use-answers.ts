@@ -2,7 +2,9 @@ import { use, useMemo, useState } from 'react';
 import { booted, type Impossibility, judgeEnd, originTopics, type Topic } from '../../../engine/kernel/answers';
 import { rewind } from '../../../engine/kernel/run';
 import { currentTrace } from '../../../engine/runs/selectors';
+import { usePresenting } from '../../../state/page/talk/presenting';
 import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { useKeys } from '../../keys/use-keys';
 import { useLoaded } from '../../late/use-loaded';
 import { IsAsking } from '../../stage/ring';
 import { useAnswersRequest } from './request';
@@ -34,6 +36,10 @@ export function useAnswers(): Answering {
   useAnswersRequest(setWanted);
   const [chosen, choose] = useState('');
   const isOpen = isOffered && isWanted;
+  // In a talk, Escape would otherwise end the presentation. The black screen and the verbs of a card close first.
+  const isProjected = usePresenting(({ isOn, isBlank }) => isOn && !isBlank);
+  const hasVerbs = usePlayer(({ selection }) => selection?.type === 'process');
+  useKeys('presentation', isOpen && isProjected && !hasVerbs ? { Escape: () => setWanted(false) } : {});
   const { data: answers, hasFailed } = useLoaded(isOpen ? load : null);
   const trace = useCalmPlayer((state) => answers && currentTrace(state));
   const step = useCalmPlayer((state) => (answers === null ? 0 : state.step));

@@ -1,9 +1,10 @@
 import { createContext, type JSX, use, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
+import { at } from '../../../../engine/kernel/vector';
 import { type Block, plainText } from '../../../../engine/lessons/lesson';
 import { textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
-import { stretchOf } from '../../../../engine/lessons/position';
+import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
 import { usePage } from '../../../../state/page/use-page';
 import type { PlayerStore } from '../../../../state/player/contract';
@@ -50,6 +51,9 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
   const run = stop.kind === 'break' && !isOwn ? plainText(choices[Number(isTurned)] ?? []) : '';
   const told = isQuiet && stop.kind === 'watch' && claim?.tone !== 'broken' ? t('course.lesson.heartbeats') : says;
   const small = isOwn ? because : isReached ? t('course.lesson.reached', { says }) : told;
+  // The last reason before a question could answer it.
+  const isAsked = isAsking(stop, isTurned) && scene === at(telling.scenes, telling.scenes.length - 1);
+  const hasReason = measures.kind === 'projector' && small === says && !isAsked;
   return (
     <header className="stop-headline" data-progress={progress}>
       <h2 key={large} className={`fits-${sayingOf(large, '', measures).claimFit}`} data-testid="stop-headline">
@@ -69,6 +73,7 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
         <p className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="stop-claim">
           {run !== '' && <strong>{run}</strong>}
           {small === large ? '' : small}
+          {hasReason && <span data-testid="stop-reason"> {because}</span>}
         </p>
       )}
     </header>

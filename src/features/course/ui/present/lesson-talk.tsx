@@ -6,6 +6,7 @@ import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/
 import { type Position, positionAfter } from '../../../../engine/lessons/position';
 import type { ViewName } from '../../../../engine/story/view-names';
 import { presenting } from '../../../../state/page/talk/presenting';
+import { returnToSlide } from '../../../../state/page/talk/return-to-slide';
 import type { Walk } from '../../../../state/page/talk/walk';
 import { PageProvider } from '../../../../state/page/use-page';
 import type { PlayerStore } from '../../../../state/player/contract';
@@ -20,6 +21,8 @@ import { PausedSign } from './paused-sign';
 import { type Press, wayOf } from './presses';
 import { TakeKeys } from './shown-run';
 import { Slide } from './slide';
+import { SlideJump } from './slide-jump';
+import { useArrival, useDetours } from './use-arrival';
 import { useLessonKeys } from './use-lesson-keys';
 import { useShownRuns } from './use-shown-runs';
 
@@ -33,6 +36,10 @@ export interface Audience {
   below?(option: number): ReactNode;
   /** Takes the place of all that is below the head. */
   readonly instead?: ReactNode;
+  /** Present while a QR code covers the stop. */
+  readonly closeCode?: (() => void) | undefined;
+  /** Whether the open question already has votes. */
+  readonly hasVoted?: boolean;
   readonly tools?: readonly Tool[];
   /** Whether a press back is for the audience, even if the run could go back. */
   readonly takesBack?: boolean;
@@ -50,12 +57,17 @@ export interface LessonTalkProps {
 }
 
 /** A lesson for an audience. A press goes to the run on the screen, then to the audience, and only then to another stop. */
-export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps): JSX.Element {
+export function LessonTalk(props: LessonTalkProps): JSX.Element {
+  const { lesson, position, audience } = props;
   const t = useWords();
-  const language = useStore(useCourse().main, (state) => state.language);
+  const { main } = useCourse();
+  const language = useStore(main, (state) => state.language);
   const { stop: at, isTurned } = position;
-  const { tools = [], instead, takesBack, takesPress, follow } = audience ?? {};
-  const [arrival, setArrival] = useState<Press | null>(null);
+  const { closeCode, instead, takesBack, takesPress, follow } = audience ?? {};
+  const [arrival, goTo] = useArrival(props);
+  const [isJumping, setJumping] = useState(false);
+  const openJump = (): void => setJumping(true);
+  const tools = [{ key: 'g', label: t('presenter.jump'), use: openJump }, ...(audience?.tools ?? [])];
   const written = lesson.stops[at] as PerformedStop;
   const [stop, toggleView] = useView(written);
   const [filled, fill] = useState<PerformedStop | null>(null);
@@ -65,14 +77,18 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
     arrival,
     isCovered: Boolean(instead),
   });
+  useDetours(page, isTurned);
   const press = (pressed: Press): void => {
     if (presenting.get().isBlank) return presenting.setBlank(false);
     const way = wayOf(pressed);
-    const isTaken = (!(way < 0 && takesBack) && takes(pressed)) || takesPress?.(way);
-    const next = isTaken ? null : positionAfter(lesson, position, way);
-    if (next === null) return;
-    setArrival(pressed);
-    move(next);
+    if (!(way < 0 && takesBack) && takes(pressed)) return;
+    const next = positionAfter(lesson, position, way);
+    if ((next === null && returnToSlide(main)) || takesPress?.(way)) return;
+    if (next !== null) goTo(next, pressed);
+  };
+  const jump = (to: number): void => {
+    closeCode?.();
+    goTo({ stop: to, isTurned: false }, null);
   };
   const walk: Walk = {
     on: () => press('next'),
@@ -86,6 +102,7 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
     press,
     make,
     toggleView,
+    closeInnermost: closeCode ?? (isFull ? () => fill(null) : null),
     toggleFull: () => fill(isFull ? null : written),
   });
   const front = runs[0]?.page ?? page;
@@ -113,12 +130,14 @@ export function LessonTalk({ lesson, position, move, audience }: LessonTalkProps
               <Slide
                 {...{ lesson, position, stop }}
                 isFull={isFull}
+                openJump={openJump}
                 audience={{ ...audience, head }}
                 reset={() => make('showResult')}
               />
             </HeadlineWaits>
           </TakeKeys>
         </PresenterFrame>
+        <SlideJump lesson={lesson} position={position} isOpen={isJumping} jump={jump} close={() => setJumping(false)} />
       </div>
     </PageProvider>,
     document.body,

@@ -7,7 +7,9 @@ import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { positionAfter, stretchOf } from '../../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
 import { usePage } from '../../../../state/page/use-page';
-import { usePlayer } from '../../../../state/player/use-player';
+import { currentScene } from '../../../../state/player/told-run';
+import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { Button } from '../../../../ui/controls';
 import { Phrases, Prose } from '../lesson/prose';
 import { PagesAhead } from '../pdf/pages-ahead';
 import { PdfPage } from '../pdf/pdf-page';
@@ -21,11 +23,21 @@ interface SlideProps extends Omit<LessonTalkProps, 'move'> {
   readonly isPreview?: boolean;
   /** Whether the view takes the room of the stage and of the text beside it. */
   readonly isFull?: boolean | undefined;
+  openJump?(): void;
   reset(): void;
 }
 
 /** What the audience sees of a stop. It names no later stop, and marks the answer only when the run has shown it. */
-export function Slide({ lesson, position, stop, audience, isPreview, isFull, reset }: SlideProps): JSX.Element {
+export function Slide({
+  lesson,
+  position,
+  stop,
+  audience,
+  isPreview,
+  isFull,
+  openJump,
+  reset,
+}: SlideProps): JSX.Element {
   const t = useWords();
   const language = usePage((page) => page.language);
   // In the editor, it is only a part of the page.
@@ -40,16 +52,16 @@ export function Slide({ lesson, position, stop, audience, isPreview, isFull, res
     >
       <header>
         <strong>{titleOf(lesson, language)}</strong>
-        <span
-          className="slide-dots"
-          role="img"
-          aria-label={t('course.talk.stop', { number: position.stop + 1, all: lesson.stops.length })}
+        <Button
+          kind="quiet"
+          className="slide-number"
+          data-testid="slide-number"
+          title={t('presenter.jump')}
+          inert={isPreview}
+          onClick={openJump}
         >
-          {lesson.stops.map((_, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a stop is known by its number
-            <i key={i} data-past={i <= position.stop || undefined} />
-          ))}
-        </span>
+          {position.stop + 1} / {lesson.stops.length}
+        </Button>
         {positionAfter(lesson, position, 1) === null && <span>{t('course.talk.end')}</span>}
         <span className="slide-audience">{audience?.head}</span>
       </header>
@@ -75,6 +87,8 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
   );
   const { blocks, choices, afterwards } = text;
   const progress = usePlayer((state) => (stop.hasNoRun ? 'arrived' : progressIn(stretchOf(stop, isTurned), state)));
+  // The sentence that the premise has replaced would show only for the rest of its time.
+  const keepsPremise = useCalmPlayer((state) => isTurned && (currentScene(state)?.at ?? 0) <= stop.stretch.to);
   const hasOptions = stop.kind === 'predict' && (isTurned ? progress !== 'own' : progress === 'arrived');
   const isRevealed = isTurned && progress === 'arrived';
   const answer = stop.kind === 'predict' && isRevealed ? stop.answer : null;
@@ -95,7 +109,8 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
       {audience?.side}
     </div>
   );
-  const line = progress === 'arrived' ? voteLine(stop, text, isTurned) : [];
+  const line =
+    progress === 'arrived' ? voteLine(stop, text, isTurned) : keepsPremise ? voteLine(stop, text, false) : [];
   const isBelow = (block: Block): boolean => block.type === 'remark' && !isVoteLine(stop, block);
   const remark = (progress === 'arrived' || isTurned || stop.kind === 'remember') && (
     <div className="slide-remark" data-testid="slide-remark">

@@ -16,6 +16,8 @@ interface Controls {
   /** That of the run on the screen, if there is one. */
   readonly page: PageStore | undefined;
   readonly tools: readonly Tool[];
+  /** Null if the slide has nothing open, so that Escape ends the talk. */
+  readonly closeInnermost: (() => void) | null;
   press(press: Press): void;
   make(move: StopMove): void;
   toggleView(view: ViewName): void;
@@ -72,8 +74,10 @@ function handlerOf(action: LessonAction, controls: Controls, main: PageStore): (
       return presenting.leave;
     case 'fillScreen':
       return controls.toggleFull;
-    case 'find':
     case 'escape':
+      // The black screen and the verbs of a card lie above it.
+      return presenting.get().isBlank || run?.selection ? null : controls.closeInnermost;
+    case 'find':
       return null;
     default:
       return () => controls.toggleView(action);
