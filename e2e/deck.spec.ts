@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { drawnPicture } from './drawn-picture';
 
 const more = Array.from({ length: 8 }, (_, i) => `\n---\n\n## More ${i + 1}\n\n${'- A point\n'.repeat(3 * i)}`);
 const deck = readFileSync('test/course/deck.txt', 'utf8') + more.join('');
@@ -41,7 +42,13 @@ test('a lecturer drops a deck, adds pictures, two runs and a vote, and gives it 
   }
   await page.getByTestId('lecture-picture').selectOption('states');
   await page.getByTestId('lecture-remark').fill('```\nif votes > n / 2:\n  lead\n```');
-  await hand(page, 'paste', 'pasted.png', 'image/png', Buffer.concat([png, Buffer.alloc(150_000)]));
+  await hand(
+    page,
+    'paste',
+    'pasted.png',
+    'image/png',
+    await drawnPicture(page, { width: 700, height: 700, isNoise: true }),
+  );
   await expect(slide.getByAltText('pasted')).toBeVisible();
   await stops.nth(6).click();
   await page.getByTestId('lecture-add-vote').click();

@@ -17,6 +17,7 @@ import { seatSchema } from '../../src/features/class/model/phone';
 import { unpackLecture } from '../../src/features/lecture/model/lecture-link';
 import { readLectures } from '../../src/features/lecture/model/lecture-shelf';
 import { lectureFile, performSource } from '../../src/features/lecture/model/open-lecture';
+import { withStoredPictures } from '../../src/features/lecture/model/stored-text';
 import { readDesk } from '../../src/features/practice/model/desk-shelf';
 import { progressSchema } from '../../src/features/practice/model/progress';
 import { routeAt } from '../../src/state/page/routes';
@@ -55,7 +56,7 @@ export function contentsOf({ kind, name, link, links = [], stored, file }: Sourc
     case 'lecture link':
       return place?.screen === 'lecture' ? lectureIn(unpackLecture(place.id)) : null;
     case 'lecture record':
-      return place?.screen === 'edit' ? lectureIn(readLectures(shelf)[place.id]?.text ?? null) : null;
+      return place?.screen === 'edit' ? lectureIn(storedText(shelf, place.id, stored)) : null;
     case 'class':
       return countsIn(shelf);
     case 'seat':
@@ -63,6 +64,14 @@ export function contentsOf({ kind, name, link, links = [], stored, file }: Sourc
     case 'misses link':
       return place?.screen === 'misses' ? unpackMisses(place.code) : null;
   }
+}
+
+function storedText(shelf: Shelf, id: string, stored: Source['stored']): string | null {
+  const text = readLectures(shelf)[id]?.text;
+  const files = stored?.indexedDB?.find(({ store }) => store === 'files')?.records ?? [];
+  return text === undefined
+    ? null
+    : withStoredPictures(text, new Map(files.map(([key, value]) => [key, String(value)])));
 }
 
 const hasStop = (id: string, stop: StopName): boolean =>

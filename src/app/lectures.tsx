@@ -13,7 +13,7 @@ import { shippedQuestions } from './study-files';
 export async function deskFrame(main: PageStore): Promise<ComponentType<FrameProps>> {
   const registry = await loadProtocols(main);
   const desk: Desk = {
-    store: browserLectureStore(window),
+    store: await browserLectureStore(window),
     library: { ...registry, questions: shippedQuestions },
     explainers: await loadExplainers(registry),
     main,

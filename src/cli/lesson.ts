@@ -3,11 +3,11 @@ import type { LanguageTag } from '../engine/i18n/languages';
 import { createTranslator } from '../engine/i18n/translator';
 import { deadLinks } from '../engine/lessons/dead-links';
 import { withHistoriesAsText } from '../engine/lessons/histories-as-text';
+import { isZip, largestLessonFile, largestZip, unzipLecture } from '../engine/lessons/lecture-zip';
 import type { Lesson, Note } from '../engine/lessons/lesson';
 import { lessonMarkdown, paragraphsOf } from '../engine/lessons/lesson-paragraphs';
 import { titleOf } from '../engine/lessons/lesson-text';
 import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
-import { longestPictures } from '../engine/lessons/pictures';
 import { readLesson } from '../engine/lessons/read-lesson';
 import type { Library } from '../engine/lessons/staging';
 import { succeed } from '../engine/questions/mistake';
@@ -16,7 +16,7 @@ import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { shippedLessonFiles, shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
-import { largestScenario, readFile } from './read-source';
+import { asText, type ReadSource, readBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 import { shippedPages } from './study-files';
 
@@ -28,7 +28,7 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
   const isFile = file === '-' || existsSync(file);
   const shipped = isFile ? undefined : shippedLessonFiles().find(({ id }) => id === file);
   if (!isFile && shipped === undefined) return refuse(language, 'cli.lessonMissing', { file });
-  const source = readFile(shipped?.path ?? file, largestScenario + longestPictures);
+  const source = readLessonFile(shipped?.path ?? file);
   if (!source.ok) return refuse(language, source.id, source.values);
   const read = readLesson(source.source);
   if (!read.ok) return refuseAt(language, read.problem);
@@ -51,6 +51,18 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
     asJson({ id: read.value.id, title: titleOf(read.value, language), stops, sources: read.value.sources }),
     notes,
   );
+}
+
+/** Markdown, or the zip file of a lecture with a PDF. */
+function readLessonFile(file: string): ReadSource {
+  const read = readBytes(file, largestZip);
+  if (!read.ok) return read;
+  if (isZip(read.bytes)) {
+    const unzipped = unzipLecture(read.bytes, file);
+    return unzipped.ok ? { ok: true, source: { file, text: unzipped.text } } : { ok: false, ...unzipped.problem };
+  }
+  if (read.bytes.length <= largestLessonFile) return asText(read, file);
+  return { ok: false, id: 'cli.fileTooLarge', values: { file, limit: largestLessonFile } };
 }
 
 function notesOn(read: Lesson, { scenarios, questions, entries }: Library): readonly Note[] {

@@ -91,7 +91,7 @@ function readFrom(descriptor: number, file: string, limit: number): ReadBytes {
   return { ok: true, bytes: Buffer.concat(pieces) };
 }
 
-function asText(read: ReadBytes, file: string): ReadSource {
+export function asText(read: ReadBytes, file: string): ReadSource {
   if (!read.ok) return read;
   const decoded = decodeText(read.bytes);
   if (decoded.ok) return { ok: true, source: { file, text: decoded.text } };

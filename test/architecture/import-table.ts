@@ -73,6 +73,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/lessons/read-stop': [...engine('scenario questions'), 'mdast'],
   'engine/lessons/reading': [...engine('scenario questions'), 'mdast'],
   'engine/lessons/read-choices': ['mdast'],
+  'engine/lessons/lecture-zip': ['engine/trace-formats', 'fflate'],
   'engine/lessons/file-id': ['@noble/hashes'],
   'engine/lessons/heading-notes': ['mdast'],
   'engine/lessons/latex-brackets': ['mdast'],

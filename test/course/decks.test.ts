@@ -118,7 +118,9 @@ it('a dead link, a script and an SVG get a note, and the lecture opens', () => {
 
 it('pictures have a limit in a file, in a link and in a class', () => {
   const picture = (size) => `### A\n![a](data:image/png;base64,${'A'.repeat(size)})\n`;
-  expect(tried(picture(longestPictures / 2).repeat(2)).problem.expected.id).toBe('course.expected.pictures');
+  expect(tried(picture(longestPictures / 2) + picture(longestPictures / 2 + 4)).problem.expected.id).toBe(
+    'course.expected.pictures',
+  );
   expect([fitsLink(picture(1000)), fitsLink(picture(300_000))]).toEqual([true, false]);
   const { text, missingPictures } = parcelOf(open(picture(500_000) + picture(300_000)));
   const arrived = phrasesOfStop(stopOfParcel(readParcel(text), 0, library)).filter(({ style }) => style === 'picture');

@@ -23,6 +23,7 @@ async function openByKind(page: PageStore, file: File, more: readonly File[]): P
   if (factsOf(page.getState().where.route).frame === 'study') return openInStudy(page, [file, ...more]);
   if (openInEditor(page, [file, ...more])) return true;
   if (openAsSlides(page, [file, ...more])) return true;
+  if (await openAsLectureZip(page, file)) return true;
   if (await openAsLogs(page, [file, ...more])) return true;
   return readBlob(file, limitFor(file.name)).then(
     async (read) => {
@@ -58,7 +59,7 @@ function openInEditor(page: PageStore, files: readonly File[]): boolean {
   const pictures = files.filter(isPicture);
   if (screen === 'logs' || (lecture === null && (screen !== 'edit' || pictures.length === 0))) return false;
   if (lecture !== null) page.getState().navigate({ screen: 'teach' });
-  droppedFiles.setState(lecture === null ? { pictures } : { lecture: { file: lecture, pictures } });
+  droppedFiles.setState(lecture === null ? { pictures } : { lecture: { file: lecture, beside: files } });
   return true;
 }
 
@@ -77,6 +78,15 @@ async function openInStudy(page: PageStore, files: readonly File[]): Promise<boo
     import('../../features/practice/ui/files'),
   ]);
   await openData(await loadStudy(page), files);
+  return true;
+}
+
+async function openAsLectureZip(page: PageStore, file: File): Promise<boolean> {
+  if (!/\.zip$/i.test(file.name) || page.getState().where.route.screen === 'logs') return false;
+  const { isLectureZip } = await import('../../features/lecture/ui/lecture-file');
+  if (!(await isLectureZip(file))) return false;
+  page.getState().navigate({ screen: 'teach' });
+  droppedFiles.setState({ lecture: { file, beside: [] } });
   return true;
 }
 

@@ -1,8 +1,9 @@
 import { ownValue } from '../../engine/kernel/own-value';
+import { pdfIn } from '../../engine/lessons/pdf-in';
 import { embedLink, iframeText } from '../../engine/sharing/embed-query';
 import { linkOf } from '../../engine/sharing/link';
 import { fitsLink, packLecture, withoutComments } from '../../features/lecture/model/lecture-link';
-import { browserLectureStore } from '../../features/lecture/ui/lecture-storage';
+import { loadedLectures } from '../../features/lecture/ui/loaded-lectures';
 import type { SharePorts } from '../../features/share/ui/ports';
 import type { PageStore } from '../../state/page/contract';
 import { isViewFull } from '../../state/page/full-view';
@@ -19,7 +20,10 @@ export const sharePorts = (page: PageStore, location: Pick<Location, 'origin' | 
   linkTo: (place) => `${location.origin}${location.pathname}${addressOf(forOthers(place))}`,
   fileFor: (place) => {
     const text = editedText(place);
-    return fitsLink(text) ? null : new Blob([text], { type: 'text/markdown' });
+    const save = async (): Promise<void> =>
+      (await import('../../features/lecture/ui/lecture-file')).saveLectureFile('lecture', text);
+    if (!fitsLink(text)) return { reason: 'pictures', save };
+    return pdfIn(text) === null ? null : { reason: 'pdf', save };
   },
   link: () => linkOf(savedPresent(page), `${location.origin}${location.pathname}`, viewOn(page), isViewFull()),
   iframe: (link, title, wishes) => iframeText(embedLink(link, wishes), title, size),
@@ -33,6 +37,4 @@ function forOthers(place: Route): Route {
 }
 
 const editedText = (place: Route): string =>
-  place.screen === 'edit'
-    ? withoutComments(ownValue(browserLectureStore(window).getState().lectures, place.id)?.text ?? '')
-    : '';
+  place.screen === 'edit' ? withoutComments(ownValue(loadedLectures.getState().lectures, place.id)?.text ?? '') : '';

@@ -17,6 +17,9 @@ export const mostSlides = 500;
 /** Of a PDF. They do not count as `mostSlides`. */
 export const mostPages = 500;
 
+export const mostPdfMegabytes = 100;
+export const mostPdfBytes = mostPdfMegabytes * 2 ** 20;
+
 export const stopKinds = ['watch', 'predict', 'try', 'break', 'remember', 'slide'] as const;
 export type StopKind = (typeof stopKinds)[number];
 

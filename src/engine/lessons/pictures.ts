@@ -1,8 +1,16 @@
-/** In bytes, for all pictures of a lesson together. A browser stores about five million characters for a page. */
-export const mostPictureBytes = 3_000_000;
+/** In bytes, for all pictures of a lesson together. Each counts once. */
+export const mostPictureBytes = 6_000_000;
 
 /** The same in characters of Base64. */
 export const longestPictures = (mostPictureBytes * 4) / 3;
+
+/** In bytes. A file repeats a picture for each use, so the uses have a limit too. */
+export const mostPictureUseBytes = 30_000_000;
+
+export const longestPictureUses = (mostPictureUseBytes * 4) / 3;
+
+export const totalLength = (sources: Iterable<string>): number =>
+  [...sources].reduce((sum, { length }) => sum + length, 0);
 
 /** Only these are ever shown. Another address would contact a host, and SVG is markup. */
 export const isEmbedded = (url: string): boolean => /^data:image\/(?:png|jpeg|gif|webp);base64,/.test(url);
@@ -10,8 +18,21 @@ export const isEmbedded = (url: string): boolean => /^data:image\/(?:png|jpeg|gi
 /** Puts a name such as `picture:1` in the place of each picture's data, which it adds to `pictures`. */
 export function foldPictures(markdown: string, pictures: string[]): string {
   const numbers = new Map(pictures.map((url, i) => [url, i + 1]));
-  return markdown.replace(/(\]\(<?|\]: ?<?)(data:image\/[\w+]+;base64,[\w+/=]+)/g, (_, start: string, url: string) => {
+  return replacePictures(markdown, (url) => {
     if (!numbers.has(url)) numbers.set(url, pictures.push(url));
-    return `${start}picture:${numbers.get(url)}`;
+    return `picture:${numbers.get(url)}`;
   });
+}
+
+export const replacePictures = (markdown: string, replace: (url: string) => string): string =>
+  markdown.replace(
+    /(\]\(<?|\]: ?<?)(data:image\/[\w+]+;base64,[\w+/=]+)/g,
+    (_, start: string, url: string) => start + replace(url),
+  );
+
+/** The data of each picture, once. */
+export function picturesIn(markdown: string): readonly string[] {
+  const pictures: string[] = [];
+  foldPictures(markdown, pictures);
+  return pictures;
 }

@@ -4,7 +4,7 @@ import type { Place } from '../scenario/problem';
 import type { Note } from './lesson';
 import { type Comment, liftComments } from './lift-comments';
 import { parseMarkdown } from './parse-markdown';
-import { longestPictures, mostPictureBytes } from './pictures';
+import { longestPictures, longestPictureUses, mostPictureBytes, mostPictureUseBytes, totalLength } from './pictures';
 
 type Placed = Pick<RootContent, 'position'>;
 
@@ -58,7 +58,8 @@ export function beginReading(
   const notes = comments.flatMap(({ line, text, isSetting }): Note[] =>
     isSetting ? [{ about: 'setting', line, found: excerpt(text) }] : [],
   );
-  let room = longestPictures;
+  const used = new Set<string>();
+  let room = longestPictureUses;
   return succeed({
     version,
     nodes: parsed.value.filter((node) => !isStyle(node) && !isSilent(node)),
@@ -74,11 +75,17 @@ export function beginReading(
     unfold: (text) =>
       text.replace(/\bpicture:(\d+)/g, (name, number: string) => {
         const url = pictures[Number(number) - 1] ?? name;
+        used.add(url);
         room -= url.length;
         return room < 0 ? name : url;
       }),
-    finish: (value) =>
-      room < 0 ? fail(start, 'data:image', `course.expected.pictures ${mostPictureBytes / 1e6}`) : succeed(value),
+    finish: (value) => {
+      if (totalLength(used) > longestPictures)
+        return fail(start, 'data:image', `course.expected.pictures ${mostPictureBytes / 1e6}`);
+      return room < 0
+        ? fail(start, 'data:image', `course.expected.pictureUses ${mostPictureUseBytes / 1e6}`)
+        : succeed(value);
+    },
   });
 }
 

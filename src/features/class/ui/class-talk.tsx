@@ -13,7 +13,7 @@ import type { Aside, Place } from '../model/messages';
 import { AsidePictures } from './aside-pictures';
 import { JoinCode, type OfSession } from './join-code';
 import { parcelOf } from './lecture-parcel';
-import { MissingPictures } from './missing-pictures';
+import { NotOnPhones } from './not-on-phones';
 import { reportMoments } from './report-moments';
 import { SaveCounts } from './save-counts';
 import { topicAt } from './topic-at';
@@ -91,7 +91,7 @@ export function ClassTalk({ session, lesson, stop: at, moveTo }: ClassTalkProps)
       return (
         <>
           <JoinCode session={session} />
-          {parcel.missingPictures > 0 && <MissingPictures lesson={lesson} count={parcel.missingPictures} />}
+          <NotOnPhones lesson={lesson} count={parcel.missingPictures} />
         </>
       );
     if (isEnded) return <Ending session={session} />;

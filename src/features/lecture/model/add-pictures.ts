@@ -1,5 +1,5 @@
 import type { Phrase } from '../../../engine/lessons/lesson';
-import { isEmbedded } from '../../../engine/lessons/pictures';
+import { isEmbedded, longestPictures, longestPictureUses, totalLength } from '../../../engine/lessons/pictures';
 import { excerpt } from '../../../engine/lessons/reading';
 import { phrasesOfStop, withPhrases } from '../../../engine/lessons/stop-text';
 import { type Lecture, shownText, withStops, withText } from './lecture';
@@ -34,4 +34,22 @@ export function withPicture(lecture: Lecture, { name, source }: PictureFile, at:
   const added = paragraphOf([{ style: 'picture', text: name.replace(/\.\w+$/, ''), source }]);
   const blocks = stop.kind === 'slide' ? [...before, ...added] : withRemark(before, [...remarkIn(before), ...added]);
   return withStops(lecture, at, 1, [withText(stop, language, { blocks })]);
+}
+
+/** Adds each picture for which the lecture has room, and names the others. */
+export function withPicturesThatFit(
+  before: Lecture,
+  pictures: readonly PictureFile[],
+  at: number,
+  language: string,
+): { readonly lecture: Lecture; readonly leftOut: readonly string[] } {
+  let lecture = before;
+  const leftOut: string[] = [];
+  for (const picture of pictures) {
+    const next = withPicture(lecture, picture, at, language);
+    const uses = next.stops.flatMap(phrasesOfStop).flatMap(({ source }) => source ?? []);
+    if (totalLength(new Set(uses)) <= longestPictures && totalLength(uses) <= longestPictureUses) lecture = next;
+    else leftOut.push(picture.name);
+  }
+  return { lecture, leftOut };
 }

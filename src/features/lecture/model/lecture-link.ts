@@ -8,7 +8,7 @@ import { deflate, inflate } from '../../../engine/sharing/deflate';
 export const packLecture = (text: string): string => toBase64Url(deflate(text));
 
 /** A character has at most three bytes. */
-export const largestLecture = 3 * longestLesson + longestPictures;
+const largestLecture = 3 * longestLesson + longestPictures;
 
 /** Null if the link is damaged or cut off. */
 export function unpackLecture(code: string): string | null {

@@ -1,10 +1,12 @@
 import * as v from 'valibot';
 import type { Shelf } from '../../../engine/sharing/shelf';
 import { type Stored, stored, troubleOf } from '../../../engine/sharing/stored';
+import { referencesIn } from './stored-text';
 
 const recordSchema = v.looseObject({
   format: v.literal('ensemble-lecture'),
-  version: v.literal(1),
+  /** In version 2, the text refers to stored pictures. */
+  version: v.picklist([1, 2]),
   title: v.record(v.string(), v.string()),
   /** Its file. Empty while it has no stop. */
   text: v.string(),
@@ -30,11 +32,13 @@ export function readLectures(shelf: Shelf): Readonly<Record<string, SavedLecture
   }
 }
 
+const versionOf = ({ text }: SavedLecture): number => (referencesIn(text).length > 0 ? 2 : 1);
+
 /** Null deletes the lecture. */
 export function writeLecture(shelf: Shelf, id: string, saved: SavedLecture | null): Stored<null> {
   try {
     if (saved === null) shelf.remove(lectureKey + id);
-    else shelf.write(lectureKey + id, { format: 'ensemble-lecture', version: 1, ...saved });
+    else shelf.write(lectureKey + id, { ...saved, format: 'ensemble-lecture', version: versionOf(saved) });
     return stored(null);
   } catch (error) {
     return troubleOf(error);

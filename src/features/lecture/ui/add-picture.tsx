@@ -1,33 +1,29 @@
-import { type JSX, useEffect, useEffectEvent, useState } from 'react';
+import { type JSX, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
-import { isEmbedded, mostPictureBytes } from '../../../engine/lessons/pictures';
+import { mostPictureBytes, mostPictureUseBytes } from '../../../engine/lessons/pictures';
 import { usePage } from '../../../state/page/use-page';
 import { buttonClass, Notice } from '../../../ui/controls';
-import { type PictureFile, withPicture } from '../model/add-pictures';
 import { droppedFiles, isPicture } from './dropped-files';
+import { ProblemLine } from './problem-line';
+import { largestPictureFile } from './scale-picture';
+import { pictureOutcome, takePictures } from './take-pictures';
+import { useDesk } from './use-desk';
 import { useEditing } from './use-editing';
 
 /** Takes the pictures that the user chooses, drops or pastes. */
 export function AddPicture(): JSX.Element {
   const t = useWords();
-  const { lecture, at, change } = useEditing();
-  const language = usePage((page) => page.language);
+  const desk = useDesk();
+  const { at } = useEditing();
+  const id = usePage(({ where: { route } }) => (route.screen === 'edit' ? route.id : null));
   const files = useStore(droppedFiles, ({ pictures }) => pictures);
-  const [refused, setRefused] = useState('');
-  const add = useEffectEvent((all: readonly PictureFile[]) => {
-    const good = all.filter(({ source }) => isEmbedded(source));
-    setRefused(all.flatMap((each) => (good.includes(each) ? [] : each.name)).join(', '));
-    if (good.length > 0) change(good.reduce((before, each) => withPicture(before, each, at, language), lecture));
-  });
+  const isAboutThis = useStore(pictureOutcome, (outcome) => outcome.id === id);
   useEffect(() => {
-    if (files.length === 0) return;
-    const { pictures } = droppedFiles.getState();
+    if (id === null || files.length === 0 || files !== droppedFiles.getState().pictures) return;
     droppedFiles.setState({ pictures: [] });
-    void Promise.all(
-      pictures.map(async (file) => ({ name: file.name, source: await dataOf(file).catch(() => '') })),
-    ).then(add);
-  }, [files]);
+    void takePictures(desk, id, at, files);
+  }, [desk, id, at, files]);
   useEffect(() => {
     document.addEventListener('paste', takePasted);
     return () => document.removeEventListener('paste', takePasted);
@@ -47,9 +43,32 @@ export function AddPicture(): JSX.Element {
           }}
         />
       </label>
-      {refused !== '' && (
-        <Notice tone="error">{t('lecture.badPicture', { name: refused, most: mostPictureBytes / 1e6 })}</Notice>
+      {isAboutThis && <Outcome />}
+    </>
+  );
+}
+
+function Outcome(): JSX.Element {
+  const t = useWords();
+  const { isBusy, unreadable, leftOut, problem } = useStore(pictureOutcome);
+  return (
+    <>
+      {isBusy && <span role="status">{t('lecture.scaling')}</span>}
+      {unreadable.length > 0 && (
+        <Notice tone="error">
+          {t('lecture.badPicture', { name: unreadable.join(', '), most: largestPictureFile / 1e6 })}
+        </Notice>
       )}
+      {leftOut.length > 0 && (
+        <Notice tone="error">
+          {t('lecture.noRoom', {
+            name: leftOut.join(', '),
+            most: mostPictureBytes / 1e6,
+            uses: mostPictureUseBytes / 1e6,
+          })}
+        </Notice>
+      )}
+      <ProblemLine problem={problem} about="change" />
     </>
   );
 }
@@ -60,16 +79,4 @@ function takePasted(event: ClipboardEvent): void {
   if (pictures.length === 0 || event.clipboardData?.types.includes('text/rtf')) return;
   event.preventDefault();
   droppedFiles.setState({ pictures });
-}
-
-/** Empty for a file that is too large. It rejects one that the browser cannot draw. */
-async function dataOf(file: File): Promise<string> {
-  if (file.size > mostPictureBytes) return '';
-  (await createImageBitmap(file)).close();
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(String(reader.result));
-    reader.onerror = reject;
-    reader.readAsDataURL(file);
-  });
 }

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 
 interface Dropped {
-  readonly lecture: { readonly file: File; readonly pictures: readonly File[] } | null;
+  readonly lecture: { readonly file: File; readonly beside: readonly File[] } | null;
   readonly pictures: readonly File[];
   readonly slides: File | null;
   /** Whether the open screen takes `slides`. */

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
+import { fakeDatabase } from '../../course/ui/files/database-fixture';
+import { tabFiles } from '../../course/ui/files/tab-files';
 import { changed, draftOf, redone, undone } from '../model/draft';
 import { withText } from '../model/lecture';
 import { performLecture } from '../model/open-lecture';
@@ -20,7 +22,10 @@ function browser() {
     keys: (start) => [...records.keys()].filter((key) => key.startsWith(start)),
   };
   const tab = () => ({
-    store: createLectureStore(shelf),
+    store: createLectureStore(
+      shelf,
+      tabFiles(fakeDatabase(), 'tab', () => 1),
+    ),
     library: { entries, scenarios: [], questions: [] },
     now: () => 1,
   });
@@ -66,7 +71,7 @@ it('a change that the browser refuses to save stays in the tab', () => {
   shelf.isFull = true;
   keep(one, 'a', draftOf(named('second')));
   one.store.getState().refresh();
-  expect([titleIn(one), one.store.getState().refused.a.id]).toEqual(['second', 'sharing.storage.full']);
+  expect([titleIn(one), one.store.getState().refused.a]).toEqual(['second', 'full']);
 });
 
 it('a change is refused if the file would no longer open', () => {

@@ -28,7 +28,7 @@ export function keep({ store, library, now }: Keeper, id: string, draft: Draft):
   if (!file.ok) return file.problem;
   const text = file.value;
   store.setState(({ drafts }) => ({ drafts: { ...drafts, [id]: { ...draft, text } } }));
-  store.getState().save(id, { title: draft.lecture.title, text, changedAt: now() });
+  void store.getState().save(id, { title: draft.lecture.title, text, changedAt: now() });
   return null;
 }
 

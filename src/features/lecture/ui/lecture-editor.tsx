@@ -25,7 +25,7 @@ import { draftIn, keep } from './lecture-actions';
 import { NoteList } from './note-list';
 import { PdfChoice } from './pdf-choice';
 import { ProblemLine } from './problem-line';
-import { SaveFile } from './save-lecture';
+import { SaveFile, StorageNotices } from './save-lecture';
 import { StopList } from './stop-list';
 import { TextField } from './text-field';
 import { useDesk } from './use-desk';
@@ -148,11 +148,7 @@ function Opened({
                 {t('lecture.redo')}
               </Button>
             </div>
-            {refusal && (
-              <Notice tone="error" data-testid="lecture-unsaved">
-                {t('lecture.unsaved')} <SaveFile id={id} />
-              </Notice>
-            )}
+            <StorageNotices id={id} />
             <ProblemLine problem={problem} about="change" />
             {pdfNotice}
             <NoteList notes={lecture.notes} />

@@ -3,16 +3,16 @@ import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/describe';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
+import { picturesIn } from '../../../engine/lessons/pictures';
 import { gate } from '../../../engine/runs/consent';
 import type { Diagnostic } from '../../../engine/scenario/problem';
-import { readBlob } from '../../../engine/text/read-blob';
 import { usePage } from '../../../state/page/use-page';
 import { Button, buttonClass, Notice } from '../../../ui/controls';
 import { PlaceLink } from '../../course/ui/around/links';
-import { largestLecture } from '../model/lecture-link';
 import { lectureOf, performSource } from '../model/open-lecture';
-import { droppedFiles, isPdf, needsExport } from './dropped-files';
+import { droppedFiles, isPdf, isPicture, needsExport } from './dropped-files';
 import { beginLecture, beginWithPdf } from './lecture-actions';
+import { readLectureFile } from './lecture-file';
 import { newestFirst } from './lecture-store';
 import { LessonChoice } from './lesson-choice';
 import { PdfChoice, PdfNotice } from './pdf-choice';
@@ -25,16 +25,17 @@ export function LectureList(): JSX.Element {
   const t = useWords();
   const desk = useDesk();
   const language = usePage((page) => page.language);
-  const { lectures, deleted, save } = useStore(desk.store);
+  const { lectures, deleted, save, storePictures } = useStore(desk.store);
   const [problem, setProblem] = useState<Diagnostic | null>(null);
   const [unread, setUnread] = useState<Sentence | null>(null);
-  const openFile = async (file: File, pictures: readonly File[] = []): Promise<void> => {
+  const openFile = async (file: File, beside: readonly File[] = []): Promise<void> => {
     if (isPdf(file) || needsExport(file)) return droppedFiles.setState({ slides: file });
-    const read = await readBlob(file, largestLecture).catch(() => null);
+    const read = await readLectureFile(file, beside).catch(() => null);
     const lesson = read?.ok
       ? await gate.opening(() => performSource({ file: file.name, text: read.text }, desk.library), gate.ask)
       : null;
-    if (lesson?.ok) droppedFiles.setState({ pictures });
+    if (read?.ok && lesson?.ok) await storePictures(picturesIn(read.text));
+    if (lesson?.ok) droppedFiles.setState({ pictures: beside.filter(isPicture) });
     const refusal = lesson === null ? { id: 'own-rule.consent.refused', values: {} } : null;
     setUnread(read?.ok ? refusal : (read?.problem ?? { id: 'share.unreadable', values: { name: file.name } }));
     setProblem(lesson && (lesson.ok ? beginLecture(desk, lectureOf(lesson.value)) : lesson.problem));
@@ -48,7 +49,7 @@ export function LectureList(): JSX.Element {
   useEffect(() => {
     if (dropped === null || droppedFiles.getState().lecture === null) return;
     droppedFiles.setState({ lecture: null });
-    void openDropped(dropped.file, dropped.pictures);
+    void openDropped(dropped.file, dropped.beside);
   }, [dropped]);
   return (
     <>
@@ -89,7 +90,7 @@ export function LectureList(): JSX.Element {
           {t('lecture.open')}
           <input
             type="file"
-            accept=".pdf,.md,.markdown,.txt"
+            accept=".pdf,.zip,.md,.markdown,.txt"
             className="visually-hidden"
             data-testid="lecture-open"
             onChange={({ target }) =>

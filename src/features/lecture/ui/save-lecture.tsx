@@ -4,8 +4,9 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { ownValue } from '../../../engine/kernel/own-value';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import { usePage } from '../../../state/page/use-page';
-import { Button } from '../../../ui/controls';
-import { saveFile } from '../../../ui/files/save-file';
+import { Button, Notice } from '../../../ui/controls';
+import { referencesIn } from '../model/stored-text';
+import { saveLectureFile } from './lecture-file';
 import { useDesk } from './use-desk';
 
 /** Downloads the file of a lecture. */
@@ -20,11 +21,30 @@ export function SaveFile({ id }: { readonly id: string }): JSX.Element | null {
       ?.join('-')
       .slice(0, 80) ?? 'lecture';
   return (
-    <Button
-      data-testid="lecture-save"
-      onClick={() => saveFile(`${name}.md`, new Blob([saved.text], { type: 'text/markdown' }))}
-    >
+    <Button data-testid="lecture-save" onClick={() => void saveLectureFile(name, saved.text)}>
       {t('lecture.save')}
     </Button>
+  );
+}
+
+/** Says what the browser has refused to save, or could not read. */
+export function StorageNotices({ id }: { readonly id: string }): JSX.Element {
+  const t = useWords();
+  const { lectures, refused, incomplete } = useStore(useDesk().store);
+  const refusal = ownValue(refused, id);
+  const count = incomplete.includes(id) ? new Set(referencesIn(ownValue(lectures, id)?.text ?? '')).size : 0;
+  return (
+    <>
+      {refusal && (
+        <Notice tone="error" data-testid="lecture-unsaved">
+          {t('lecture.unsaved')} {refusal === 'full' && t('lecture.storageFull')} <SaveFile id={id} />
+        </Notice>
+      )}
+      {count > 0 && (
+        <Notice tone="error" data-testid="lecture-incomplete">
+          {t('lecture.incomplete', { count })}
+        </Notice>
+      )}
+    </>
   );
 }

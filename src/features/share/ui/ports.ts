@@ -22,8 +22,8 @@ export interface EmbedWishes {
 
 export interface SharePorts {
   linkTo(place: Route): string;
-  /** The file to send instead, if the place is a lecture whose pictures do not fit a link. */
-  fileFor(place: Route): Blob | null;
+  /** The file to send, if the place is a lecture with a PDF, or with pictures that do not fit a link. */
+  fileFor(place: Route): { readonly reason: 'pdf' | 'pictures'; save(): Promise<void> } | null;
   /** A link to the current moment of the run. */
   link(): Promise<MadeLink>;
   /** The HTML of an iframe that shows the run of a link. */

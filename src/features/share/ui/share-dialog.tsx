@@ -7,7 +7,6 @@ import { Button, Notice } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';
 import { CopyField } from '../../../ui/files/copy-field';
 import { isLocal } from '../../../ui/files/is-local';
-import { saveFile } from '../../../ui/files/save-file';
 import { EmbedFields } from './embed-fields';
 import type { MadeLink, SharePorts } from './ports';
 import './share-dialog.css';
@@ -18,13 +17,13 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
   const place = usePage(({ where }) => where.route);
   if (factsOf(place).frame !== 'course') return <ShareRun ports={ports} />;
   const file = ports.fileFor(place);
-  if (file !== null)
+  if (file?.reason === 'pictures')
     return (
       <Dialog id="share" title={t('course.share.title')}>
         <Notice tone="warning" role="alert">
           {t('lecture.overLink')}
         </Notice>
-        <Button kind="primary" data-testid="share-file" onClick={() => saveFile('lecture.md', file)}>
+        <Button kind="primary" data-testid="share-file" onClick={file.save}>
           {t('lecture.saveForStudents')}
         </Button>
       </Dialog>
@@ -34,6 +33,14 @@ export function ShareDialog({ ports }: { readonly ports: SharePorts }): JSX.Elem
     <Dialog id="share" title={t('course.share.title')}>
       <p>{t('course.share.about', { view: place.screen })}</p>
       <CopyField id="link" label={t('share.link')} text={link} isCopied />
+      {file && (
+        <Notice tone="warning" data-testid="share-without-pdf">
+          {t('lecture.linkWithoutPdf')}{' '}
+          <Button data-testid="share-file" onClick={file.save}>
+            {t('lecture.saveForStudents')}
+          </Button>
+        </Notice>
+      )}
       {isLocal(link) && (
         <Notice tone="warning" role="alert">
           {t('course.share.local')}

@@ -1,53 +1,75 @@
 export type Bytes = Uint8Array<ArrayBuffer>;
 
-/** Files by their ids. A call rejects if the storage is blocked or full. */
-export interface FileDatabase {
-  get(id: string): Promise<Bytes | null>;
-  /** Resolves once the file is on the disk. */
-  put(id: string, bytes: Bytes): Promise<void>;
-  /** Removes all other files. No other call, in any tab, runs between `needed` and the removal. */
-  keepOnly(needed: () => ReadonlySet<string>): Promise<void>;
+/** The bytes of a PDF, or the `data:` address of a picture. A private window of Safari would refuse a `Blob`. */
+export type FileContent = Bytes | string;
+
+/** The files that a tab has used, and so might need for Undo. */
+export interface Lease {
+  readonly tab: string;
+  readonly renewedAt: number;
+  readonly ids: readonly string[];
 }
 
-/** It stores bytes, because a private window of Safari refuses a `Blob`. */
+/** Files by their ids. A call rejects if the storage is blocked or full. */
+export interface FileDatabase {
+  get(id: string): Promise<FileContent | null>;
+  /** Resolves once the file and the lease are on the disk. */
+  put(id: string, content: FileContent, lease: Lease): Promise<void>;
+  /** Returns the ids of all files. */
+  renew(lease: Lease): Promise<readonly string[]>;
+  /** Removes the leases that have ended, and the files that are neither leased nor named. No tab stores a file in the meantime. */
+  sweep(hasEnded: (lease: Lease) => boolean, named: () => readonly string[]): Promise<void>;
+}
+
 export const browserDatabase: FileDatabase = {
-  get: async (id) => (await transact<Bytes | undefined>('readonly', (files) => files.get(id))) ?? null,
-  put: async (id, bytes) => {
-    await transact('readwrite', (files) => {
-      const count = files.count(id);
-      count.onsuccess = () => {
-        if (count.result === 0) files.put(bytes, id);
-      };
-      return count;
-    });
-  },
-  keepOnly: async (needed) => {
-    await transact('readwrite', (files) => {
-      const keys = files.getAllKeys();
-      keys.onsuccess = () => {
-        const kept = needed();
-        for (const id of keys.result) if (!kept.has(String(id))) files.delete(id);
-      };
-      return keys;
-    });
-  },
+  get: (id) => transact('readonly', async (files) => (await resultOf(files.get(id))) ?? null),
+  put: (id, content, lease) =>
+    transact('readwrite', async (files, leases) => {
+      leases.put(lease, lease.tab);
+      if ((await resultOf(files.count(id))) === 0) files.put(content, id);
+    }),
+  renew: (lease) =>
+    transact('readwrite', async (files, leases) => {
+      leases.put(lease, lease.tab);
+      return (await resultOf(files.getAllKeys())).map(String);
+    }),
+  sweep: (hasEnded, named) =>
+    transact('readwrite', async (files, leases) => {
+      const all: readonly Lease[] = await resultOf(leases.getAll());
+      const ids = await resultOf(files.getAllKeys());
+      const kept = new Set([...all.flatMap((lease) => (hasEnded(lease) ? [] : lease.ids)), ...named()]);
+      for (const { tab } of all.filter(hasEnded)) leases.delete(tab);
+      for (const id of ids) if (!kept.has(String(id))) files.delete(id);
+    }),
 };
+
+const stores = ['files', 'leases'];
+
+const resultOf = <Result>(request: IDBRequest<Result>): Promise<Result> =>
+  new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
 
 /** Each call has its own connection, because browsers close that of a tab in the background. */
 async function transact<Result>(
   mode: IDBTransactionMode,
-  ask: (files: IDBObjectStore) => IDBRequest<Result>,
+  work: (files: IDBObjectStore, leases: IDBObjectStore) => Promise<Result>,
 ): Promise<Result> {
-  const database = await new Promise<IDBDatabase>((resolve, reject) => {
-    const request = indexedDB.open('ensemble-files');
-    request.onupgradeneeded = () => request.result.createObjectStore('files');
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
-  });
-  return new Promise<Result>((resolve, reject) => {
-    const transaction = database.transaction('files', mode, { durability: 'strict' });
-    const request = ask(transaction.objectStore('files'));
-    transaction.oncomplete = () => resolve(request.result);
-    transaction.onabort = () => reject(transaction.error);
-  }).finally(() => database.close());
+  const opening = indexedDB.open('ensemble-files');
+  opening.onupgradeneeded = () => {
+    for (const name of stores) opening.result.createObjectStore(name);
+  };
+  const database = await resultOf(opening);
+  try {
+    const transaction = database.transaction(stores, mode, { durability: 'strict' });
+    const committed = new Promise((resolve, reject) => {
+      transaction.oncomplete = resolve;
+      transaction.onabort = () => reject(transaction.error);
+    });
+    const working = work(transaction.objectStore('files'), transaction.objectStore('leases'));
+    return (await Promise.all([working, committed]))[0];
+  } finally {
+    database.close();
+  }
 }

@@ -1,15 +1,18 @@
 import { type Bytes, browserDatabase } from './file-database';
+import { type TabFiles, tabFiles } from './tab-files';
 
-const unsaved = new Map<string, Bytes>();
+export const browserFiles: TabFiles = tabFiles(browserDatabase, Math.random().toString(36).slice(2), Date.now);
 
 /** Stores a file, and returns its id. If the browser refuses it, the file stays in memory. */
 export async function putFile(bytes: Bytes): Promise<string> {
   const { fileId } = await import('../../../../engine/lessons/file-id');
   const id = fileId(bytes);
-  await browserDatabase.put(id, bytes).catch(() => unsaved.set(id, bytes.slice()));
+  await browserFiles.put(id, bytes);
   return id;
 }
 
 /** A copy of the file, or null if this browser does not have it. */
-export const getFile = async (id: string): Promise<Bytes | null> =>
-  unsaved.get(id)?.slice() ?? browserDatabase.get(id).catch(() => null);
+export async function getFile(id: string): Promise<Bytes | null> {
+  const content = await browserFiles.get(id);
+  return typeof content === 'string' ? null : content;
+}

@@ -1,9 +1,7 @@
 import type { Translate } from '../../../../engine/i18n/translator';
-import { mostPages } from '../../../../engine/lessons/lesson';
+import { mostPages, mostPdfBytes, mostPdfMegabytes } from '../../../../engine/lessons/lesson';
 import { pageTitle } from './page-text';
 import { type OpeningProblem, openPdf } from './pdfjs';
-
-const mostMegabytes = 100;
 
 export type PdfProblem = OpeningProblem | 'too-large' | 'too-many-pages';
 
@@ -12,7 +10,7 @@ export type CheckedPdf = { readonly titles: readonly string[] } | { readonly pro
 
 /** Reads every page, so that a damaged one shows now and not in the lecture hall. */
 export async function checkPdf(file: Blob, open: typeof openPdf = openPdf): Promise<CheckedPdf> {
-  if (file.size > mostMegabytes * 2 ** 20) return { problem: 'too-large' };
+  if (file.size > mostPdfBytes) return { problem: 'too-large' };
   const bytes = await file.arrayBuffer().catch(() => null);
   const pdf = bytes === null ? 'damaged' : await open(new Uint8Array(bytes));
   if (typeof pdf === 'string') return { problem: pdf };
@@ -29,4 +27,4 @@ export async function checkPdf(file: Blob, open: typeof openPdf = openPdf): Prom
 }
 
 export const pdfProblemText = (problem: PdfProblem, t: Translate): string =>
-  t(`course.pdf.problem.${problem}`, { megabytes: mostMegabytes, pages: mostPages });
+  t(`course.pdf.problem.${problem}`, { megabytes: mostPdfMegabytes, pages: mostPages });

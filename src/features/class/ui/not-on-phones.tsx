@@ -2,22 +2,23 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
 import { Button } from '../../../ui/controls';
-import { saveFile } from '../../../ui/files/save-file';
+import { saveLectureFile } from '../../lecture/ui/lecture-file';
 import { publicText } from './lecture-parcel';
 
-/** Says how many pictures do not reach the phones, and offers the slides as a file. */
-export function MissingPictures({
+/** Says that a PDF and `count` pictures do not reach the phones, and offers the slides as a file. */
+export function NotOnPhones({
   lesson,
   count,
 }: {
   readonly lesson: PerformedLesson;
   readonly count: number;
-}): JSX.Element {
+}): JSX.Element | null {
   const t = useWords();
+  if (count === 0 && lesson.pdf === undefined) return null;
   return (
     <p role="note" className="slide-remark">
-      {t('lecture.overRelay', { count })}{' '}
-      <Button onClick={() => saveFile('lecture.md', new Blob([publicText(lesson)], { type: 'text/markdown' }))}>
+      {lesson.pdf !== undefined && t('lecture.relayWithoutPdf')} {count > 0 && t('lecture.overRelay', { count })}{' '}
+      <Button onClick={() => void saveLectureFile('lecture', publicText(lesson))}>
         {t('lecture.saveForStudents')}
       </Button>
     </p>

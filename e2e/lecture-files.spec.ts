@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { unzipSync } from 'fflate';
+import { downloadOf, fillStorage, readStorage } from '../scripts/release/page';
+import { drawnPicture } from './drawn-picture';
+
+const frozenZip = 'test/stored-formats/lecture-with-pdf.zip';
+const patiently = { timeout: 60_000 };
+const unzipped = (path) => unzipSync(readFileSync(path));
+const savedBy = async (page, button) => unzipped(await (await downloadOf(page, button)).path());
+
+/** Adds EXIF that says “turn right”, with a secret, and pads the file to the size of a real photo. */
+function asPhoto(jpeg) {
+  const exif = Buffer.from('ffe100284578696600004d4d002a00000008000101120003000000010006000000000000', 'hex');
+  return Buffer.concat([jpeg.subarray(0, 2), exif, Buffer.from('SECRET'), jpeg.subarray(2), Buffer.alloc(7e6)]);
+}
+
+/** Width, height, and the opacity of the last pixel. */
+const shapeOf = (picture) =>
+  picture.evaluate(async (image) => {
+    await image.decode();
+    const context = new OffscreenCanvas(10, 10).getContext('2d');
+    context.drawImage(image, 0, 0, 10, 10);
+    return [image.naturalWidth, image.naturalHeight, context.getImageData(9, 9, 1, 1).data[3]];
+  });
+
+test('new pictures are scaled, stay upright and transparent, and lose their metadata', async ({ page }) => {
+  const { stored, link } = JSON.parse(readFileSync('test/stored-formats/lecture-with-picture.json', 'utf8'));
+  await fillStorage(page, stored);
+  await page.goto(`/${link}`);
+  const pictures = page.getByTestId('slide').locator('img');
+  await expect(pictures).toHaveCount(1, patiently);
+  await page.getByLabel('A picture…').setInputFiles([
+    {
+      name: 'photo.jpg',
+      mimeType: 'image/jpeg',
+      buffer: asPhoto(await drawnPicture(page, { width: 4000, height: 3000, type: 'image/jpeg' })),
+    },
+    { name: 'broken.png', mimeType: 'image/png', buffer: Buffer.from('no picture') },
+    { name: 'logo.png', mimeType: 'image/png', buffer: await drawnPicture(page, { width: 3840, height: 200 }) },
+  ]);
+  await expect(page.getByText('Not added: broken.png.')).toBeVisible(patiently);
+  await page.reload();
+  expect([await shapeOf(pictures.nth(1)), await shapeOf(pictures.nth(2))]).toEqual([
+    [1440, 1920, 255],
+    [1920, 100, 0],
+  ]);
+  expect(atob((await pictures.nth(1).getAttribute('src')).split(',')[1])).not.toMatch(/SECRET|Exif/);
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('data:image');
+});
+
+test('a dropped zip file keeps its PDF for as long as a lecture or an Undo needs it', async ({ page, context }) => {
+  await page.goto('/#teach');
+  await expect(page.locator('html')).toHaveAttribute('data-kept', patiently);
+  await page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(bytes)], 'week.zip'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [...readFileSync(frozenZip)],
+  );
+  await expect(page.getByTestId('lecture-stop')).toHaveCount(3, patiently);
+  await page.goto('/#teach');
+  await page.getByTestId('lecture-delete').click();
+  const other = await context.newPage();
+  await other.goto('/#teach');
+  await other.getByTestId('lecture-new').waitFor();
+  await page.getByTestId('lecture-restore').click();
+  await other.getByTestId('lecture-list').getByText('Week 7').click();
+  await other.getByTestId('lecture-link').click();
+  await expect(other.getByTestId('share-without-pdf')).toBeVisible();
+  const forStudents = await savedBy(other, 'share-file');
+  expect(forStudents['slides.pdf']).toEqual(unzipped(frozenZip)['slides.pdf']);
+  expect(Buffer.from(forStudents['lecture.md']).toString()).not.toContain('SECRET');
+
+  const fileCount = async () =>
+    (await readStorage(other)).indexedDB.find(({ store }) => store === 'files').records.length;
+  expect(await fileCount()).toBe(1);
+  await page.getByTestId('lecture-delete').click();
+  await page.reload();
+  await expect.poll(fileCount, patiently).toBe(0);
+});
+
+test('with full storage, the editor says so, and still saves the whole file', async ({ page, context, baseURL }) => {
+  const session = await context.newCDPSession(page);
+  await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(baseURL).origin, quotaSize: 1 });
+  await page.goto('/#teach');
+  await page.getByTestId('lecture-open').setInputFiles(frozenZip);
+  const notice = page.getByTestId('lecture-unsaved');
+  await expect(notice).toContainText('The storage is full.', patiently);
+  const [download] = await Promise.all([page.waitForEvent('download'), notice.getByRole('button').click()]);
+  const saved = unzipped(await download.path());
+  expect(saved['slides.pdf']).toEqual(unzipped(frozenZip)['slides.pdf']);
+  expect(Buffer.from(saved['lecture.md']).toString()).toContain('SECRET');
+});

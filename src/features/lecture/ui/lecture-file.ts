@@ -1,0 +1,48 @@
+import type { Sentence } from '../../../engine/kernel/describe';
+import {
+  isOtherZip,
+  isZip,
+  largestLessonFile,
+  largestZip,
+  unzipLecture,
+  zipLecture,
+} from '../../../engine/lessons/lecture-zip';
+import { mostPdfBytes } from '../../../engine/lessons/lesson';
+import { pdfIn } from '../../../engine/lessons/pdf-in';
+import { readBlob } from '../../../engine/text/read-blob';
+import { saveFile } from '../../../ui/files/save-file';
+import type { Bytes } from '../../course/ui/files/file-database';
+import { browserFiles, getFile, putFile } from '../../course/ui/files/stored-files';
+
+type Read = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly problem: Sentence };
+
+const bytesOf = async (blob: Blob): Promise<Bytes> => new Uint8Array(await blob.arrayBuffer());
+
+/** Downloads a lecture: with its PDF as a zip file, and otherwise as Markdown. */
+export async function saveLectureFile(name: string, text: string): Promise<void> {
+  const id = pdfIn(text);
+  const pdf = id === null ? null : await getFile(id);
+  if (pdf === null) saveFile(`${name}.md`, new Blob([text], { type: 'text/markdown' }));
+  else saveFile(`${name}.zip`, new Blob([zipLecture(text, pdf)], { type: 'application/zip' }));
+}
+
+/** The text of a lecture. It stores the PDF, which is in the zip file or among the files that came `beside` it. */
+export async function readLectureFile(file: File, beside: readonly File[]): Promise<Read> {
+  if (/\.zip$/i.test(file.name) || isZip(await bytesOf(file.slice(0, 4)))) return readZip(file);
+  const read = await readBlob(file, largestLessonFile);
+  const pdfs = beside.filter(({ name, size }) => /\.pdf$/i.test(name) && size <= mostPdfBytes);
+  if (read.ok && pdfIn(read.text) !== null) for (const pdf of pdfs) await putFile(await bytesOf(pdf));
+  return read;
+}
+
+async function readZip(file: File): Promise<Read> {
+  if (file.size > largestZip)
+    return { ok: false, problem: { id: 'import.limit.file', values: { size: file.size, limit: largestZip } } };
+  const read = unzipLecture(await bytesOf(file), file.name);
+  if (read.ok && read.pdf !== null) await browserFiles.put(read.pdf.id, read.pdf.bytes);
+  return read;
+}
+
+/** A zip file that cannot be read counts as a lecture, whose reader says what is wrong. */
+export const isLectureZip = async (file: File): Promise<boolean> =>
+  file.size > largestZip || !(await bytesOf(file).then(isOtherZip, () => false));
