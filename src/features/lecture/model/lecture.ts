@@ -44,7 +44,7 @@ export const shownText = ({ texts }: Pick<LectureStop, 'texts'>, language: strin
   texts[shownKey(texts, language)] as StopText;
 
 /** Whether it has any text below its headline. */
-export const hasText = ({ texts }: LectureStop): boolean =>
+export const hasBody = ({ texts }: LectureStop): boolean =>
   Object.values(texts).some(({ blocks }) => blocks.length > 0);
 
 export const withText = (stop: LectureStop, language: string, changes: Partial<StopText>): LectureStop => ({

@@ -7,7 +7,7 @@ import type { Library } from '../../../engine/lessons/staging';
 import { isOverLimit } from '../../../engine/questions/limits';
 import { succeed, type Tried, tooMuch, tryEach } from '../../../engine/questions/mistake';
 import type { Source } from '../../../engine/scenario/cut';
-import { hasText, type Lecture, type LectureStop } from './lecture';
+import { hasBody, type Lecture, type LectureStop } from './lecture';
 import { lectureMarkdown } from './lecture-markdown';
 import { stageLines } from './stage-lines';
 
@@ -97,7 +97,7 @@ function readChanges(lecture: Lecture, whole: string): Tried<Lesson> {
   const stops = lecture.stops.filter((stop, i) => i === 0 || !checkedPages.has(stop));
   const needsWhole = stops.length === lecture.stops.length || foldPictures(whole, []).length > longestLesson;
   const read = readLesson({ file: lectureFile, text: needsWhole ? whole : lectureMarkdown({ ...lecture, stops }) });
-  if (read.ok) for (const stop of stops) if (stop.page !== undefined && !hasText(stop)) checkedPages.add(stop);
+  if (read.ok) for (const stop of stops) if (stop.page !== undefined && !hasBody(stop)) checkedPages.add(stop);
   return read;
 }
 

@@ -1,4 +1,4 @@
-import { hasText, type Lecture, type LectureStop, withStops, withText } from './lecture';
+import { hasBody, type Lecture, type LectureStop, withStops, withText } from './lecture';
 import { slideStop } from './new-stops';
 
 /** A PDF that has been checked and stored. */
@@ -43,7 +43,7 @@ export function withPdfReplaced(lecture: Lecture, pdf: Pdf, oldLength: number): 
   const stops = lecture.stops.flatMap((stop) => {
     if (stop.page === undefined) return stop;
     if (stop.page <= pdf.titles.length) return titled(stop, pdf.titles[stop.page - 1]);
-    return stop.comments || hasText(stop) ? { ...stop, page: undefined } : [];
+    return stop.comments || hasBody(stop) ? { ...stop, page: undefined } : [];
   });
   const kept = { ...lecture, pdf: pdf.id, stops };
   if (highestPage(kept) === 0) return withPdf(kept, pdf, 0);
