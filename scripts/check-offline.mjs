@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sizesOf } from './check-dist.mjs';
-import { pdfjsPrefix } from './offline.mjs';
+import { mathFont, pdfjsPrefix } from './offline.mjs';
 
 /**
  * The reasons why a build does not work offline, such as a file that the service worker does not cache.
@@ -18,14 +18,12 @@ function problemsOfWorker(dist) {
   if (worker === null) return ['The build has no service worker.'];
   const kept = new Set([...worker.matchAll(/\burl: ?"([^"]+)"|"url": ?"([^"]+)"/g)].map(([, a, b]) => a ?? b ?? ''));
   const lessons = new Set(JSON.parse(textOf(dist, 'lessons.json') ?? '[]'));
-  const forgotten = sizesOf(dist).filter(
-    ({ path }) => !kept.has(path) && !lessons.has(path) && !path.startsWith(pdfjsPrefix),
-  );
+  const forgotten = sizesOf(dist).filter(({ path }) => !kept.has(path) && !lessons.has(path) && !loadsOnDemand(path));
   const missing = [...kept].filter((path) => !existsSync(join(dist, path)));
   return [
     ...forgotten.map(({ path }) => `The service worker does not cache ${path}.`),
     ...[...kept].filter((path) => lessons.has(path)).map((path) => `A first visit loads the lesson ${path}.`),
-    ...[...kept].filter((path) => path.startsWith(pdfjsPrefix)).map((path) => `A first visit loads ${path}.`),
+    ...[...kept].filter(loadsOnDemand).map((path) => `A first visit loads ${path}.`),
     ...missing.map((path) => `The service worker caches ${path}, which does not exist.`),
     ...(/\bclients\.claim\(\)/.test(worker) ? [] : ['The service worker does not serve the first visit.']),
     ...(/importScripts\(/.test(worker) ? ['The service worker loads other scripts.'] : []),
@@ -46,6 +44,9 @@ function problemsOfManifest(dist) {
     ...lost.map((/** @type {{ readonly src: string }} */ { src }) => `The icon ${src} does not exist.`),
   ];
 }
+
+/** @type {(path: string) => boolean} */
+const loadsOnDemand = (path) => path.startsWith(pdfjsPrefix) || path.startsWith(mathFont);
 
 /** @type {(dist: string, path: string) => string | null} */
 const textOf = (dist, path) => (existsSync(join(dist, path)) ? readFileSync(join(dist, path), 'utf8') : null);

@@ -6,6 +6,9 @@ export const lessonFolder = 'assets/lessons/';
 /** How the folder of pdf.js begins. The page caches it in the same way, at the first PDF. */
 export const pdfjsPrefix = 'assets/pdfjs-dist-';
 
+/** The name of the math font begins with this. It loads with the first formula, and stays cached. */
+export const mathFont = 'assets/stix-two-math-';
+
 /** @type {Partial<import('vite-plugin-pwa').VitePWAOptions>} */
 export const offline = {
   // A new version waits until the user accepts it (src/app/offline).
@@ -34,8 +37,13 @@ export const offline = {
     // Cache the whole page in both languages.
     globPatterns: ['**/*.{html,js,css,svg,woff2,wasm}', 'icons/icon-192.png', 'lessons.json'],
     // Other programs use the schemas, not the page.
-    globIgnores: ['schema/**', `${lessonFolder}**`, `${pdfjsPrefix}*/**`],
+    globIgnores: ['schema/**', `${mathFont}*`, `${lessonFolder}**`, `${pdfjsPrefix}*/**`],
     runtimeCaching: [
+      {
+        urlPattern: new RegExp(mathFont),
+        handler: 'CacheFirst',
+        options: { cacheName: 'math-font', matchOptions: { ignoreVary: true } },
+      },
       {
         urlPattern: /\/lessons\/[\w-]+\.js$/,
         handler: 'CacheFirst',

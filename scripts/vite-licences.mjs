@@ -10,6 +10,7 @@ export const licenceFile = 'licenses.txt';
 const unbundled = {
   Ensemble: 'LICENSE',
   'Source Sans 3, the font (OFL-1.1)': 'src/ui/fonts/source-sans-3-license.txt',
+  'STIX Two Math, the font of formulas (OFL-1.1)': 'node_modules/@fontsource/stix-two-math/LICENSE',
   'Workbox, in sw.js (MIT)': 'node_modules/workbox-core/LICENSE',
   ...pdfjsLicences,
 };

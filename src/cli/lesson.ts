@@ -2,13 +2,14 @@ import { existsSync } from 'node:fs';
 import type { LanguageTag } from '../engine/i18n/languages';
 import { createTranslator } from '../engine/i18n/translator';
 import { deadLinks } from '../engine/lessons/dead-links';
+import { importLesson } from '../engine/lessons/decks/import-lesson';
+import { wrongFormulas } from '../engine/lessons/formulas';
 import { withHistoriesAsText } from '../engine/lessons/histories-as-text';
 import { isZip, largestLessonFile, largestZip, unzipLecture } from '../engine/lessons/lecture-zip';
 import type { Lesson, Note } from '../engine/lessons/lesson';
 import { lessonMarkdown, paragraphsOf } from '../engine/lessons/lesson-paragraphs';
 import { titleOf } from '../engine/lessons/lesson-text';
 import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
-import { readLesson } from '../engine/lessons/read-lesson';
 import type { Library } from '../engine/lessons/staging';
 import { succeed } from '../engine/questions/mistake';
 import { packages } from '../protocols/packages';
@@ -30,7 +31,7 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
   if (!isFile && shipped === undefined) return refuse(language, 'cli.lessonMissing', { file });
   const source = readLessonFile(shipped?.path ?? file);
   if (!source.ok) return refuse(language, source.id, source.values);
-  const read = readLesson(source.source);
+  const read = importLesson(source.source);
   if (!read.ok) return refuseAt(language, read.problem);
   const everyProtocol = packages.flatMap(({ protocols }) => protocols.map((protocol) => ({ protocol })));
   const library = shippedLibrary(await loadEntries(everyProtocol, [language]));
@@ -68,7 +69,7 @@ function readLessonFile(file: string): ReadSource {
 function notesOn(read: Lesson, { scenarios, questions, entries }: Library): readonly Note[] {
   const rule = entries.flatMap(({ protocol }) => protocol.rules.map(({ id }) => ({ id: `${protocol.id}/${id}` })));
   const known = { run: scenarios, question: questions, background: shippedPages(), rule, lesson: shippedLessonFiles() };
-  return [...(read.notes ?? []), ...deadLinks(read, known)];
+  return [...(read.notes ?? []), ...deadLinks(read, known), ...wrongFormulas(read)];
 }
 
 function contents(format: LessonRequest['format'], language: LanguageTag): string {

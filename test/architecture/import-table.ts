@@ -77,6 +77,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/lessons/file-id': ['@noble/hashes'],
   'engine/lessons/heading-notes': ['mdast'],
   'engine/lessons/latex-brackets': ['mdast'],
+  'engine/lessons/formulas': ['temml'],
   'engine/lessons/sections': ['mdast'],
   'engine/lessons/markdown-syntax': [
     ...['from-markdown', 'gfm-strikethrough', 'gfm-table', 'math'].map((name) => `mdast-util-${name}`),
@@ -135,7 +136,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'features/practice/model/read-workbook': [...engine('kernel questions'), 'fflate', 'read-excel-file'],
   'features/practice/ui': [...belowFeatureUi, 'valibot'],
   'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice')],
-  'features/course/ui/lesson/typeset': ['temml'],
+  'features/course/ui/lesson/typeset': ['engine/lessons', 'temml', '@fontsource/stix-two-math'],
   'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [
     ...engine('kernel scenario runs story questions lessons sharing'),

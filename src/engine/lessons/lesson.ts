@@ -80,6 +80,12 @@ export interface Note {
     | 'kind'
     | 'formula'
     | 'formulaVersion'
+    | 'wrongFormula'
+    | 'layout'
+    | 'import'
+    | 'hidden'
+    | 'spoken'
+    | 'projected'
     | 'version';
   readonly line: number;
   readonly found: string;

@@ -38,28 +38,33 @@ export function readLesson({ file, text: whole }: Source): Tried<Lesson> {
   if (text.length > longestLesson) return fail(start, String(text.length), `course.expected.shorter ${longestLesson}`);
   const cut = cutLesson({ file, text });
   if (!cut.ok) return { ok: false, problem: cut.problems[0] as Diagnostic };
-  const source = { ...cut, file };
+  return readCutLesson({ ...cut, file }, pictures);
+}
+
+/** The same for a file whose front matter is read, and whose `pictures` are folded. */
+export function readCutLesson(source: CutSource, pictures: readonly string[]): Tried<Lesson> {
   const begun = readInItsVersion(source, pictures);
   if (!begun.ok) return begun;
   const reading = begun.value;
-  noteMistypedKinds(reading, cut.parts.fields.version !== undefined);
+  noteMistypedKinds(reading, source.parts.fields.version !== undefined);
   noteLatexBrackets(reading.nodes, reading);
   const sections = sectionsOf(reading);
   const stops = tryEach([...sections.entries()], ([i, each]) =>
     readStop(each, sections[i + 1]?.line ?? Number.POSITIVE_INFINITY, reading),
   );
-  const paged = stops.ok ? tryEach(stops.value, (stop) => readPage(stop, isPdfId(cut.parts.fields.pdf))) : stops;
+  const paged = stops.ok ? tryEach(stops.value, (stop) => readPage(stop, isPdfId(source.parts.fields.pdf))) : stops;
   const named = paged.ok ? readStopNames(paged.value) : paged;
   if (!named.ok) return named;
   const [first, ...others] = named.value.stops;
-  const foreign = foreignKeys(cut.parts.fields, reading.version);
+  const foreign = foreignKeys(source.parts.fields, reading.version);
   const head = readHead(
     source,
     foreign,
-    named.value.stops.map(({ bodies }) => bodies.en?.headline).find(Boolean) ?? '',
+    named.value.stops.map(({ bodies }) => bodies.en?.headline).find(Boolean) ?? nameOf(source.file),
   );
   if (!head.ok) return head;
-  if (first === undefined) return fail({ ...start, line: cut.parts.firstLine }, '', expectedStop);
+  if (first === undefined)
+    return fail({ file: source.file, line: source.parts.firstLine, column: 1 }, '', expectedStop);
   const excess = named.value.stops.filter(({ kind, page }) => kind === 'slide' && page === undefined)[mostSlides];
   if (excess !== undefined) return fail(excess.place, `${mostSlides + 1}`, `course.expected.slides ${mostSlides}`);
   const extra = named.value.stops.filter(({ page }) => page !== undefined)[mostPages];
@@ -72,7 +77,7 @@ export function readLesson({ file, text: whole }: Source): Tried<Lesson> {
 }
 
 /** A deck needs no front matter. Its first `---` then ends a slide. */
-function cutLesson({ file, text }: Source): Cut {
+export function cutLesson({ file, text }: Source): Cut {
   const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
   const cut = cutScenario({ file, text });
   if (/^\s*---/.test(text) || (cut.ok && ['title', 'version', 'marp'].some((key) => key in cut.parts.fields)))
@@ -81,7 +86,7 @@ function cutLesson({ file, text }: Source): Cut {
 }
 
 /** A file that names no version has the first if it has `##` headings, and each names a kind of stop of that version. */
-function readInItsVersion(source: CutSource, pictures: readonly string[]): Tried<Reading> {
+export function readInItsVersion(source: CutSource, pictures: readonly string[]): Tried<Reading> {
   const { fields, lines, firstLine } = source.parts;
   const readAs = (version: number): Tried<Reading> =>
     beginReading(lines, { file: source.file, line: firstLine, column: 1 }, version, pictures);
@@ -133,10 +138,12 @@ function readHead(
       ? succeed(ids.map((id: string): Link => ({ kind, id })))
       : wrong(key, 'course.expected.ids');
   });
-  const id = source.file.replace(/^.*[/\\]/, '').replace(/\.\w+$/, '');
+  const id = nameOf(source.file);
   const pdf = isPdfId(fields.pdf) ? fields.pdf : undefined;
   return deeper.ok ? succeed({ id, title, part, place, sources, pdf, deeper: deeper.value.flat() }) : deeper;
 }
+
+const nameOf = (file: string): string => file.replace(/^.*[/\\]/, '').replace(/\.\w+$/, '');
 
 const isListOfTexts = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.every((each) => typeof each === 'string');

@@ -24,7 +24,7 @@ import { hasStudentActed, useProjected } from './use-projected';
 export { openingsOf, questionsOf } from '../../../engine/lessons/openings';
 export { Phrases } from '../../course/ui/lesson/prose';
 export { AsidePictures } from './aside-pictures';
-export { readParcel, stopOfParcel } from './read-parcel';
+export { phrasesOfParcel, readParcel, stopOfParcel } from './read-parcel';
 
 export interface Shown {
   readonly stop: PerformedStop;

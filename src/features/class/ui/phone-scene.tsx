@@ -8,6 +8,7 @@ import { usePage } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
 import type { Loaded } from '../../../ui/late/use-loaded';
 import { useStoryMeasures } from '../../../ui/use-story';
+import { LecturePhrases } from '../../course/ui/lesson/lecture-phrases';
 import { type Course, CourseContext } from '../../course/ui/use-course';
 import type { Place, Scene } from '../model/messages';
 import { standingOf, voteIn } from '../model/phone';
@@ -32,7 +33,7 @@ export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.E
   const text = useStore(session.store, ({ lecture }) =>
     lecture?.isWhole && lecture.id === place.lecture ? lecture.text : null,
   );
-  const { pictures, stop, isLoading } = usePhoneStop(text, place.stop, course);
+  const { pictures, stop, phrases, isLoading } = usePhoneStop(text, place.stop, course);
   const [own, setOwn] = useState<Shown | null>(null);
   const [visit, setVisit] = useState(0);
   const { isTurned, aside } = place;
@@ -52,36 +53,38 @@ export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.E
     hasBallot && !isBallotFirst && <Ballot {...{ pictures, session, scene, stop, isRevealed }} />;
   return (
     <CourseContext value={course.data}>
-      {isBallotFirst && (
-        <>
-          <h2>
-            {aside !== null ? t('class.break') : stop === null ? poll?.question : textOf(stop, language).headline}
-          </h2>
-          <Ballot {...{ pictures, session, scene, stop }} isRevealed={isTurned} />
-        </>
-      )}
-      {pictures !== null && shown !== null ? (
-        <pictures.LiveStop
-          key={visit}
-          {...shown}
-          number={place.stop + 1}
-          moment={moment}
-          leave={() => setOwn(shown)}
-          ballot={ballot}
-        />
-      ) : pictures !== null && stop !== null && aside !== null ? (
-        <>
-          <pictures.AsidePictures key={aside.type} {...{ stop, isTurned, aside, kind, moment }} />
-          {ballot(false)}
-        </>
-      ) : (
-        <p>{t(isLoading ? 'class.loading' : 'class.noPicture')}</p>
-      )}
-      {own !== null && (
-        <Button kind="primary" className="class-return" data-testid="class-return" onClick={comeBack}>
-          {t(scene.poll?.split === null ? 'class.return.asking' : 'class.return')}
-        </Button>
-      )}
+      <LecturePhrases value={phrases}>
+        {isBallotFirst && (
+          <>
+            <h2>
+              {aside !== null ? t('class.break') : stop === null ? poll?.question : textOf(stop, language).headline}
+            </h2>
+            <Ballot {...{ pictures, session, scene, stop }} isRevealed={isTurned} />
+          </>
+        )}
+        {pictures !== null && shown !== null ? (
+          <pictures.LiveStop
+            key={visit}
+            {...shown}
+            number={place.stop + 1}
+            moment={moment}
+            leave={() => setOwn(shown)}
+            ballot={ballot}
+          />
+        ) : pictures !== null && stop !== null && aside !== null ? (
+          <>
+            <pictures.AsidePictures key={aside.type} {...{ stop, isTurned, aside, kind, moment }} />
+            {ballot(false)}
+          </>
+        ) : (
+          <p>{t(isLoading ? 'class.loading' : 'class.noPicture')}</p>
+        )}
+        {own !== null && (
+          <Button kind="primary" className="class-return" data-testid="class-return" onClick={comeBack}>
+            {t(scene.poll?.split === null ? 'class.return.asking' : 'class.return')}
+          </Button>
+        )}
+      </LecturePhrases>
     </CourseContext>
   );
 }

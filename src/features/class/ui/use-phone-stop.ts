@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { Phrase } from '../../../engine/lessons/lesson';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import type { Question } from '../../../engine/questions/question';
 import { type Loaded, useLoaded } from '../../../ui/late/use-loaded';
@@ -10,6 +11,8 @@ export interface PhoneStop {
   readonly pictures: Pictures | null;
   /** Null while it loads, and if this phone cannot show it. */
   readonly stop: PerformedStop | null;
+  /** Of all stops. */
+  readonly phrases: readonly Phrase[];
   readonly isLoading: boolean;
 }
 
@@ -37,7 +40,8 @@ export function usePhoneStop(text: string | null, at: number, loadedCourse: Load
     () => pictures && lesson && library && pictures.stopOfParcel(lesson, at, library),
     [pictures, lesson, at, library],
   );
+  const phrases = useMemo(() => (pictures && lesson ? pictures.phrasesOfParcel(lesson) : []), [pictures, lesson]);
   const isUnreadable = text !== null && pictures !== null && lesson === null;
   const hasFailed = [loadedCourse, loadedPictures, loadedProtocols, files].some((each) => each.hasFailed);
-  return { pictures, stop, isLoading: library === null && !isUnreadable && !hasFailed };
+  return { pictures, stop, phrases, isLoading: library === null && !isUnreadable && !hasFailed };
 }

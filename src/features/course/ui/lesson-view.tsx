@@ -1,9 +1,11 @@
-import { type ComponentType, createContext, type JSX, use, useEffect } from 'react';
+import { type ComponentType, createContext, type JSX, use, useEffect, useMemo } from 'react';
 import { assert } from '../../../engine/kernel/assert';
+import { phrasesOfStop } from '../../../engine/lessons/stop-text';
 import type { Route } from '../../../state/page/route';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import { usePageStore } from '../../../state/page/use-page';
 import { startInParts } from '../../../ui/in-parts';
+import { LecturePhrases } from './lesson/lecture-phrases';
 import { LessonReader, type LessonReaderProps } from './lesson/lesson-reader';
 import { prepareStops } from './picture/stretch-player';
 
@@ -26,10 +28,12 @@ export function LessonView(props: LessonReaderProps): JSX.Element {
   const { Talk } = useTalking();
   useResumedTalk();
   useEffect(() => startInParts(prepareStops(lesson.stops.slice(stop, stop + stopsAhead + 1))), [lesson, stop]);
-  return usePresenting(({ isOn }) => isOn) ? (
-    <Talk {...{ lesson, stop, moveTo }} />
-  ) : (
-    <LessonReader {...props} stop={stop} />
+  const phrases = useMemo(() => lesson.stops.flatMap(phrasesOfStop), [lesson]);
+  const isPresenting = usePresenting(({ isOn }) => isOn);
+  return (
+    <LecturePhrases value={phrases}>
+      {isPresenting ? <Talk {...{ lesson, stop, moveTo }} /> : <LessonReader {...props} stop={stop} />}
+    </LecturePhrases>
   );
 }
 

@@ -15,8 +15,12 @@ import { stageLines } from './stage-lines';
 export const lectureFile = 'lecture.md';
 
 /** Reads and performs a lesson file. */
-export function performSource(source: Source, library: Library): Tried<PerformedLesson> {
-  const read = readLesson(source);
+export function performSource(
+  source: Source,
+  library: Library,
+  reader: typeof readLesson = readLesson,
+): Tried<PerformedLesson> {
+  const read = reader(source);
   if (!read.ok) return read;
   const dead = deadLinks(read.value, { run: library.scenarios, question: library.questions });
   return performLesson({ ...read.value, notes: [...(read.value.notes ?? []), ...dead] }, library);

@@ -4,6 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { ownValue } from '../../../engine/kernel/own-value';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import { phrasesOfStop } from '../../../engine/lessons/stop-text';
 import type { Diagnostic } from '../../../engine/scenario/problem';
 import { moveToStop } from '../../../state/page/open-link';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
@@ -11,6 +12,7 @@ import { usePage } from '../../../state/page/use-page';
 import { Button, Notice } from '../../../ui/controls';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { PlaceLink, Sheet } from '../../course/ui/around/links';
+import { LecturePhrases } from '../../course/ui/lesson/lecture-phrases';
 import { PrintButtons } from '../../course/ui/lesson/printed-lesson';
 import { LessonView, useResumedTalk } from '../../course/ui/lesson-view';
 import { useFollow } from '../../course/ui/use-course';
@@ -47,7 +49,13 @@ export function LectureEditor({ id, stop }: Place): JSX.Element {
   const draft = useMemo(() => draftIn(desk, id), [desk, id, text, known]);
   const lecture = draft?.ok ? draft.value.lecture : null;
   const lesson = useMemo(() => lecture && performLecture(lecture, desk.library), [lecture, desk]);
-  if (draft?.ok && lesson?.ok) return <Opened {...{ id, stop }} draft={draft.value} lesson={lesson.value} />;
+  const phrases = useMemo(() => lecture?.stops.flatMap(phrasesOfStop) ?? [], [lecture]);
+  if (draft?.ok && lesson?.ok)
+    return (
+      <LecturePhrases value={phrases}>
+        <Opened {...{ id, stop }} draft={draft.value} lesson={lesson.value} />
+      </LecturePhrases>
+    );
   const problem = [draft, lesson].find((each) => each?.ok === false)?.problem;
   return (
     <Sheet title={t('lecture.unopened')}>

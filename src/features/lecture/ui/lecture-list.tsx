@@ -2,6 +2,7 @@ import { type JSX, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/describe';
+import { importLesson } from '../../../engine/lessons/decks/import-lesson';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import { picturesIn } from '../../../engine/lessons/pictures';
 import { gate } from '../../../engine/runs/consent';
@@ -32,7 +33,10 @@ export function LectureList(): JSX.Element {
     if (isPdf(file) || needsExport(file)) return droppedFiles.setState({ slides: file });
     const read = await readLectureFile(file, beside).catch(() => null);
     const lesson = read?.ok
-      ? await gate.opening(() => performSource({ file: file.name, text: read.text }, desk.library), gate.ask)
+      ? await gate.opening(
+          () => performSource({ file: file.name, text: read.text }, desk.library, importLesson),
+          gate.ask,
+        )
       : null;
     if (read?.ok && lesson?.ok) await storePictures(picturesIn(read.text));
     if (lesson?.ok) droppedFiles.setState({ pictures: beside.filter(isPicture) });

@@ -1,14 +1,31 @@
+import fontAddress from '@fontsource/stix-two-math/files/stix-two-math-latin-400-normal.woff2?url';
 import temml from 'temml';
 import address from 'temml/dist/Temml-Local.css?url';
+import { formulaOptions, type Macros, macrosOf, mistakeOf } from '../../../../engine/lessons/formulas';
+import type { Phrase } from '../../../../engine/lessons/lesson';
 
 export const styles = address;
 
-/** Draws TeX as MathML, or returns what is wrong with it. Without `trust`, TeX can name no address and no attribute. */
-export function typeset(tex: string, element: HTMLElement, displayMode: boolean): string | null {
-  try {
-    temml.render(tex, element, { displayMode, throwOnError: true, trust: false, maxSize: [20, 400] });
-    return null;
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
-  }
+/** Roots and braces stretch only in a font with a MATH table. If it does not arrive, the system's font draws them. */
+export const fontLoaded: Promise<unknown> = new FontFace('Ensemble Math', `url("${fontAddress}")`)
+  .load()
+  .then(async (font) => {
+    document.fonts.add(font);
+    // On a first visit, the service worker might not have seen the request (`scripts/offline.mjs`).
+    await (await caches.open('math-font')).add(fontAddress);
+  })
+  .catch(() => undefined);
+
+const macrosByLecture = new WeakMap<readonly Phrase[], Macros>();
+
+/** Draws TeX as MathML, or returns what is wrong with it. */
+export function typeset(
+  tex: string,
+  element: HTMLElement,
+  displayMode: boolean,
+  lecture: readonly Phrase[],
+): string | null {
+  const macros = macrosByLecture.get(lecture) ?? macrosOf(lecture);
+  macrosByLecture.set(lecture, macros);
+  return mistakeOf(() => temml.render(tex, element, formulaOptions(tex, displayMode, macros)));
 }

@@ -1,0 +1,72 @@
+import { placeOf } from '../../questions/study-file';
+import type { CutSource } from '../../scenario/script';
+import type { Note } from '../lesson';
+import { excerpt } from '../reading';
+import { cutSlides, type Slide } from './cut-slides';
+import { type DeckFormat, deckFormat } from './deck-format';
+import { asComment, type Conversion, createMasks, type DeckLine } from './deck-lines';
+import { dropMarks } from './drop-marks';
+import { dropTags } from './drop-tags';
+import { convertTables } from './html-tables';
+import { settleIndentation } from './indentation';
+import { componentsAsSpans } from './known-tags';
+import { maskLiterals } from './mask-literals';
+import { splitNotes } from './speaker-notes';
+
+interface Converted {
+  /** Plain Markdown, with a ruler before each slide. Nothing is masked. */
+  readonly lines: readonly DeckLine[];
+  readonly notes: readonly Note[];
+}
+
+/** Converts the text below the front matter of a deck, in linear time. */
+export function convertDeck(source: CutSource): Converted {
+  const { fields, firstLine } = source.parts;
+  const { mask, unmask } = createMasks();
+  const notes: Note[] = [];
+  const conversion: Conversion = {
+    mask,
+    unmask,
+    note: (about, line, found) => notes.push({ about, line, found: excerpt(unmask(found)) }),
+  };
+  for (const key of ['src', 'layout', 'class', 'style'])
+    if (key in fields)
+      noteSetting({ text: `${key}: ${String(fields[key])}`, line: placeOf(source, [key]).line }, conversion);
+  const masked = maskLiterals(source.parts.lines, firstLine, conversion);
+  const format = deckFormat(fields, masked, conversion);
+  const lines = cutSlides(masked, format, conversion)
+    .flatMap((slide) => convertSlide(slide, format, conversion))
+    .flatMap(({ text, line }) =>
+      unmask(text)
+        .split('\n')
+        .map((row, i) => ({ text: row, line: line + i })),
+    );
+  const layout = notes.toSorted((a, b) => a.line - b.line).find(({ about }) => about === 'layout');
+  return { lines, notes: notes.filter((note) => note.about !== 'layout' || note === layout) };
+}
+
+function convertSlide(slide: Slide, format: DeckFormat, conversion: Conversion): readonly DeckLine[] {
+  const settings = slide.settings.filter(({ text }) => text.trim() !== '---');
+  for (const setting of settings) noteSetting(setting, conversion);
+  const hiding = settings.find(({ text }) => /^(?:layout|exclude|hide|disabled): *true\b/.test(text));
+  if (hiding !== undefined) {
+    conversion.note('hidden', hiding.line, hiding.text);
+    return asComment([...settings, ...slide.lines], conversion);
+  }
+  const plain = (lines: readonly DeckLine[]): readonly DeckLine[] =>
+    dropTags(convertTables(dropMarks(settleIndentation(lines, conversion), format, conversion)), conversion);
+  const { shown, spoken } = splitNotes(
+    format.program === 'slidev' ? componentsAsSpans(slide.lines) : slide.lines,
+    format,
+    conversion,
+  );
+  const line = slide.lines[0]?.line ?? 1;
+  // After `---`, the reader would look for settings again.
+  const ruler = ['', '***', ''].map((text) => ({ text, line }));
+  return [...ruler, ...asComment(settings, conversion), ...asComment(plain(spoken), conversion), ...plain(shown)];
+}
+
+function noteSetting({ text, line }: DeckLine, { note }: Conversion): void {
+  if (text.startsWith('src:')) note('import', line, text.slice('src:'.length));
+  else if (/^(?:layout|class|style|template|background[\w-]*):/.test(text)) note('layout', line, text);
+}

@@ -1,0 +1,86 @@
+import { type Conversion, type DeckLine, indentOf } from './deck-lines';
+
+/** No try goes beyond the next sign of its own kind, or else it has a limit. So the search takes linear time. */
+const literals = [
+  /^[ \t>]*(?:(?:[-+*]|\d+[.)]) +)?(?<fence>`{3,}(?=[^`\n]*$)|~{3,})/,
+  /^[ \t]*<(?<element>style|script|svg|pre)(?=[\s>])/,
+  /<!--/,
+  /<code>(?<code>(?:(?!<code>)[^`\n])+?)<\/code>/,
+  /(?<tag><[a-zA-Z][\w:-]*\s(?:[^<>"\n]|\n(?!\n)|"[^"<]*")*>)/,
+  /\\./,
+  /(?<ticks>`{1,9})[^`](?:.|\n(?!\n)){0,500}?\k<ticks>/,
+  /\$\$(?:[^$]|\$(?!\$))*\$\$/,
+  /\$(?:[^\s$](?:(?:[^$\n]|\n(?!\n))*[^\s$])?| [^$\n]* )\$(?!\d)/,
+  /\n/,
+]
+  .map(({ source }) => source)
+  .join('|');
+
+/** Masks code, formulas, comments and escaped signs, and puts each tag on one line. */
+export function maskLiterals(
+  source: readonly string[],
+  firstLine: number,
+  conversion: Conversion,
+): readonly DeckLine[] {
+  const whole = `${source.join('\n').replace(/[\uFDD0\uFDD1]/g, '\uFFFD')}\n`;
+  const pattern = new RegExp(literals, 'gm');
+  const endOf = endFinder(whole);
+  const lines: DeckLine[] = [];
+  let [text, line, next, from] = ['', firstLine, firstLine, 0];
+  for (let found = pattern.exec(whole); found !== null; found = pattern.exec(whole)) {
+    text += whole.slice(from, found.index);
+    from = endOf(found);
+    pattern.lastIndex = from;
+    const literal = whole.slice(found.index, from);
+    const rows = literal.split('\n');
+    next += rows.length - 1;
+    if (literal !== '\n' && found.groups?.fence === undefined) text += masked(literal, found, line, conversion);
+    else {
+      // The indentation of code stays outside the mask, so that it can move with the text around it.
+      const maskRow = (row: string): string => row.slice(0, indentOf(row)) + conversion.mask(row.trimStart());
+      const done = literal === '\n' ? [text, ''] : rows.map(maskRow);
+      text = done.pop() ?? '';
+      for (const [i, row] of done.entries()) lines.push({ text: row, line: line + i, isCode: literal !== '\n' });
+      line = next;
+    }
+  }
+  return lines;
+}
+
+/** Finds where a literal ends. It searches for a missing end only once. */
+function endFinder(whole: string): (found: RegExpExecArray) => number {
+  const missing = new Set<string>();
+  return ({ 0: start, index, groups: { fence, element } = {} }) => {
+    const from = index + start.length;
+    if (fence !== undefined) {
+      const closing = /^[ \t>]*(`{3,}|~{3,})[ \t]*$/gm;
+      closing.lastIndex = from;
+      for (const end of whole.matchAll(closing)) if (end[1]?.startsWith(fence)) return end.index + end[0].length;
+      return whole.length - 1;
+    }
+    if (element === undefined && start !== '<!--') return from;
+    const sign = element === undefined ? '-->' : `</${element}>`;
+    const at = missing.has(sign) ? -1 : whole.indexOf(sign, from);
+    if (at === -1) missing.add(sign);
+    return at === -1 ? from : at + sign.length;
+  };
+}
+
+function masked(literal: string, { groups = {} }: RegExpExecArray, line: number, { mask, note }: Conversion): string {
+  const { tag, code, element } = groups;
+  // In “a<b” and a later “>”, the line ends belong to the text.
+  if (tag !== undefined)
+    return /="|^<(?:div|img)\s/.test(tag) || !tag.includes('\n') ? tag.replaceAll('\n', ' ') : mask(tag);
+  if (code !== undefined) return mask(`\`${unescaped(code)}\``);
+  if (/^<!--\s*(?:_?(?:class|background\w*)|\.slide|\.element):/.test(literal)) note('layout', line, literal);
+  if (element === undefined || !literal.endsWith('>')) return mask(literal);
+  if (element === 'pre')
+    return mask(
+      `~~~~\n${unescaped(literal.trim().replace(/<(?:pre|code)\b[^<>]*>\n?|\n?<\/(?:pre|code)>/g, ''))}\n~~~~\n`,
+    );
+  note('layout', line, `<${element}>`);
+  return '';
+}
+
+const unescaped = (html: string): string =>
+  html.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&quot;', '"').replaceAll('&amp;', '&');
