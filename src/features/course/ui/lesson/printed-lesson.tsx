@@ -1,12 +1,13 @@
 import { type JSX, useCallback, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useWords } from '../../../../engine/i18n/use-words';
+import type { Instant } from '../../../../engine/kernel/ids';
 import { isFormula } from '../../../../engine/lessons/lesson';
 import { answerOf, headingOf, letterOf, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { isEmbedded } from '../../../../engine/lessons/pictures';
 import { isAsking, stretchOf } from '../../../../engine/lessons/position';
-import type { Picture, Stretch } from '../../../../engine/lessons/staging';
+import type { Picture } from '../../../../engine/lessons/staging';
 import { phrasesOfStop } from '../../../../engine/lessons/stop-text';
 import { madeRunOf } from '../../../../engine/runs/made-run';
 import { lastStep } from '../../../../engine/runs/timeline';
@@ -23,6 +24,7 @@ import { PrintedStage } from '../../../../ui/stage/printed-stage';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
 import { usePrint } from '../../../../ui/use-print';
+import { type PlannedStop, type PlannedStretch, planHandout } from '../../model/handout-plan';
 import { PrintedPage, type PrintedPages, usePagePrinter } from '../pdf/printed-pages';
 import { shownTrace, stretchPlayer } from '../picture/stretch-player';
 import { pictureFor, quotesIn, viewBelow } from '../picture/view-of';
@@ -105,14 +107,24 @@ interface PrintedLessonProps {
 
 function PrintedLesson({ lesson, pages, views, History, hasAnswers, done }: PrintedLessonProps): JSX.Element {
   const language = usePage((page) => page.language);
+  const t = useWords();
   usePrint(done);
+  const { questions, rest } = planHandout(lesson.stops, hasAnswers);
+  const printed = (planned: PlannedStop): JSX.Element => (
+    <PrintedStop
+      key={planned.index}
+      planned={planned}
+      pages={pages}
+      views={views[planned.index] ?? []}
+      History={History}
+    />
+  );
   return createPortal(
     <div className="study-printed lesson-printed" data-testid="lesson-printed">
       <h1>{titleOf(lesson, language)}</h1>
-      {lesson.stops.map((stop, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a stop is known by its number
-        <PrintedStop key={i} pages={pages} number={i + 1} views={views[i] ?? []} {...{ stop, History, hasAnswers }} />
-      ))}
+      {questions.map(printed)}
+      {questions.length > 0 && rest.length > 0 && <h1>{t('course.lesson.print.rest')}</h1>}
+      {rest.map(printed)}
       <SourceList sources={lesson.sources} />
     </div>,
     document.body,
@@ -120,13 +132,13 @@ function PrintedLesson({ lesson, pages, views, History, hasAnswers, done }: Prin
 }
 
 interface PrintedStopProps extends Pick<PrintedLessonProps, 'History' | 'pages'> {
-  readonly stop: PerformedStop;
-  readonly number: number;
+  readonly planned: PlannedStop;
   readonly views: StopViews;
-  readonly hasAnswers: boolean;
 }
 
-function PrintedStop({ stop, pages, number, views, History, hasAnswers }: PrintedStopProps): JSX.Element {
+function PrintedStop({ planned, pages, views, History }: PrintedStopProps): JSX.Element {
+  const { stop, index, isRevealed, startsPage } = planned;
+  const [first, second] = planned.stretches;
   const t = useWords();
   const text = textOf(
     stop,
@@ -134,9 +146,7 @@ function PrintedStop({ stop, pages, number, views, History, hasAnswers }: Printe
   );
   const { headline, blocks, choices, afterwards, keyPoints } = text;
   const { picture, kind, history } = stop;
-  const hasRun = history === undefined && !stop.hasNoRun;
   const image = stop.page === undefined ? undefined : pages.get(stop.page);
-  const isRevealed = hasAnswers || kind === 'break';
   const quotes = quotesIn(text, isRevealed);
   const choice = (i: number): JSX.Element => (
     <p key={i}>
@@ -145,62 +155,75 @@ function PrintedStop({ stop, pages, number, views, History, hasAnswers }: Printe
     </p>
   );
   return (
-    <section>
+    <section className={startsPage ? 'starts-page' : undefined}>
       <h2>
-        <HeadingText heading={`${number}. ${headingOf(stop, headline, t)}`} text={text} />
+        <HeadingText heading={`${index + 1}. ${headingOf(stop, headline, t)}`} text={text} />
       </h2>
       {image && <PrintedPage image={image} />}
       {keyPoints && <KeyPointList keyPoints={keyPoints} />}
       <Prose blocks={blocks} />
       {kind === 'break' && choice(0)}
-      {history !== undefined && History && <History text={history} room={440} isSealed={!hasAnswers} />}
-      {kind !== 'remember' && hasRun && (
-        <StillPicture
-          stretch={stop.stretch}
-          View={views[0]}
-          quotes={quotes}
-          picture={picture}
-          isSealed={kind === 'predict'}
-        />
+      {history !== undefined && History && <History text={history} room={440} isSealed={!isRevealed} />}
+      {first && (
+        <StillPicture planned={first} View={views[0]} quotes={quotes} picture={picture} isSealed={kind === 'predict'} />
       )}
       {kind === 'break' ? choice(1) : choices.map((_, i) => choice(i))}
       {isRevealed && kind === 'predict' && <strong>{answerOf(stop, t)}</strong>}
-      {isRevealed && 'second' in stop && hasRun && (
-        <StillPicture stretch={stop.second} View={views[1]} quotes={quotes} picture={picture} isSealed={false} />
-      )}
+      {second && <StillPicture planned={second} View={views[1]} quotes={quotes} picture={picture} isSealed={false} />}
       {isRevealed && <Prose blocks={afterwards} />}
     </section>
   );
 }
 
 interface StillPictureProps {
-  readonly stretch: Stretch;
+  readonly planned: PlannedStretch;
   readonly picture: Picture;
   readonly View: PrintedView | undefined;
   readonly quotes: readonly string[];
   readonly isSealed: boolean;
 }
 
+/** These show what has happened, so they have nothing to add at the start. */
+const viewsOfSteps: readonly Picture[] = ['algorithm', 'time', 'messages'];
 const messageRow = { width: 1200, height: 300 };
 
-/** The end of a stretch. */
-function StillPicture({ stretch, picture, View, quotes, isSealed }: StillPictureProps): JSX.Element {
-  const { entry, trace: past, to } = stretch;
+/** The end of a stretch, after its start if that is a new picture. */
+function StillPicture({
+  planned: { stretch, hasStart },
+  picture,
+  View,
+  quotes,
+  isSealed,
+}: StillPictureProps): JSX.Element {
+  const t = useWords();
+  const { entry, trace: past, from, to } = stretch;
   const language = usePage((page) => page.language);
   const trace = shownTrace(stretch, isSealed);
   const run = useMemo(
     () => toldRun({ ...madeRunOf(trace, entry, ''), scriptEnd: lastStep(trace), language, isWorkbench: false }),
     [trace, entry, language],
   );
+  const stageAt = (now: Instant): JSX.Element =>
+    View && picture === 'logs' ? (
+      <RulesOffLine portrait={entry.portrait} setup={past.setup} />
+    ) : (
+      <IsAsking value={isSealed}>
+        <PrintedStage run={run} entry={entry} trace={trace} now={now} title="" />
+      </IsAsking>
+    );
   return (
     <>
-      {View && picture === 'logs' ? (
-        <RulesOffLine portrait={entry.portrait} setup={past.setup} />
-      ) : (
-        <IsAsking value={isSealed}>
-          <PrintedStage {...{ run, entry, trace }} now={to} title="" />
-        </IsAsking>
+      {hasStart && (
+        <>
+          <small>{t('course.lesson.print.start')}</small>
+          {stageAt(from)}
+          {View && !viewsOfSteps.includes(picture) && (
+            <PrintedBand View={View} run={run} entry={entry} trace={trace} now={from} quotes={quotes} />
+          )}
+          <small>{t('course.lesson.print.end')}</small>
+        </>
       )}
+      {stageAt(to)}
       {View && picture === 'messages' && (
         <View run={run} entry={entry} trace={trace} since={stretch.from} now={to} {...messageRow} />
       )}
