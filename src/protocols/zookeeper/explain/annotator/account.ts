@@ -8,7 +8,7 @@ import type { Switch } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';
 import { decidedBy } from '../otherwise';
-import { reasonsFor, why } from './reasons';
+import { reasonsFor, reasonsForUncountedAck, why } from './reasons';
 import { logChangeIn, type ServerStep, statesAround } from './server-step';
 
 /** Another sentence of the same step says the same, or the reason does. */
@@ -58,10 +58,12 @@ export function accountOf(
     });
   return {
     what: [...logSentences(context), ...told],
-    why: deeds.flatMap((deed) => {
-      const rule = ruleOff(deed.name);
-      return rule === undefined ? reasonsFor(context, deed) : [why('ruleOff', { rule })];
-    }),
+    why: deeds
+      .flatMap((deed) => {
+        const rule = ruleOff(deed.name);
+        return rule === undefined ? reasonsFor(context, deed) : [why('ruleOff', { rule })];
+      })
+      .concat(reasonsForUncountedAck(context)),
   };
 }
 
@@ -74,6 +76,9 @@ function specialCase({ process }: ServerStep, { name, facts }: DeedWithFacts): s
       return Number(facts.ownLeader) < 0 ? 'firstVote' : null;
     case 'vote-kept':
       return decidedBy(facts) === 'none' ? 'countsVote' : null;
+    case 'settled-ballot':
+    case 'leader-silent-about-itself':
+      return 'hearsOfLeader';
     case 'round-newer':
       return facts.adopts ? 'joinsAndAdopts' : null;
     case 'epoch-largest-plus-one':

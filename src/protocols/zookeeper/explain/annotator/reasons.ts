@@ -1,9 +1,11 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { processId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import { arrivalIn } from '../../../../engine/kernel/run';
 import { nameIn } from '../../../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import { supportersOfProposal } from '../../model/election/election';
+import { handlers } from '../../model/leader-role';
 import { weightOf } from '../../model/quorum-verifier';
 import { noZxid, parseZxid, startsEpoch, type Zxid } from '../../model/zxid';
 import { idFacts, readable } from '../narrate';
@@ -36,8 +38,10 @@ export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts):
     case 'ack-counted':
       return [why(name, values), ...majority(context, facts.quorum)];
     case 'settled-ballot':
+      return [why(name, values), ...majority(context, facts.votersNeeded)];
     case 'leader-silent-about-itself':
-      return [why('settled-ballot', values), ...majority(context, facts.votersNeeded)];
+      return [why('settled-ballot', values), ...majority(context, facts.votersNeeded), why(name, values)];
+    case 'tell-the-looking':
     case 'round-older':
     case 'votes-final':
     case 'leader-exists':
@@ -76,6 +80,20 @@ export function reasonsFor(context: ServerStep, { name, facts }: DeedWithFacts):
     default:
       return [];
   }
+}
+
+/** A learner sends the ACK that begins an epoch twice. No rule tells of those that the leader does not count. */
+export function reasonsForUncountedAck(context: ServerStep): readonly Sentence[] {
+  const arrival = arrivalIn(context.step);
+  const sends = (type: string): boolean =>
+    context.step.effects.some((effect) => effect.type === 'send' && effect.message.type === type);
+  if (arrival?.message.type === 'UPTODATE') return sends('ACK') ? [why('acksUpToDate')] : [];
+  if (arrival?.message.type !== 'ACK' || !startsEpoch(arrival.message.zxid)) return [];
+  const before = statesAround(context)?.[0];
+  if (before?.role.type !== 'leader' || !before.role.serves) return [];
+  if (sends('UPTODATE')) return [why('lateAck')];
+  const isUpToDate = handlers(before).some(({ sid, stage }) => sid === arrival.from && stage === 'upToDate');
+  return isUpToDate && deedsIn(context.step).length === 0 ? [why('secondAck')] : [];
 }
 
 /** A list of servers stays a list, because each language has its own separator. */
