@@ -3,7 +3,7 @@ import type { Instant, ProcessId } from '../kernel/ids';
 import type { Exchange, ExchangeStep, Life, Mark, Send, SentMessage } from './exchange-types';
 import { hasArrow } from './place-arrival';
 import { placeStep, showsStep } from './place-step';
-import { sceneOfSheet } from './scene';
+import { type Sight, sceneOfSheet } from './scene';
 import type { MessageScene } from './scene-types';
 import { addLabel, emptySheet, endFlight, firstLives, gaps, type LayoutOptions, rightOf, type Sheet } from './sheet';
 
@@ -17,6 +17,8 @@ const costs = { splitStep: 2, noOpening: 2, emptyRow: 8 } as const;
 
 /** These marks begin something, so a row best begins with one. */
 const openingKinds: ReadonlySet<Mark['kind']> = new Set(['request', 'fault', 'repair', 'timeout']);
+
+export const isOpening = ({ marks }: ExchangeStep): boolean => marks.some(({ kind }) => openingKinds.has(kind));
 
 export interface RowRange {
   /** The first and the last step. */
@@ -35,17 +37,31 @@ interface RowStart {
 /** Steps that stay in one row. */
 type Piece = ExchangeStep[];
 
+export interface Row {
+  readonly sheet: Sheet;
+  /** The place of the playhead after each of its steps. */
+  readonly heads: readonly { readonly step: number; readonly x: number }[];
+  readonly right: number;
+}
+
+/** The rows of a range at its end. */
+export const rowsOf = (exchange: Exchange, options: LayoutOptions, range: RowRange): MessageScene[] | null =>
+  wrap(exchange, options, range)?.map((row) => sceneOfRow(row, { playhead: range.to })) ?? null;
+
+/** What has happened in a row. */
+export function sceneOfRow({ sheet, heads, right }: Row, sight: Omit<Sight, 'left' | 'right'>): MessageScene {
+  const head = heads.findLast(({ step }) => step <= sight.playhead)?.x ?? 0;
+  return sceneOfSheet(sheet, { ...sight, left: 0, right }, Math.min(head, right - gaps.box));
+}
+
 /**
  * A range of steps, wrapped into rows. An arrow that crosses the end of a row gets its label again in the row in which it ends. A row
- * is wider than `width` only if a single label or arrow is. Null if there are more than `mostRows`.
+ * is wider than `width` only if a single label or arrow is, or through `labelWidth`. Null if there are more than `mostRows`.
  */
-export function rowsOf(
-  exchange: Exchange,
-  options: LayoutOptions,
-  { from, to, width }: RowRange,
-): MessageScene[] | null {
+export function wrap(exchange: Exchange, options: LayoutOptions, { from, to, width }: RowRange): Row[] | null {
   const { setup } = exchange.trace;
-  const blank = emptySheet(setup, options);
+  // A worksheet breaks at the same steps as its key.
+  const blank = emptySheet(setup, { ...options, labelWidth: undefined });
   const steps = exchange.steps.slice(Math.max(0, from), Math.min(to + 1, exchange.length));
   const mostPieces = Math.ceil(width / gaps.step);
   if (steps.filter((step) => showsStep(blank, step)).length > mostRows * mostPieces) return null;
@@ -62,11 +78,11 @@ export function rowsOf(
     lives: livesAfter(firstLives(setup), exchange.steps.slice(0, Math.max(0, from))),
     at: null,
   };
-  const rows: MessageScene[] = [];
+  const rows: Row[] = [];
   do {
     if (rows.length === mostRows) return null;
     const taken = pieces.splice(0, lengthOfRow(start, pieces.slice(0, mostPieces + 1), width, leftOut)).flat();
-    const sheet = placeRow(start, taken);
+    const { sheet, heads } = placeRow({ ...start, blank: emptySheet(setup, options) }, taken);
     for (const [message, flight] of sheet.flying) {
       const arrival = leftOut.get(message);
       if (arrival) endFlight(sheet, flight, { step: flight.since, x: null, arrival });
@@ -75,7 +91,7 @@ export function rowsOf(
       sheet.head,
       pieces.length + rows.length > 0 ? width : Math.min(width, sheet.head + gaps.arrow),
     );
-    rows.push(sceneOfSheet(sheet, { left: 0, right, playhead: to }, Math.min(sheet.head, right - gaps.box)));
+    rows.push({ sheet, heads, right });
     start = { blank, lives: livesAfter(start.lives, taken), at: sheet.at };
   } while (pieces.length > 0);
   return rows;
@@ -122,7 +138,7 @@ function lengthOfRow(
   width: number,
   leftOut: ReadonlyMap<SentMessage, unknown>,
 ): number {
-  const placed = (length: number): Sheet => placeRow(start, pieces.slice(0, length).flat());
+  const placed = (length: number): Sheet => placeRow(start, pieces.slice(0, length).flat()).sheet;
   const most = Math.max(
     1,
     firstIndex([...pieces.keys()], (last) => placed(last + 1).head > width),
@@ -134,7 +150,7 @@ function lengthOfRow(
     const waste = costs.emptyRow * (1 - head / width);
     if (head < leastFill * width || waste >= best.cost) break;
     const splitsStep = pieces[length - 1]?.at(-1)?.index === pieces[length]?.[0]?.index;
-    const opensNext = pieces[length]?.[0]?.marks.some(({ kind }) => openingKinds.has(kind));
+    const opensNext = pieces[length]?.slice(0, 1).some(isOpening);
     const crossing = [...flying.keys()].filter((message) => !leftOut.has(message)).length;
     const cost = crossing + waste + (splitsStep ? costs.splitStep : 0) + (opensNext ? 0 : costs.noOpening);
     if (head <= width && cost < best.cost) best = { length, cost };
@@ -142,7 +158,7 @@ function lengthOfRow(
   return best.length;
 }
 
-function placeRow({ blank, lives, at }: RowStart, steps: readonly ExchangeStep[]): Sheet {
+function placeRow({ blank, lives, at }: RowStart, steps: readonly ExchangeStep[]): Omit<Row, 'right'> {
   const sheet = emptySheet(blank.setup, blank.options, lives);
   sheet.at = at;
   for (const send of carriedInto(sheet, steps)) {
@@ -156,8 +172,11 @@ function placeRow({ blank, lives, at }: RowStart, steps: readonly ExchangeStep[]
     sheet.origins.set(send, { x: rightOf(box), box, fold: null });
   }
   for (const track of sheet.tracks.values()) track.broadcast = null;
-  for (const step of steps) placeStep(sheet, step);
-  return sheet;
+  const heads = steps.map((step) => {
+    placeStep(sheet, step);
+    return { step: step.index, x: sheet.head };
+  });
+  return { sheet, heads };
 }
 
 /** What was sent before these steps, and ends in them. */

@@ -19,8 +19,8 @@ export const margins = { top: 34, bottom: 18 } as const;
 const breakTextY = 10;
 /** An arrow begins this far inside the rounded corner of its label. */
 const cornerInset = 2;
-/** An arrow in flight approaches this share of its way, and has half of that at this width. */
-const approach = { share: 0.8, width: 16 } as const;
+/** An arrow in flight ends this share of the pitch before the lane of its receiver. */
+const restOfFlight = 0.25;
 
 const yOf = (row: number, { lanePitch = sizes.lanePitch }: Sight): number => margins.top + row * lanePitch;
 
@@ -96,8 +96,10 @@ function arrowOf({ tracks, options }: Sheet, flight: Flight, sight: Sight, head:
   // From the middle of its label, it would run under the next one of the lane.
   const corner = box.process === send.from ? (sight.boxHeight ?? sizes.boxHeight) / 2 - cornerInset : 0;
   const y1 = source + (target > source ? corner : -corner);
-  const tip = end === null ? 0 : liftOfTip(tracks.get(message.to), { x1, x2 }, Math.abs(target - y1), sight);
-  const share = end === null ? (approach.share * (x2 - x1)) / (x2 - x1 + approach.width) : 1;
+  const tip =
+    end === null
+      ? restOfFlight * (sight.lanePitch ?? sizes.lanePitch)
+      : liftOfTip(tracks.get(message.to), { x1, x2 }, Math.abs(target - y1), sight);
   const fate = end?.arrival.fate ?? 'flying';
   return {
     key,
@@ -115,7 +117,7 @@ function arrowOf({ tracks, options }: Sheet, flight: Flight, sight: Sight, head:
     x1,
     y1,
     x2,
-    y2: Math.round(y1 + (target - y1) * share - Math.sign(target - y1) * tip),
+    y2: Math.round(target - Math.sign(target - y1) * tip),
   };
 }
 

@@ -1,3 +1,5 @@
+import type { Instant } from '../../engine/kernel/ids';
+
 /** A rectangle on the page, in design units. */
 export interface Box {
   readonly left: number;
@@ -13,4 +15,6 @@ export interface ViewProps {
   readonly isEditable?: boolean | undefined;
   /** Whether the view has taken the room of the stage. */
   readonly isFull?: boolean | undefined;
+  /** The part of the run that a text speaks of. */
+  readonly stretch?: Readonly<Record<'from' | 'to', Instant>> | undefined;
 }

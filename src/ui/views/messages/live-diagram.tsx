@@ -26,8 +26,8 @@ interface LiveDiagramProps extends LaidOut {
   readonly zoom: number;
 }
 
-/** The fields of a message stand beside the lanes, or in a narrow view below them. */
-const details = { width: 210, height: 96, besideFrom: 520 };
+/** The fields of a message stand beside the lanes, or in a narrow view below them. There, many fields grow over the lanes. */
+const details = { width: 210, height: 124, besideFrom: 520 };
 
 /** The part of the diagram that is in sight. */
 export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }: LiveDiagramProps): JSX.Element {
@@ -135,7 +135,7 @@ export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }
       <div
         className="messages-aside"
         aria-live="polite"
-        style={isWide ? { width: ems(details.width) } : { height: ems(details.height) }}
+        style={isWide ? { width: ems(details.width), top: 0 } : { minHeight: ems(details.height) }}
       >
         {picked && <MessageDetails exchange={exchange} picked={picked} close={() => pick(null)} />}
       </div>

@@ -11,6 +11,7 @@ import { useStoryMeasures } from '../../use-story';
 import { useLeastText } from '../use-least-text';
 import { changeLaneChoice, useLaneChoice } from './lane-choice';
 import { LiveDiagram } from './live-diagram';
+import { StretchDiagram, useFittedStretch } from './stretch-diagram';
 import { useArrowStops, useMessageLayout } from './use-message-layout';
 import './messages.css';
 
@@ -18,13 +19,14 @@ import './messages.css';
 const usualText = { laptop: 15, other: 13 };
 
 /** A lane for each process, and a labelled arrow for each message. */
-export function MessagesView({ box, isFull = false }: ViewProps): JSX.Element {
+export function MessagesView({ box, isFull = false, stretch }: ViewProps): JSX.Element {
   const t = useWords();
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const textSize = Math.max(useLeastText(box), usualText[useStoryMeasures().kind === 'laptop' ? 'laptop' : 'other']);
   const laidOut = useMessageLayout();
   useArrowStops(isFull ? laidOut?.layout : undefined);
+  const fitted = useFittedStretch(laidOut, stretch, room);
   return (
     <div
       ref={frame}
@@ -34,7 +36,8 @@ export function MessagesView({ box, isFull = false }: ViewProps): JSX.Element {
     >
       <Choices />
       {laidOut === null && <p className="messages-reading">{t('messages.reading')}</p>}
-      {laidOut && room && <LiveDiagram {...laidOut} {...inDiagramUnits(room)} />}
+      {fitted && <StretchDiagram {...fitted} />}
+      {!fitted && laidOut && room && <LiveDiagram {...laidOut} {...inDiagramUnits(room)} />}
     </div>
   );
 }

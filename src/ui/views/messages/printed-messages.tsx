@@ -8,6 +8,7 @@ import { rowsOf } from '../../../engine/messages/rows';
 import { sceneOf } from '../../../engine/messages/scene';
 import { stepAt } from '../../../engine/runs/timeline';
 import type { PrintedViewProps } from '../../band/printed-view';
+import { firstStepOf } from './fit-stretch';
 import { laneChoiceOf, shownLanes } from './lane-choice';
 import { MessageRow, namesWidth } from './message-row';
 import { fitLanes, followingLeft, headHeight, leastPitch, topOf } from './viewport';
@@ -38,7 +39,7 @@ export function PrintedMessages({
   const inSight = width / zoom - namesWidth(trace.setup.processes);
   const step = stepAt(trace, now);
   const left = followingLeft(xOfStep(layout, step), inSight);
-  const from = stepAt(trace, since ?? now) + 1;
+  const from = firstStepOf(exchange, stepAt(trace, since ?? now) + 1, step);
   const rows =
     since !== undefined && xOfStep(layout, from - 1) < left
       ? rowsOf(exchange, options, { from, to: step, width: inSight })

@@ -27,6 +27,7 @@ import { StopHeadline } from './stop-headline';
 import { type StageRoom, stopStage } from './stop-stage';
 import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
+import { progressIn } from './stretch-player';
 import { pictureFor, quotesIn, viewBelow, viewOf } from './view-of';
 import './picture.css';
 
@@ -76,6 +77,7 @@ function RunPicture({
     stop,
     usePage((page) => page.language),
   );
+  const isOwnRun = usePlayer((state) => stop.kind === 'try' || progressIn(stretch, state) === 'own');
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     for (const card of element.current?.querySelectorAll<SVGElement>('[data-process]') ?? [])
@@ -111,7 +113,7 @@ function RunPicture({
               {view === 'logs' ? (
                 <LogsPicture key={stop.id} marked={pointed} quotes={quotesIn(text, !isSealed)} />
               ) : (
-                <StopView name={view} isFull={hidesStage} />
+                <StopView name={view} isFull={hidesStage} stretch={isOwnRun ? undefined : stretch} />
               )}
             </IsAsking>
           </div>
@@ -137,7 +139,7 @@ function isCrowded(stop: PerformedStop, kind: Kind): boolean {
   if (kind === 'projector' && stop.kind === 'predict') return true;
   if (stop.picture === 'logs') return false;
   // The other views are taller. But a stop that asks for an act needs its cards.
-  return stop.kind !== 'try' && (kind === 'phone' || (kind === 'projector' && stop.picture === 'messages'));
+  return stop.kind !== 'try' && (kind === 'phone' || stop.picture === 'messages');
 }
 
 /** The settings that only the second run of a comparison has on. Its headline may describe that run. */

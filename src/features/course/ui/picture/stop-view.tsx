@@ -1,13 +1,18 @@
 import { type JSX, useRef } from 'react';
 import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewProps } from '../../../../ui/band/box';
 import { views } from '../../../../ui/band/views';
 import { useRoom } from '../../../../ui/layout/use-room';
+
+interface StopViewProps extends Pick<ViewProps, 'isFull' | 'stretch'> {
+  readonly name: ViewName;
+}
 
 /** The measured element has a text of this many design units. */
 const textSize = 20;
 
 /** A view of the band, in the room that the rest of the stop leaves. */
-export function StopView({ name, isFull }: { readonly name: ViewName; readonly isFull: boolean }): JSX.Element {
+export function StopView({ name, isFull, stretch }: StopViewProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const { Picture } = views[name];
@@ -16,7 +21,11 @@ export function StopView({ name, isFull }: { readonly name: ViewName; readonly i
     <div className="stop-box" data-testid={`stop-${name}`}>
       <div ref={frame} className="stop-ruler" style={{ fontSize: `calc(${textSize} * var(--u))` }} />
       {room && (
-        <Picture isFull={isFull} box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }} />
+        <Picture
+          isFull={isFull}
+          stretch={stretch}
+          box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }}
+        />
       )}
     </div>
   );

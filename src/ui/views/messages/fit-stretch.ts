@@ -1,0 +1,58 @@
+import type { Exchange } from '../../../engine/messages/exchange-types';
+import type { LayoutOptions } from '../../../engine/messages/layout';
+import { isOpening, type Row, wrap } from '../../../engine/messages/rows';
+import { sizes } from '../../../engine/messages/scene-types';
+import type { StepRange } from '../../../engine/trace-formats/step-range';
+import type { Room } from '../../layout/use-room';
+import { namesWidth } from './message-row';
+import { fitLanes, headHeight } from './viewport';
+
+export interface FittedStretch {
+  readonly rows: readonly Row[];
+  readonly lanes: ReturnType<typeof fitLanes>;
+  /** The pixels of one unit of the diagram. */
+  readonly zoom: number;
+}
+
+const leastText = { pixels: 13, share: 0.7 } as const;
+/** The text grows only while the arrows have this much room. */
+const roomyPitch = 30;
+/** Above and below the lanes of a row. */
+export const rowPadding = 4;
+
+export const roomAbove = ({ sheet }: Row): number => (sheet.breaks.length > 0 ? headHeight : rowPadding);
+
+/** Where the picture of a range begins. An empty range shows what has led to it, and none begins amid the arrivals of a broadcast. */
+export function firstStepOf({ steps }: Exchange, from: number, to: number): number {
+  if (from > to) return Math.max(0, steps.slice(0, from).findLastIndex(isOpening));
+  const send = steps[from - 1]?.arrivals[0]?.send;
+  const goesOn = send?.folded === null && steps[from]?.arrivals[0]?.send === send;
+  return goesOn ? send.step : from;
+}
+
+/** A range in the fewest rows that are legible, and then in the largest text. Null if it has too many rows. */
+export function fitStretch(
+  exchange: Exchange,
+  options: LayoutOptions,
+  range: StepRange,
+  room: Room,
+): FittedStretch | null {
+  const from = firstStepOf(exchange, range.from, range.to);
+  const height = room.height - (headHeight * room.textSize) / sizes.fontSize;
+  const withText = (size: number): FittedStretch | null => {
+    const zoom = size / sizes.fontSize;
+    const width = room.width / zoom - namesWidth(exchange.trace.setup.processes);
+    const rows = wrap(exchange, options, { from, to: range.to, width });
+    if (rows === null) return null;
+    const free = rows.reduce((rest, row) => rest - roomAbove(row) - rowPadding, height / zoom);
+    return { rows, zoom, lanes: fitLanes(options.lanes.length, free / rows.length) };
+  };
+  const least = Math.max(leastText.pixels, leastText.share * room.textSize);
+  const smallest = withText(least);
+  if (smallest === null || smallest.lanes.pitch < roomyPitch) return smallest;
+  for (let size = room.textSize; size > least; size--) {
+    const larger = withText(size);
+    if (larger && larger.rows.length <= smallest.rows.length && larger.lanes.pitch >= roomyPitch) return larger;
+  }
+  return smallest;
+}
