@@ -90,7 +90,7 @@ export function reasonsForUncountedAck(context: ServerStep): readonly Sentence[]
   if (arrival?.message.type === 'UPTODATE') return sends('ACK') ? [why('acksUpToDate')] : [];
   if (arrival?.message.type !== 'ACK' || !startsEpoch(arrival.message.zxid)) return [];
   const before = statesAround(context)?.[0];
-  if (before?.role.type !== 'leader' || !before.role.serves) return [];
+  if (before?.role?.type !== 'leader' || !before.role.serves) return [];
   if (sends('UPTODATE')) return [why('lateAck')];
   const isUpToDate = handlers(before).some(({ sid, stage }) => sid === arrival.from && stage === 'upToDate');
   return isUpToDate && deedsIn(context.step).length === 0 ? [why('secondAck')] : [];
