@@ -73,3 +73,14 @@ test('a lecturer reads, scrolls, explains and presents the messages of an electi
     }
   });
 });
+
+test('a stop shows its messages from the first to the last, read and presented', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#lesson=all-or-nothing&stop=phase-2');
+  for (const place of ['lesson', 'slide']) {
+    if (place === 'slide') await page.getByTestId('lesson-present').dispatchEvent('click');
+    const boxes = page.getByTestId(place).getByTestId('message-rows').locator('[data-box]');
+    await expect(boxes.first()).toHaveText('logs commit');
+    for (const box of [boxes.first(), boxes.last()]) await expect(box).toBeInViewport({ ratio: 0.99 });
+  }
+});

@@ -3,7 +3,7 @@ import { replay, rewind } from '../../src/engine/kernel/run';
 import { boxText } from '../../src/engine/messages/box-text';
 import { nextArrowStep, xOfStep } from '../../src/engine/messages/layout';
 import { placeStep } from '../../src/engine/messages/place-step';
-import { rowsOf } from '../../src/engine/messages/rows';
+import { rowsOf, sceneOfRow, wrap } from '../../src/engine/messages/rows';
 import { sceneOf, sceneOfSheet } from '../../src/engine/messages/scene';
 import { emptySheet } from '../../src/engine/messages/sheet';
 import { act, actAfter, ms, order, p1, p2, p3, runFor } from '../kernel/toy';
@@ -25,6 +25,29 @@ describe('the layout of messages', () => {
     expect(drawn(trace, {}, 3).arrows).toMatchObject([
       { fate: 'flying', ended: null, x2: xOfStep(layoutOf(trace), 3) },
     ]);
+  });
+
+  it.each([20, 52])('ends an arrow in flight just before its receiver, with lanes %i apart', (lanePitch) => {
+    const layout = layoutOf(tell(booted(), 'hello', [p3]));
+    const { arrows, lanes } = sceneOf(layout, { left: 0, right: 999, playhead: 3, lanePitch });
+    expect(lanes[2].y - arrows[0].y2).toBe(lanePitch / 4);
+  });
+
+  it('fills a row only up to the playhead', () => {
+    const trace = runFor(tell(booted(), 'beg'), ms(25));
+    const [row] = wrap(exchangeIn(trace), options, { from: 0, to: 99, width: 999 });
+    expect(sceneOfRow(row, { playhead: 3 }).arrows).toEqual(drawn(trace, {}, 3).arrows);
+  });
+
+  it('breaks rows at the same steps if all labels have one width', () => {
+    const trace = [...'abcdefghij'].reduce((run, text) => runFor(tell(run, text), ms(25)), booted());
+    const [key, worksheet] = [undefined, 150].map((labelWidth) =>
+      rowsOf(exchangeIn(trace), { ...options, labelWidth }, { from: 0, to: 99, width: 400 }).map(({ boxes }) =>
+        boxes.map(({ step }) => step),
+      ),
+    );
+    expect(key.length).toBeGreaterThan(1);
+    expect(worksheet).toEqual(key);
   });
 
   it('never draws two arrows of a broadcast on one line', () => {

@@ -5,10 +5,11 @@ import { sizes } from '../../../engine/messages/scene-types';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import type { Room } from '../../layout/use-room';
 import { namesWidth } from './message-row';
-import { fitLanes, headHeight } from './viewport';
+import { fitLanes, headHeight, leastPitch } from './viewport';
 
 export interface FittedStretch {
   readonly rows: readonly Row[];
+  /** Those of all rows together. */
   readonly lanes: ReturnType<typeof fitLanes>;
   /** The pixels of one unit of the diagram. */
   readonly zoom: number;
@@ -45,7 +46,8 @@ export function fitStretch(
     const rows = wrap(exchange, options, { from, to: range.to, width });
     if (rows === null) return null;
     const free = rows.reduce((rest, row) => rest - roomAbove(row) - rowPadding, height / zoom);
-    return { rows, zoom, lanes: fitLanes(options.lanes.length, free / rows.length) };
+    const shown = laneCountOf(rows) * leastPitch > free ? rows.map(withoutIdleLanes) : rows;
+    return { rows: shown, zoom, lanes: fitLanes(laneCountOf(shown), free) };
   };
   const least = Math.max(leastText.pixels, leastText.share * room.textSize);
   const smallest = withText(least);
@@ -55,4 +57,16 @@ export function fitStretch(
     if (larger && larger.rows.length <= smallest.rows.length && larger.lanes.pitch >= roomyPitch) return larger;
   }
   return smallest;
+}
+
+const laneCountOf = (rows: readonly Row[]): number => rows.reduce((sum, { sheet }) => sum + sheet.tracks.size, 0);
+
+function withoutIdleLanes(row: Row): Row {
+  const { tracks, bundles } = row.sheet;
+  const ends = new Set(
+    bundles.flatMap(({ flights }) => flights.flatMap(({ send, message }) => [send.from, message.to])),
+  );
+  const busy = [...tracks.values()].filter(({ boxes, process }) => boxes.length > 0 || ends.has(process));
+  const kept = new Map(busy.map((track, i) => [track.process, { ...track, row: i }]));
+  return kept.size === 0 ? row : { ...row, sheet: { ...row.sheet, tracks: kept } };
 }

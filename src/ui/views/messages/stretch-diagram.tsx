@@ -56,7 +56,8 @@ export function StretchDiagram({ rows, lanes, zoom }: FittedStretch): JSX.Elemen
         const scene = sceneOfRow(row, { playhead: step, lanePitch: lanes.pitch, boxHeight: lanes.boxHeight });
         const top = topOf(scene, lanes.pitch);
         const breaks = scene.breaks.map((each) => ({ ...each, y: Math.max(each.y, top - headHeight / 2) }));
-        const [width, height] = [namesWidth(scene.lanes) + row.right, roomAbove(row) + lanes.height + rowPadding];
+        const width = namesWidth(scene.lanes) + row.right;
+        const height = roomAbove(row) + scene.lanes.length * lanes.pitch + rowPadding;
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the rows keep their order
           <div key={i}>
