@@ -25,7 +25,7 @@ interface RowLook {
 }
 
 /** Room to write by hand. */
-const blankWidth = 150;
+const blankWidth = 120;
 
 /** The rows of a range, with the lanes and the switch that the view has. Empty if nothing happens, and null if too much does. */
 export function messageRows(

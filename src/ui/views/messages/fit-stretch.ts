@@ -1,8 +1,7 @@
 import type { Exchange } from '../../../engine/messages/exchange-types';
 import type { LayoutOptions } from '../../../engine/messages/layout';
-import { isOpening, type Row, wrap } from '../../../engine/messages/rows';
+import { isOpening, type Row, type RowRange, wrap } from '../../../engine/messages/rows';
 import { sizes } from '../../../engine/messages/scene-types';
-import type { StepRange } from '../../../engine/trace-formats/step-range';
 import type { Room } from '../../layout/use-room';
 import { namesWidth } from './message-row';
 import { fitLanes, headHeight, leastPitch } from './viewport';
@@ -35,7 +34,7 @@ export function firstStepOf({ steps }: Exchange, from: number, to: number): numb
 export function fitStretch(
   exchange: Exchange,
   options: LayoutOptions,
-  range: StepRange,
+  range: Omit<RowRange, 'width'>,
   room: Room,
 ): FittedStretch | null {
   const from = firstStepOf(exchange, range.from, range.to);
