@@ -245,3 +245,10 @@ it('says why two clients hold a lock after a delete by hand', () => {
     'hold /lock at once. A does not know that its node',
   );
 });
+
+it('counts the voters that a reconfig has added before it says that a server waits', () => {
+  const waitsAfter = (commands: string) =>
+    toldIn(textOf('running-reconfig') + commands).claims.filter(({ kind }) => kind === 'waiting');
+  expect(waitsAfter('')).toEqual([]);
+  expect(waitsAfter('pause S4\nrun 1s\n').at(-1)?.says.values).toMatchObject({ need: 3, of: 5 });
+});

@@ -1,17 +1,19 @@
-import type { World } from '../../../../engine/kernel/world';
+import { isRunning, type World } from '../../../../engine/kernel/world';
 import { commonWait, isInReach, quorumWait, type Wait } from '../../../shared/faults/wait';
 import type { Faults } from '../../../shared/faults/with-faults';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
-import { configOf } from '../voter-lists';
 
 export const faults: Faults<ZooKeeper> = { waitIn, explains: ['tooFew', 'noSide'] };
 
 /** A leader in a minority steps down, so a wait lasts only if no voter reaches a quorum. */
 function waitIn(world: World<ZooKeeper>): Wait | null {
   const waits: Wait[] = [];
-  for (const { id, status } of world.processes) {
-    const config = configOf(world, id);
+  for (const server of world.processes) {
+    if (!isRunning(server)) continue;
+    const { id, status } = server;
+    // After a reconfig, the setup no longer has the voters by which it counts.
+    const { config } = server.state.context;
     if (status !== 'up' || !config.voters.includes(id)) continue;
     if (
       isQuorum(
