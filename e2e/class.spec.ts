@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import { createPageServer } from '../src/cli/page-server';
 import { attachRelay } from '../src/features/class/relay/relay';
@@ -139,6 +140,46 @@ test('a clicker gives a lecture to three phones @quick', async ({ browser }) => 
         .toMatchObject([{ isRight: false }]);
   } finally {
     for (const page of [projector, ...phones]) await page.context().close();
+    close();
+  }
+});
+
+test('projector and phone show the premise of a vote, and then the line of its answer', async ({ browser }) => {
+  const { address, close } = await serveUnder('/');
+  const projector = await device(browser, { width: 1280, height: 720 });
+  const phone = await device(browser, { width: 390, height: 844 });
+  const lecture = [
+    '## predict: Who leads?',
+    '~~~stage\nopen {servers: 3}\nrun settled\nfrom here\nask\nanswer 2\n~~~',
+    '> All logs are equal.',
+    '- S1\n- S3',
+    '> The largest id wins.',
+    '## slide: State',
+    `| a | b |\n| - | - |\n| \`votedFor\` | ${'a long explanation '.repeat(20)} |`,
+  ].join('\n\n');
+  try {
+    await projector.goto(`${address}#class=${secret}`);
+    await slowly(projector).toHaveURL(`${address}#class`);
+    await projector.goto(`${address}#lecture=${deflateRawSync(lecture).toString('base64url')}`);
+    await projector.getByTestId('lesson-present').dispatchEvent('click');
+    await phone.goto(await projector.getByTestId('qr-code').getAttribute('data-link'));
+    await projector.keyboard.press('PageDown');
+    const screens = [projector.getByTestId('slide'), phone];
+    for (const screen of screens) {
+      await slowly(screen.getByTestId('stop-line')).toHaveText('All logs are equal.');
+      await expect(screen.getByText(/All logs are equal|The largest id/)).toHaveCount(1);
+      await expect(screen.getByTestId('stop-claim')).toHaveCount(0);
+    }
+    await answer(phone, 1);
+    await projector.keyboard.press('PageDown');
+    await slowly(projector.getByTestId('class-votes')).toHaveText(['0', '1']);
+    await projector.keyboard.press('PageDown');
+    for (const screen of screens) await slowly(screen.getByTestId('stop-line')).toHaveText('The largest id wins.');
+
+    await projector.keyboard.press('PageDown');
+    expect(await phone.locator('td code').evaluate((code) => code.getClientRects().length)).toBe(1);
+  } finally {
+    for (const page of [projector, phone]) await page.context().close();
     close();
   }
 });

@@ -7,6 +7,7 @@ import { lessonOf } from '../../src/engine/lessons/contents';
 import { isMeant, plainText } from '../../src/engine/lessons/lesson';
 import { performLesson } from '../../src/engine/lessons/perform-lesson';
 import { ownPointsOf } from '../../src/engine/lessons/revised';
+import { voteLine } from '../../src/engine/lessons/vote-line';
 
 const lessons = shippedLessons();
 const library = shippedLibrary(entries);
@@ -80,6 +81,13 @@ describe.each(lessons)('the lesson $id', (lesson) => {
       ];
     });
     expect(long).toEqual([]);
+  });
+
+  it('gives each vote a premise, and a line for its answer, that fit under the headline', () => {
+    const lacking = texts()
+      .filter(({ stop }) => stop.kind === 'predict')
+      .filter((text) => [false, true].some((isTurned) => voteLine(text.stop, text, isTurned).length === 0));
+    expect(lacking.map(({ headline }) => headline)).toEqual([]);
   });
 
   it('names only processes of its runs, and has spaces in its Chinese', () => {

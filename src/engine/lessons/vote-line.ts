@@ -1,11 +1,21 @@
-import type { Block } from './lesson';
+import { textWidth } from '../text/text-width';
+import { phrasesIn } from './blocks';
+import { type Block, plainText } from './lesson';
 import type { PerformedStop } from './perform-lesson';
 import type { StopText } from './stop-text';
 
-/** The remarks of a prediction stand under the headline of its picture, instead of the run's sentence. */
-export const isVoteLine = (stop: PerformedStop, { type }: Block): boolean =>
-  stop.kind === 'predict' && !stop.hasNoRun && type === 'remark';
+/** Two lines on a projector, in ems. */
+const room = 80;
 
-/** The premise of a prediction or, once it is turned, the line that explains its answer. */
-export const voteLine = (stop: PerformedStop, { blocks, afterwards }: StopText, isTurned: boolean): readonly Block[] =>
-  (isTurned ? afterwards : blocks).filter((block) => isVoteLine(stop, block));
+/**
+ * The premise of a prediction or, once it is turned, the line that explains its answer. It stands under the headline, instead
+ * of the run's sentence. Remarks that do not fit there stay below the picture.
+ */
+export function voteLine(stop: PerformedStop, { blocks, afterwards }: StopText, isTurned: boolean): readonly Block[] {
+  if (stop.kind !== 'predict' || stop.hasNoRun) return [];
+  const remarks = (isTurned ? afterwards : blocks).filter(({ type }) => type === 'remark');
+  return remarks.length === 1 && textWidth(plainText(phrasesIn(remarks)), 1) <= room ? remarks : [];
+}
+
+export const isVoteLine = (stop: PerformedStop, text: StopText, block: Block): boolean =>
+  [false, true].some((isTurned) => voteLine(stop, text, isTurned).includes(block));

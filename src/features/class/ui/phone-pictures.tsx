@@ -87,7 +87,7 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
   // Otherwise a student can vote before the picture has arrived, so the premise does not wait for it.
   const line = hasArrived || !(isTurned || isBeforeQuestion) ? voteLine(stop, text, isTurned) : [];
   const below = (isTurned && hasArrived ? [...blocks, ...afterwards] : blocks).filter(
-    (block) => !isVoteLine(stop, block),
+    (block) => !isVoteLine(stop, text, block),
   );
   return (
     <>

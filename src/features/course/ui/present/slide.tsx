@@ -111,7 +111,7 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
   );
   const line =
     progress === 'arrived' ? voteLine(stop, text, isTurned) : keepsPremise ? voteLine(stop, text, false) : [];
-  const isBelow = (block: Block): boolean => block.type === 'remark' && !isVoteLine(stop, block);
+  const isBelow = (block: Block): boolean => block.type === 'remark' && !isVoteLine(stop, text, block);
   const remark = (progress === 'arrived' || isTurned || stop.kind === 'remember') && (
     <div className="slide-remark" data-testid="slide-remark">
       <Prose blocks={shown.filter(isBelow)} />
