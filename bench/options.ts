@@ -15,6 +15,7 @@ export const usualGroups = [
   'frames',
   'messages',
   'keys',
+  'pdf',
   'acts',
   'open',
   'loading',

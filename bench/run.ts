@@ -25,6 +25,7 @@ import { logFigures } from './groups/logs';
 import { memoryFigures } from './groups/memory';
 import { messageFigures } from './groups/messages';
 import { openFigures } from './groups/open';
+import { pdfFigures } from './groups/pdf';
 import { playFigures } from './groups/play';
 import { ruleFigures } from './groups/rules';
 import { seekFigures } from './groups/seek';
@@ -52,6 +53,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   acts: actFigures,
   messages: messageFigures,
   keys: keyFigures,
+  pdf: pdfFigures,
   open: openFigures,
   loading: loadingFigures,
   animation: animationFigures,

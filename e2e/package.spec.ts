@@ -65,6 +65,7 @@ test('the package has the data of every protocol, and the licences', () => {
     '## gifenc',
     '## uqr',
     '## Workbox',
+    'pdfjs-dist',
     'SIL OPEN FONT LICENSE',
     '## Ensemble',
   ])
