@@ -10,11 +10,12 @@ const expect = quickly.configure({ timeout: 40_000 });
 test.use({ serviceWorkers: 'allow', viewport: { width: 1280, height: 720 }, deviceScaleFactor: 1.5 });
 
 const drawn = (within, number) => within.locator(`.pdf-page[data-page="${number}"][data-state="drawn"]`);
-const open = (page, buffer) =>
-  page.getByTestId('lecture-open').setInputFiles({ name: 'week.pdf', mimeType: 'application/pdf', buffer });
+const open = (page, buffer, field = 'lecture-open') =>
+  page.getByTestId(field).setInputFiles({ name: 'week.pdf', mimeType: 'application/pdf', buffer });
 const cachedCount = (page) => page.evaluate(async () => (await (await caches.open('pdfjs')).keys()).length);
 
 test('the pages of a PDF reach the projector, the notes and the handout, also offline', async ({ page, browser }) => {
+  test.setTimeout(400_000);
   const library = readdirSync('dist', { recursive: true }).filter((path) => /pdfjs-dist-.*[/\\].*\./.test(path));
   expect(library.filter((path) => /quickjs|sandbox/.test(path))).toEqual([]);
   const server = createPageServer('dist');
@@ -69,7 +70,7 @@ test('the pages of a PDF reach the projector, the notes and the handout, also of
       expect(await cachedCount(page)).toBe(library.length);
     });
 
-    await test.step('a phone and a link have only the number', async () => {
+    await test.step('a phone and a link have only the number, until the PDF arrives', async () => {
       await page.goto(editor);
       await page.getByTestId('lecture-link').click();
       const link = await page.getByTestId('share-link').inputValue();
@@ -87,6 +88,9 @@ test('the pages of a PDF reach the projector, the notes and the handout, also of
       await expect(phone.getByTestId('class-page')).toContainText('Slide 1');
       await phone.goto(link);
       await expect(phone.getByTestId('pdf-page')).toHaveText(/Page 1.*does not have the PDF/);
+      phone.removeAllListeners('request');
+      await open(phone, samplePdf({ pages: 6 }), 'lecture-pdf');
+      await expect(drawn(phone, 1)).toBeVisible();
       await phone.close();
     });
   } finally {

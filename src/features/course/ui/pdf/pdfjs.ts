@@ -34,6 +34,8 @@ export async function openPdf(data: Uint8Array): Promise<Pdf | OpeningProblem> {
     cMapUrl: addressOf('cmaps/'),
     iccUrl: addressOf('iccs/'),
     standardFontDataUrl: addressOf('standard_fonts/'),
+    // PowerPoint embeds neither Arial nor Times. A substitute from the system can have other widths.
+    useSystemFonts: false,
     wasmUrl: addressOf('wasm/'),
     verbosity: library.VerbosityLevel.ERRORS,
   });

@@ -1,5 +1,5 @@
 // The pages of the PDFs that this browser has stored.
-import { getFile } from '../files/stored-files';
+import { fileEvents, getFile } from '../files/stored-files';
 import { type PageCache, pageCache } from './page-cache';
 import { type PdfQueue, pdfQueue } from './pdf-queue';
 import { openPdf } from './pdfjs';
@@ -11,6 +11,8 @@ export const withStoredPdf: PdfQueue = pdfQueue(async (id) => {
 });
 
 export const storedPages: PageCache = pageCache(withStoredPdf);
+fileEvents.addEventListener('put', storedPages.retry);
+globalThis.window?.addEventListener('online', storedPages.retry);
 
 /** What loads first. The pages ahead take the ranks from `ahead` on. */
 export const ranks = { shown: 0, ahead: 1, printed: 10, text: 11 } as const;
