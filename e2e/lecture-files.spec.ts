@@ -47,6 +47,17 @@ test('new pictures are scaled, stay upright and transparent, and lose their meta
   ]);
   expect(atob((await pictures.nth(1).getAttribute('src')).split(',')[1])).not.toMatch(/SECRET|Exif/);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('data:image');
+
+  const wide = await drawnPicture(page, { width: 3840, height: 200 });
+  for (const [head, width] of [
+    ['marp: true', 1920],
+    ['version: 2', 3840],
+  ]) {
+    await page.goto('/#teach');
+    const buffer = Buffer.from(`---\n${head}\n---\n# Inside\n\n![](data:image/png;base64,${wide.toString('base64')})`);
+    await page.getByTestId('lecture-open').setInputFiles({ name: 'deck.md', mimeType: 'text/markdown', buffer });
+    await expect(pictures).toHaveJSProperty('naturalWidth', width);
+  }
 });
 
 test('a dropped zip file keeps its PDF for as long as a lecture or an Undo needs it', async ({ page, context }) => {

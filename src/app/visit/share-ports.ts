@@ -1,5 +1,5 @@
 import { ownValue } from '../../engine/kernel/own-value';
-import { pdfIn } from '../../engine/lessons/pdf-in';
+import { pdfIn } from '../../engine/lessons/file-head';
 import { embedLink, iframeText } from '../../engine/sharing/embed-query';
 import { linkOf } from '../../engine/sharing/link';
 import { fitsLink, packLecture, withoutComments } from '../../features/lecture/model/lecture-link';

@@ -1,9 +1,9 @@
 import { strToU8, type UnzipFileInfo, unzipSync, zipSync } from 'fflate';
 import { decodeText } from '../text/decode-text';
 import { crc32Sum } from '../trace-formats/crc32';
+import { pdfIn } from './file-head';
 import { fileId } from './file-id';
 import { longestLesson, mostPdfBytes } from './lesson';
-import { pdfIn } from './pdf-in';
 import { longestPictureUses } from './pictures';
 
 type Bytes = Uint8Array<ArrayBuffer>;

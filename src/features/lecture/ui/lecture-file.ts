@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/kernel/describe';
+import { namesVersion, pdfIn } from '../../../engine/lessons/file-head';
 import {
   isOtherZip,
   isZip,
@@ -8,11 +9,11 @@ import {
   zipLecture,
 } from '../../../engine/lessons/lecture-zip';
 import { mostPdfBytes } from '../../../engine/lessons/lesson';
-import { pdfIn } from '../../../engine/lessons/pdf-in';
 import { readBlob } from '../../../engine/text/read-blob';
 import { saveFile } from '../../../ui/files/save-file';
 import type { Bytes } from '../../course/ui/files/file-database';
 import { browserFiles, getFile, putFile } from '../../course/ui/files/stored-files';
+import { withScaledPictures } from './scale-picture';
 
 type Read = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly problem: Sentence };
 
@@ -32,7 +33,8 @@ export async function readLectureFile(file: File, beside: readonly File[]): Prom
   const read = await readBlob(file, largestLessonFile);
   const pdfs = beside.filter(({ name, size }) => /\.pdf$/i.test(name) && size <= mostPdfBytes);
   if (read.ok && pdfIn(read.text) !== null) for (const pdf of pdfs) await putFile(await bytesOf(pdf));
-  return read;
+  // A saved lecture keeps its pictures as they are.
+  return read.ok && !namesVersion(read.text) ? { ok: true, text: await withScaledPictures(read.text) } : read;
 }
 
 async function readZip(file: File): Promise<Read> {

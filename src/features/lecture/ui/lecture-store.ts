@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { ownValue } from '../../../engine/kernel/own-value';
-import { pdfIn } from '../../../engine/lessons/pdf-in';
+import { pdfIn } from '../../../engine/lessons/file-head';
 import { picturesIn } from '../../../engine/lessons/pictures';
 import type { Shelf } from '../../../engine/sharing/shelf';
 import { type Stored, type Trouble, troubleOf } from '../../../engine/sharing/stored';

@@ -1,3 +1,4 @@
+import { isEmbedded, picturesIn, replacePictures } from '../../../engine/lessons/pictures';
 import { stripMetadata } from '../model/strip-metadata';
 
 /** In bytes, before scaling. */
@@ -18,6 +19,20 @@ export async function scalePicture(file: Blob): Promise<string> {
   } finally {
     bitmap.close();
   }
+}
+
+/** The same for the pictures inside a deck. One that cannot be drawn stays. */
+export async function withScaledPictures(markdown: string): Promise<string> {
+  const scaled = new Map<string, string>();
+  for (const source of picturesIn(markdown).filter(isEmbedded))
+    scaled.set(source, await scaleAddress(source).catch(() => source));
+  return replacePictures(markdown, (source) => scaled.get(source) ?? source);
+}
+
+/** The security policy forbids fetching a `data:` address. */
+async function scaleAddress(source: string): Promise<string> {
+  const binary = atob(source.slice(source.indexOf(',') + 1));
+  return scalePicture(new Blob([new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i))]));
 }
 
 async function smallVersion(file: Blob, bitmap: ImageBitmap): Promise<Blob> {
