@@ -43,7 +43,7 @@ describe('the zip file of a lecture', () => {
     ['with other files', { 'README.md': other, 'paper.pdf': other, ...both }],
   ])('opens after it was packed again %s', (_, files) => {
     const read = unzipLecture(zipSync(files), 'a.zip');
-    expect([isOtherZip(zipSync(files)), open(read.text).value.stops.length, read.pdf.bytes]).toEqual([false, 3, pdf]);
+    expect([isOtherZip(zipSync(files)), open(read.text).value.stops.length, read.pdf]).toEqual([false, 3, pdf]);
   });
 
   it.each([

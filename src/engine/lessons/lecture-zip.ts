@@ -10,7 +10,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
 type Values = Readonly<Record<string, string | number>>;
 
 export type Unzipped =
-  | { readonly ok: true; readonly text: string; readonly pdf: { readonly id: string; readonly bytes: Bytes } | null }
+  | { readonly ok: true; readonly text: string; readonly pdf: Bytes | null }
   | { readonly ok: false; readonly problem: { readonly id: string; readonly values: Values } };
 
 /** In bytes. A character has at most three. */
@@ -60,7 +60,7 @@ export function unzipLecture(zip: Uint8Array, file: string): Unzipped {
       room -= sizeOf(entry);
       if (room < 0) return tooLarge('*.pdf', largestZip);
       const bytes = extract(zip, entry);
-      if (fileId(bytes) === id) return { ok: true, text: decoded.text, pdf: { id, bytes } };
+      if (fileId(bytes) === id) return { ok: true, text: decoded.text, pdf: bytes };
     }
     return refuse('otherPdf', { name: lecture.name });
   } catch {

@@ -2,7 +2,6 @@ import { type JSX, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import { mostPictureBytes, mostPictureUseBytes } from '../../../engine/lessons/pictures';
-import { usePage } from '../../../state/page/use-page';
 import { buttonClass, Notice } from '../../../ui/controls';
 import { droppedFiles, isPicture } from './dropped-files';
 import { ProblemLine } from './problem-line';
@@ -16,7 +15,8 @@ export function AddPicture(): JSX.Element {
   const t = useWords();
   const desk = useDesk();
   const { at } = useEditing();
-  const id = usePage(({ where: { route } }) => (route.screen === 'edit' ? route.id : null));
+  // The nearest page is that of the stop.
+  const id = useStore(desk.main, ({ where: { route } }) => (route.screen === 'edit' ? route.id : null));
   const files = useStore(droppedFiles, ({ pictures }) => pictures);
   const isAboutThis = useStore(pictureOutcome, (outcome) => outcome.id === id);
   useEffect(() => {

@@ -12,7 +12,8 @@ import { mostPdfBytes } from '../../../engine/lessons/lesson';
 import { readBlob } from '../../../engine/text/read-blob';
 import { saveFile } from '../../../ui/files/save-file';
 import type { Bytes } from '../../course/ui/files/file-database';
-import { browserFiles, getFile, putFile } from '../../course/ui/files/stored-files';
+import { getFile, putFile } from '../../course/ui/files/stored-files';
+import { isPdf } from './dropped-files';
 import { withScaledPictures } from './scale-picture';
 
 type Read = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly problem: Sentence };
@@ -31,7 +32,7 @@ export async function saveLectureFile(name: string, text: string): Promise<void>
 export async function readLectureFile(file: File, beside: readonly File[]): Promise<Read> {
   if (/\.zip$/i.test(file.name) || isZip(await bytesOf(file.slice(0, 4)))) return readZip(file);
   const read = await readBlob(file, largestLessonFile);
-  const pdfs = beside.filter(({ name, size }) => /\.pdf$/i.test(name) && size <= mostPdfBytes);
+  const pdfs = beside.filter((each) => isPdf(each) && each.size <= mostPdfBytes);
   if (read.ok && pdfIn(read.text) !== null) for (const pdf of pdfs) await putFile(await bytesOf(pdf));
   // A saved lecture keeps its pictures as they are.
   return read.ok && !namesVersion(read.text) ? { ok: true, text: await withScaledPictures(read.text) } : read;
@@ -41,7 +42,7 @@ async function readZip(file: File): Promise<Read> {
   if (file.size > largestZip)
     return { ok: false, problem: { id: 'import.limit.file', values: { size: file.size, limit: largestZip } } };
   const read = unzipLecture(await bytesOf(file), file.name);
-  if (read.ok && read.pdf !== null) await browserFiles.put(read.pdf.id, read.pdf.bytes);
+  if (read.ok && read.pdf !== null) await putFile(read.pdf);
   return read;
 }
 
