@@ -65,6 +65,9 @@ test('a clicker gives a lecture to three phones @quick', async ({ browser }) => 
     await cat.keyboard.press('Enter');
 
     await press('PageDown');
+    for (const page of [projector, ann])
+      await slowly(page.locator('.stop-headline')).toHaveAttribute('data-progress', 'coming');
+    await press('PageDown');
     for (const phone of phones) await answer(phone, phone === cat ? 1 : 0);
     await slowly(ann.getByTestId('stop-picture')).toBeVisible();
     await slowly(projector.getByTestId('class-count')).toHaveText('3 of 3 have answered');
@@ -113,6 +116,9 @@ test('a clicker gives a lecture to three phones @quick', async ({ browser }) => 
     await press('Escape');
     await projector.goto(`${address}#lesson=the-log&stop=8`);
     await projector.getByTestId('lesson-present').dispatchEvent('click');
+    await slowly(bob.locator('[data-asking] .stop-headline')).toHaveAttribute('data-progress', 'coming');
+    await expect(bob.getByTestId('class-option')).toHaveCount(0);
+    await press('PageDown');
     await slowly(bob.getByTestId('class-option').first()).toContainText('S1');
     await answer(bob, 0);
     await press('PageDown');
@@ -123,7 +129,7 @@ test('a clicker gives a lecture to three phones @quick', async ({ browser }) => 
       await slowly(page.getByTestId('class-both')).toContainText('No vote for a candidate with an older log.');
 
     // More presses than the rest of the lesson needs.
-    for (let i = 0; i < 16; i++) await press('PageDown');
+    for (let i = 0; i < 20; i++) await press('PageDown');
     await slowly(cat.getByTestId('class-ended')).toContainText('You have no wrong answer.');
     const [download] = await Promise.all([
       projector.waitForEvent('download'),

@@ -81,7 +81,7 @@ test('a lecturer drops a deck, adds pictures, two runs and a vote, and gives it 
     'text=<svg onload',
   ];
   for (const sign of [...signs, ...more.map((_, i) => `text=More ${i + 1}`)]) {
-    await page.keyboard.press('PageDown');
+    for (const key of ['End', 'PageDown']) await page.keyboard.press(key);
     await expect(slide.locator(sign)).toBeVisible();
   }
   await expect(slide.getByRole('listitem').last()).toBeInViewport({ ratio: 0.9 });

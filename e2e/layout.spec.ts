@@ -35,6 +35,7 @@ test('a view fills the screen by a link, a button and a key, also in a talk', as
 test('the votes on a slide with three cards have 24 px', async ({ page }) => {
   await page.goto('/#lesson=electing-a-leader');
   await page.getByTestId('lesson-present').click();
+  await page.keyboard.press('PageDown');
   await expect.poll(() => smallest(page.getByTestId('slide').locator('.card .token-text'))).toBeGreaterThanOrEqual(24);
 });
 

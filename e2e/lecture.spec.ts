@@ -55,10 +55,11 @@ test('a lecturer adapts a lesson, adds a broken run and questions, and presents 
   await page.getByTestId('lesson-present').click();
   const slide = page.getByTestId('slide');
   await expect(slide).toContainText('Week 5 <b>');
+  await page.keyboard.press('PageDown');
   await expect(page.getByTestId('slide-remark').locator('em')).toHaveText('$1');
   await page.keyboard.press('PageDown');
   await expect(slide).toContainText('My crash');
-  for (let press = 0; press < 3; press++) await page.keyboard.press('PageDown');
+  for (let press = 0; press < 4; press++) await page.keyboard.press('PageDown');
   await expect(slide).toContainText('And now?');
   await expect(page.getByTestId('slide-options')).toContainText('Nothing');
 });
@@ -114,6 +115,7 @@ test('a stop can have each view, in the editor, on paper and on the projector', 
     states: 'discovery',
     algorithm: 'on LEADERINFO',
   })) {
+    await page.keyboard.press('End');
     await expect(page.getByTestId('slide').getByTestId(`stop-${view}`)).toContainText(sign);
     await page.keyboard.press('PageDown');
   }

@@ -141,7 +141,7 @@ export async function withPoll<T>(browser: Browser, address: string, use: (hash:
     await page.goto(`${address}#lesson=figure-8&stop=4`);
     await page.getByTestId('lesson-present').dispatchEvent('click');
     const link = await page.getByTestId('qr-code').getAttribute('data-link');
-    await page.keyboard.press('PageDown');
+    for (const key of ['PageDown', 'End']) await page.keyboard.press(key);
     return await use(`#${/join=.*/.exec(link ?? '')?.[0]}`);
   } finally {
     await context.close();

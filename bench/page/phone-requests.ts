@@ -26,7 +26,7 @@ export async function phoneRequests(dist: string): Promise<readonly string[]> {
     const paths = new Set<string>();
     phone.on('request', (request) => paths.add(new URL(request.url()).pathname));
     await phone.goto(link ?? '');
-    await projector.keyboard.press('PageDown');
+    for (const key of ['PageDown', 'End']) await projector.keyboard.press(key);
     await phone.getByTestId('stop-picture').waitFor();
     for (let seen = 0; seen < paths.size; ) {
       seen = paths.size;

@@ -119,7 +119,8 @@ async function giveClass(projector: Page, phone: Page, lecture: string): Promise
     await projector.keyboard.press('PageDown');
     await projector.getByTestId(result).first().waitFor();
   };
-  await vote('PageDown', phone.getByTestId('class-option').last(), 'class-votes');
+  await projector.keyboard.press('PageDown');
+  await vote('End', phone.getByTestId('class-option').last(), 'class-votes');
   await vote('PageUp', phone.getByTestId('class-option').first(), 'class-votes');
   await projector.keyboard.press('PageDown');
   await phone.locator('[data-testid=class-option][data-right=true]').waitFor();

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
+import { createTranslator } from '../../../../engine/i18n/translator';
 import { performLesson } from '../../../../engine/lessons/perform-lesson';
 import { readLesson } from '../../../../engine/lessons/read-lesson';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { createPage } from '../../../../state/page/create-page';
 import { entry, stillClock } from '../../../../state/player/player-fixture';
-import { sceneAt, toldRun } from '../../../../state/player/told-run';
+import { currentScene, sceneAt, secondsToRead, toldRun } from '../../../../state/player/told-run';
 import { playStretch, progressIn, stretchPlayer } from '../picture/stretch-player';
 import { givesAnswerAway } from './gives-answer-away';
+import { slideNames } from './slide-names';
 import { walkStop } from './stop-walk';
 
 const stage = (head, lines) => `## ${head}\n~~~stage\n${lines.join('\n')}\n~~~\n`;
@@ -41,7 +43,7 @@ function present(stretch = { ...stops[1].stretch }, isSealed = false) {
     }
     return seen;
   };
-  return { ...walk, now, wait, walkOut, stretch };
+  return { ...walk, clock, now, wait, walkOut, stretch };
 }
 
 it.each(['next', 'nextChapter'])('%s first completes a stop that plays', (press) => {
@@ -62,6 +64,35 @@ it.each([false, true])('a clicker rewinds a stop, and walks it by sentence (seal
   expect(seen.at(-1).progress).toBe('arrived');
   expect(walkOut('previous')).toHaveLength(seen.length);
   expect(walkOut('stepForward')).toEqual(seen);
+});
+
+it('a press plays a waiting stop, and each sentence stays until it is read', () => {
+  const { takes, now, clock, stretch } = present();
+  now().stopAt(stretch.from);
+  takes('next');
+  const frameMs = 50;
+  const shownMs = new Map();
+  for (let wallMs = 0; clock.isWaiting(); wallMs += frameMs) {
+    clock.frame(wallMs);
+    shownMs.set(currentScene(now()), (shownMs.get(currentScene(now())) ?? 0) + frameMs);
+  }
+  expect(now().playhead).toBe(stretch.to);
+  const passing = [...shownMs].slice(1, -1);
+  expect(passing.length).toBeGreaterThan(2);
+  for (const [scene, ms] of passing)
+    expect(ms + frameMs).toBeGreaterThanOrEqual(1000 * secondsToRead(scene, createTranslator('en')));
+});
+
+it('the list of slides names none that could answer an open question', () => {
+  const names = (...seen) => slideNames(stops, seen, 'en', createTranslator('en'));
+  const [answer, last] = [
+    { stop: 1, isTurned: true },
+    { stop: 3, isTurned: false },
+  ];
+  expect(names()).toEqual(['One leads.', 'Predict: And now?', '…', '…']);
+  expect(names(answer).slice(2)).toEqual(['…', '…']);
+  expect(names(last).slice(2)).toEqual(['…', 'By hand.']);
+  expect(names(answer, last).slice(2)).toEqual(['It commits.', 'By hand.']);
 });
 
 it('fast presses do not get past the end of a stop', () => {
