@@ -48,7 +48,9 @@ export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.E
   // A picture that arrives late goes below the ballot. Otherwise the options would move under the student's finger.
   const [earlyPoll, setEarlyPoll] = useState<unknown>(null);
   if (stop === null && poll !== null && earlyPoll !== poll.id) setEarlyPoll(poll.id);
-  const isBallotFirst = hasBallot && (stop === null || (earlyPoll === poll?.id && poll?.split === null));
+  const isBeforeQuestion = stop !== null && aside === null && moment !== undefined && moment.at < stop.stretch.to;
+  const isBallotFirst =
+    hasBallot && !isBeforeQuestion && (stop === null || (earlyPoll === poll?.id && poll?.split === null));
   const ballot = (isRevealed: boolean): JSX.Element | false =>
     hasBallot && !isBallotFirst && <Ballot {...{ pictures, session, scene, stop, isRevealed }} />;
   return (

@@ -54,7 +54,7 @@ function SlideList({ names, at, jump, close }: SlideListProps): JSX.Element {
   };
   useEffect(() => field.current?.focus(), []);
   useEffect(() => void list.current?.children[chosen]?.scrollIntoView({ block: 'center' }), [chosen]);
-  // The keys also come from the notes window, and then no element gets them.
+  // Digits can come before the field has the focus, or while a row has it.
   useKeys('dialog', ({ key, target }) => {
     const way = ways[key];
     if (way !== undefined) setTyped(String(Math.max(1, Math.min((exists ? chosen : at) + 1 + way, names.length))));
