@@ -78,7 +78,10 @@ test('a stop shows its messages from the first to the last, read and presented',
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#lesson=all-or-nothing&stop=phase-2');
   for (const place of ['lesson', 'slide']) {
-    if (place === 'slide') await page.getByTestId('lesson-present').dispatchEvent('click');
+    if (place === 'slide') {
+      await page.getByTestId('present-here').click();
+      await page.keyboard.press('PageDown');
+    }
     const boxes = page.getByTestId(place).getByTestId('message-rows').locator('[data-box]');
     await expect(boxes.first()).toHaveText('logs commit');
     for (const box of [boxes.first(), boxes.last()]) await expect(box).toBeInViewport({ ratio: 0.99 });

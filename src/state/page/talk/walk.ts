@@ -72,8 +72,9 @@ export function walkOver(
       const start = startOfComparison(pairOf(page));
       if (start !== null) return arrive(start);
       const next = goal ?? stopAfter(runs());
+      // Idle time can follow the last step. A press that only passed it would seem lost.
+      if ((next === null || runs().every(hasEnded)) && leave()) return;
       if (next === null) {
-        if (leave()) return;
         // A run that never comes to rest has more to say than the page knows.
         if (!runs().every(hasEnded)) currentState(page).play();
         return;
