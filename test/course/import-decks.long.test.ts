@@ -78,6 +78,9 @@ it.each([
   '---\n# A\na\n\n---\n# B\nb',
 ])('finds two slides in %j', (text) => expect(bodiesOf(text)).toEqual(['a', 'b']));
 
+it('begins no slide at a tag inside a stop', () =>
+  expect(bodiesOf('## slide: A\n\n<div>a</div>\n\n<h2>b</h2>\n\n<hr>')).toEqual(['a\n\n### b']));
+
 it('names the lines of the file, and the layout once', () => {
   const text = '# A\n<div\n class="a">a<br>b</div><div>c</div>\n\n## B\n<img src="a.png">\n';
   expect(notesOf(text)).toEqual(['layout 2', 'picture 6']);

@@ -34,7 +34,8 @@ function blockSign(name: string, lists: string[], { mask }: Conversion): string 
   if (name === 'ul' || name === 'ol') lists.push(name === 'ul' ? '-  ' : '1. ');
   if (name === '/ul' || name === '/ol') lists.pop();
   if (name === 'li') return `\n${mask('   '.repeat(lists.slice(1, deepestList).length) + (lists.at(-1) ?? '- '))}`;
-  return /^h\d$/.test(name) ? `\n${mask(`${'#'.repeat(Number(name[1]))} `)}` : '\n\n';
+  // A higher level would end a stop.
+  return /^h\d$/.test(name) ? `\n${mask(`${'#'.repeat(Math.max(3, Number(name[1])))} `)}` : '\n\n';
 }
 
 const deepestList = 8;

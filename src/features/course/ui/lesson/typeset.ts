@@ -1,7 +1,8 @@
 import fontAddress from '@fontsource/stix-two-math/files/stix-two-math-latin-400-normal.woff2?url';
 import temml from 'temml';
 import address from 'temml/dist/Temml-Local.css?url';
-import { formulaOptions, type Macros, macrosOf, mistakeOf } from '../../../../engine/lessons/formulas';
+import { oncePer } from '../../../../engine/kernel/once-per';
+import { formulaOptions, macrosOf, mistakeOf } from '../../../../engine/lessons/formulas';
 import type { Phrase } from '../../../../engine/lessons/lesson';
 
 export const styles = address;
@@ -16,7 +17,7 @@ export const fontLoaded: Promise<unknown> = new FontFace('Ensemble Math', `url("
   })
   .catch(() => undefined);
 
-const macrosByLecture = new WeakMap<readonly Phrase[], Macros>();
+const macrosIn = oncePer(macrosOf);
 
 /** Draws TeX as MathML, or returns what is wrong with it. */
 export function typeset(
@@ -25,7 +26,5 @@ export function typeset(
   displayMode: boolean,
   lecture: readonly Phrase[],
 ): string | null {
-  const macros = macrosByLecture.get(lecture) ?? macrosOf(lecture);
-  macrosByLecture.set(lecture, macros);
-  return mistakeOf(() => temml.render(tex, element, formulaOptions(tex, displayMode, macros)));
+  return mistakeOf(() => temml.render(tex, element, formulaOptions(tex, displayMode, macrosIn(lecture))));
 }
