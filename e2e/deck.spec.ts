@@ -88,26 +88,30 @@ test('a lecturer drops a deck, adds pictures, two runs and a vote, and gives it 
   expect(errors).toEqual([]);
 });
 
-test('a dropped deck is converted, and its formulas have their macros and their font, also offline', async ({
-  page,
-  context,
-}) => {
-  const formula = String.raw`\sqrt{\frac{\Q}{2}} + \underbrace{a + b + c}_{n} = \begin{cases} 1 \\ 2 \\ 3 \end{cases}`;
-  const text = `# A\n\n<center>Quorums</center>\n\n$$${formula}$$\n\n???\nSECRET\n\n---\n\n# B\n\n$\\gdef\\Q{\\mathcal{Q}}$`;
-  const slide = page.getByTestId('slide');
-  const hasFont = () => page.evaluate(() => [...document.fonts].some(({ family }) => family.includes('Math')));
-  await page.goto('/');
-  await expect(page.locator('html')).toHaveAttribute('data-kept');
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  expect(await hasFont()).toBe(false);
-  await hand(page, 'drop', 'week.md', 'text/markdown', text);
-  await expect(slide.locator('msqrt')).toContainText('𝒬', { timeout: 60_000 });
-  await expect(slide).not.toContainText(/center|SECRET/);
-  await context.setOffline(true);
-  await page.reload();
-  await page.getByTestId('lesson-present').click();
-  await expect(slide.locator('msqrt')).toContainText('𝒬');
-  await expect.poll(hasFont).toBe(true);
-  const widthOf = async (selector) => (await slide.locator(selector).last().boundingBox()).width;
-  expect(await widthOf('mo:text("⏟")')).toBeGreaterThan(0.9 * (await widthOf('munder')));
+test.describe('with a service worker', () => {
+  test.use({ serviceWorkers: 'allow' });
+
+  test('a dropped deck is converted, and its formulas have their macros and their font, also offline', async ({
+    page,
+    context,
+  }) => {
+    const formula = String.raw`\sqrt{\frac{\Q}{2}} + \underbrace{a + b + c}_{n} = \begin{cases} 1 \\ 2 \\ 3 \end{cases}`;
+    const text = `# A\n\n<center>Quorums</center>\n\n$$${formula}$$\n\n???\nSECRET\n\n---\n\n# B\n\n$\\gdef\\Q{\\mathcal{Q}}$`;
+    const slide = page.getByTestId('slide');
+    const hasFont = () => page.evaluate(() => [...document.fonts].some(({ family }) => family.includes('Math')));
+    await page.goto('/');
+    await expect(page.locator('html')).toHaveAttribute('data-kept');
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    expect(await hasFont()).toBe(false);
+    await hand(page, 'drop', 'week.md', 'text/markdown', text);
+    await expect(slide.locator('msqrt')).toContainText('𝒬', { timeout: 60_000 });
+    await expect(slide).not.toContainText(/center|SECRET/);
+    await context.setOffline(true);
+    await page.reload();
+    await page.getByTestId('lesson-present').click();
+    await expect(slide.locator('msqrt')).toContainText('𝒬');
+    await expect.poll(hasFont).toBe(true);
+    const widthOf = async (selector) => (await slide.locator(selector).last().boundingBox()).width;
+    expect(await widthOf('mo:text("⏟")')).toBeGreaterThan(0.9 * (await widthOf('munder')));
+  });
 });
