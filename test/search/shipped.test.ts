@@ -20,6 +20,10 @@ describe('the search over all that is shipped', () => {
     expect(new Set(findables.map(({ kind }) => kind))).toEqual(new Set(kinds));
   });
 
+  it('has the premise of a vote in the text of its stop', () => {
+    expect(findables.find(({ stopId }) => stopId === 'two-of-three-disks')?.answer).toContain('A3 will die');
+  });
+
   it('has no hint for something that does not exist', () => {
     const links = new Set(findables.map(linkTo));
     const hinted = library.hints.flatMap((each) => [

@@ -64,7 +64,7 @@ const textOf = ({ kind }: Stop, { blocks }: Body): string =>
   withGaps(
     blocks
       .flatMap((block) => {
-        if (block.type === 'paragraph') return plainText(block.phrases);
+        if (block.type === 'paragraph' || block.type === 'remark') return plainText(block.phrases);
         return !('items' in block) || kind === 'predict' || kind === 'break' ? [] : block.items.map(plainText);
       })
       .join(' '),
