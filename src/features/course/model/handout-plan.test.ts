@@ -13,16 +13,16 @@ function plan(stops, hasAnswers) {
 }
 const starts = (stops) => stops.map(({ stretches }) => stretches.map(({ hasStart }) => hasStart));
 const indexes = (stops) => stops.map(({ index }) => index);
-const first = watch('open {servers: 3}; run 50ms');
+const first = watch('open {servers: 3}; run 5s');
 
 describe('a handout prints the start of a stop', () => {
   it.each([
-    ['run 50ms', false],
-    ['open {servers: 3}; run 50ms; from here; run 50ms', false],
-    ['run 50ms; from here', false],
-    ['run 50ms; from here; run 50ms', true],
-    ['open {servers: 5}; run 50ms; from here; run 50ms', true],
-    ['open {servers: 3}; run 10ms; crash S1; run 40ms; from here; crash S2; run 50ms', true],
+    ['run 5s', false],
+    ['open {servers: 3}; run 5s; from here; run 5s', false],
+    ['run 5s; from here', false],
+    ['run 5s; from here; run 5s', true],
+    ['open {servers: 5}; run 5s; from here; run 5s', true],
+    ['open {servers: 3}; run 1s; crash S1; run 4s; from here; crash S2; run 5s', true],
   ])('only if it is a new picture: %s', (lines, hasStart) => {
     expect(starts(plan([first, watch(lines)], true).rest)).toEqual([[true], [hasStart]]);
   });
@@ -31,10 +31,10 @@ describe('a handout prints the start of a stop', () => {
 describe('a handout with predictions', () => {
   const stops = [
     first,
-    predict('run 50ms; ask; run 50ms'),
-    watch('run 50ms'),
-    predict('ask; run 50ms'),
-    predict('open {servers: 5}; ask; run 50ms'),
+    predict('run 5s; ask; run 5s'),
+    watch('run 5s'),
+    predict('ask; run 5s'),
+    predict('open {servers: 5}; ask; run 5s'),
     predict('no run'),
   ];
 
