@@ -247,8 +247,8 @@ it('says why two clients hold a lock after a delete by hand', () => {
 });
 
 it('counts the voters that a reconfig has added before it says that a server waits', () => {
-  const waitsAfter = (commands: string) =>
-    toldIn(textOf('running-reconfig') + commands).claims.filter(({ kind }) => kind === 'waiting');
-  expect(waitsAfter('')).toEqual([]);
-  expect(waitsAfter('pause S4\nrun 1s\n').at(-1)?.says.values).toMatchObject({ need: 3, of: 5 });
+  const waitAfter = (commands: string) =>
+    story.waiting(perform(scriptOf(textOf('running-reconfig') + commands, all)).trace);
+  expect(waitAfter('')).toBeNull();
+  expect(waitAfter('pause S4\nrun 1s\n').claim.says.values).toMatchObject({ need: 3, of: 5 });
 });
