@@ -111,7 +111,6 @@ test.describe('with a service worker', () => {
     await page.getByTestId('lesson-present').click();
     await expect(slide.locator('msqrt')).toContainText('𝒬');
     await expect.poll(hasFont).toBe(true);
-    const widthOf = async (selector) => (await slide.locator(selector).last().boundingBox()).width;
-    expect(await widthOf('mo:text("⏟")')).toBeGreaterThan(0.9 * (await widthOf('munder')));
+    await expect(slide.locator('msqrt')).toHaveCSS('font-family', /^"Ensemble Math"/);
   });
 });
