@@ -165,6 +165,7 @@ test('projector and phone show the premise of a vote, and then the line of its a
   ].join('\n\n');
   try {
     await projector.goto(`${address}#class=${secret}`);
+    await slowly(projector.getByTestId('class-code')).toBeVisible();
     await slowly(projector).toHaveURL(`${address}#class`);
     await projector.goto(`${address}#lecture=${deflateRawSync(lecture).toString('base64url')}`);
     await projector.getByTestId('lesson-present').dispatchEvent('click');
