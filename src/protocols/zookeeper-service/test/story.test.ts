@@ -247,8 +247,10 @@ it('says why two clients hold a lock after a delete by hand', () => {
 });
 
 it('counts the voters that a reconfig has added before it says that a server waits', () => {
-  const waitAfter = (commands: string) =>
-    story.waiting(perform(scriptOf(textOf('running-reconfig') + commands, all)).trace);
+  const waitAfter = (commands: string) => {
+    const script = scriptOf(textOf('running-reconfig') + commands, all);
+    return script.entry.story.waiting(perform(script).trace);
+  };
   expect(waitAfter('')).toBeNull();
   expect(waitAfter('pause S4\nrun 1s\n').claim.says.values).toMatchObject({ need: 3, of: 5 });
 });
