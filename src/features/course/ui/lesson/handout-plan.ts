@@ -1,8 +1,8 @@
-import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
-import type { Stretch } from '../../../engine/lessons/staging';
-import { lastStep, stepAt } from '../../../engine/runs/timeline';
-import { fingerprint } from '../../../engine/sharing/fingerprint';
-import { isSame } from '../../../engine/trace-formats/difference';
+import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
+import type { Stretch } from '../../../../engine/lessons/staging';
+import { lastStep, stepAt } from '../../../../engine/runs/timeline';
+import { fingerprint } from '../../../../engine/sharing/fingerprint';
+import { isSame } from '../../../../engine/trace-formats/difference';
 
 /** A stretch on paper. Its end is always printed. */
 export interface PlannedStretch {

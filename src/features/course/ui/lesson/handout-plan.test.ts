@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { performLesson } from '../../../engine/lessons/perform-lesson';
-import { readLesson } from '../../../engine/lessons/read-lesson';
-import { entry } from '../../../state/player/player-fixture';
+import { performLesson } from '../../../../engine/lessons/perform-lesson';
+import { readLesson } from '../../../../engine/lessons/read-lesson';
+import { entry } from '../../../../state/player/player-fixture';
 import { planHandout } from './handout-plan';
 
 const stop = (kind, lines) => `## ${kind}: Headline\n~~~stage\n${lines.replaceAll('; ', '\n')}\n~~~\n`;
