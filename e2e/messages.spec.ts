@@ -79,8 +79,9 @@ test('a stop shows its messages from the first to the last, read and presented',
   await page.goto('/#lesson=all-or-nothing&stop=phase-2');
   for (const place of ['lesson', 'slide']) {
     if (place === 'slide') {
-      await page.getByTestId('present-here').click();
-      await page.keyboard.press('PageDown');
+      await page.getByTestId('lesson-present').dispatchEvent('click');
+      await expect(page.getByTestId('slide').getByTestId('message-rows')).toBeVisible();
+      await page.keyboard.press('End');
     }
     const boxes = page.getByTestId(place).getByTestId('message-rows').locator('[data-box]');
     await expect(boxes.first()).toHaveText('logs commit');

@@ -61,7 +61,10 @@ export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }
   const dragging = useScrolling(scroller, (pixels) => scrollBy(pixels / zoom));
   useGlide(picture, left, step);
   // While the run plays, each step has another lane, and following them would shake the picture.
-  const acting = isPlaying ? -1 : scene.lanes.findIndex(({ process }) => process === exchange.steps[step]?.process);
+  const acting =
+    isPlaying || lanes.height <= room + 1
+      ? -1
+      : scene.lanes.findIndex(({ process }) => process === exchange.steps[step]?.process);
   useLayoutEffect(() => {
     if (acting < 0 || scroller.current === null) return;
     const [highest, lowest] = [acting * lanes.pitch * zoom, ((acting + 1) * lanes.pitch - room) * zoom];

@@ -1,5 +1,6 @@
-import { use, useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
-import { useWords } from '../../../engine/i18n/use-words';
+import { use, useEffect, useLayoutEffect, useMemo, useReducer, useSyncExternalStore } from 'react';
+import { steadyTranslator } from '../../../engine/i18n/steady-translator';
+import { onTexts, type Translate } from '../../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { exchangeOf } from '../../../engine/messages/exchange';
@@ -8,6 +9,7 @@ import { type Layout, layOut, nextArrowStep } from '../../../engine/messages/lay
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import { offerViewStops } from '../../../state/page/talk/view-stops';
+import { usePage } from '../../../state/page/use-page';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { watched } from '../../../state/player/watched';
 import { lateData } from '../../late/late';
@@ -25,7 +27,9 @@ const [stepsInSlice, mostMsInRender] = [1000, 30];
 
 /** The diagram of the watched run. A long run is read in slices, so that the page answers. Null until they reach the playhead. */
 export function useMessageLayout(): LaidOut | null {
-  const t = useWords();
+  const language = usePage((page) => page.language);
+  const translator = (): Translate => steadyTranslator(language);
+  const t = useSyncExternalStore(onTexts, translator, translator);
   const entry = usePlayer((state) => state.entry);
   const annotator = use(annotatorOf(entry)(entry.protocol.id));
   const trace = useCalmPlayer(currentTrace);
