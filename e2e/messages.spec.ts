@@ -79,7 +79,7 @@ test('a stop shows its messages from the first to the last, read and presented',
   await page.goto('/#lesson=all-or-nothing&stop=phase-2');
   for (const place of ['lesson', 'slide']) {
     if (place === 'slide') {
-      await page.getByTestId('lesson-present').dispatchEvent('click');
+      await page.getByTestId('present-here').click();
       await expect(page.getByTestId('slide').getByTestId('message-rows')).toBeVisible();
       await page.keyboard.press('End');
     }
