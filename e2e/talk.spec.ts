@@ -53,13 +53,15 @@ test('a lecturer jumps among 500 slides, takes detours, and projects no private 
   const tick = page.locator('.slide [data-right=true]');
   await expect(tick).toBeVisible();
 
-  for (const wayBack of [['End', 'PageDown'], ['Home', 'PageUp'], ['Escape']]) {
+  // Each opens another run, because a search for the open one can lead to one of its sentences.
+  const detours = { 'Paxos duel': ['End', 'PageDown'], 'rec-3-lost': ['Home', 'PageUp'], 'main-job': ['Escape'] };
+  for (const [query, wayBack] of Object.entries(detours)) {
     await press(page, '/');
-    await page.getByTestId('find').fill('Paxos duel');
+    await page.getByTestId('find').fill(query);
     await press(page, 'Enter');
     await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
     await press(page, ...wayBack);
-    await expect(tick).toBeVisible();
+    await expect(tick, query).toBeVisible();
   }
 
   await press(page, 'Escape');
