@@ -53,15 +53,16 @@ test('a lecturer jumps among 500 slides, takes detours, and projects no private 
   const tick = page.locator('.slide [data-right=true]');
   await expect(tick).toBeVisible();
 
-  // Each opens another run, because a search for the open one can lead to one of its sentences.
-  const detours = { 'Paxos duel': ['End', 'PageDown'], 'rec-3-lost': ['Home', 'PageUp'], 'main-job': ['Escape'] };
-  for (const [query, wayBack] of Object.entries(detours)) {
+  for (const wayBack of [['PageDown'], ['Home', 'PageUp'], ['Escape']]) {
     await press(page, '/');
-    await page.getByTestId('find').fill(query);
+    await page.getByTestId('find').fill('Paxos duel');
     await press(page, 'Enter');
     await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
+    await press(page, 'End');
+    // The story can go on after the last command of its scenario.
+    while (await page.getByTestId('presenter-next').isEnabled()) await press(page, 'PageDown');
     await press(page, ...wayBack);
-    await expect(tick, query).toBeVisible();
+    await expect(tick, wayBack.join()).toBeVisible();
   }
 
   await press(page, 'Escape');
