@@ -55,6 +55,13 @@ describe('a lecture about a crash', () => {
     expect(second.trace.steps.length).toBeGreaterThan(stretch.trace.steps.length);
   });
 
+  it('shows every server beside an offered question', () => {
+    const speech = { language: 'en', words: createTranslator('en') };
+    const shownFor = (picture) =>
+      performAlone(offeredQuestions({ ...crash, picture }, undefined, speech)[0], library).value.picture;
+    expect(['states', 'algorithm', 'logs'].map(shownFor)).toEqual(['disks', 'disks', 'logs']);
+  });
+
   it('takes a question that is still empty, and marks nothing', () => {
     const { answer, texts } = performAlone(openQuestion(crash, null), library).value;
     expect([answer, texts.en.choices.length]).toEqual([null, 2]);

@@ -113,7 +113,8 @@ function questionOf(exercise: LiveExercise, moment: Moment, { language, words }:
     kind: 'predict',
     stretch,
     second: sequelTo(stretch, exercise.whole),
-    picture: moment.picture,
+    // Beside the options, a view replaces the cards. These two show one role at a time, which the question need not be about.
+    picture: moment.picture === 'states' || moment.picture === 'algorithm' ? 'disks' : moment.picture,
     answer: options.findIndex(({ name }) => name === answer),
     texts: textsWith({
       headline: say(asks),
