@@ -23,6 +23,8 @@ export function textChunkName(module) {
     /(real-logs[/\\])?([^/\\]+)[/\\]words[/\\]([\w-]+)\.json$/.exec(module ?? '') ?? [];
   if (folder === 'algorithm') return `algorithm-${language}-later`;
   if (folder !== undefined) return `${folder}${logs === undefined ? '' : '-logs'}-${language}-all`;
+  const [, ofExport] = /[/\\]i18n[/\\]([\w-]+)[/\\]export\.json$/.exec(module ?? '') ?? [];
+  if (ofExport !== undefined) return `export-${ofExport}-later`;
   const [, page, later] = /[/\\]i18n[/\\](english|chinese)(-later)?\.ts$/.exec(module ?? '') ?? [];
   return page === undefined
     ? null

@@ -1,4 +1,5 @@
 import { type ComponentType, Fragment, type JSX, useEffect } from 'react';
+import { loadExportTexts } from '../engine/i18n/load-texts';
 import type { Registry } from '../engine/runs/registry';
 import type { Workshop } from '../state/page/compare/second-run';
 import type { OverviewId, PageStore } from '../state/page/contract';
@@ -144,6 +145,7 @@ async function exporting(page: PageStore) {
   const [{ ExportDialog }, { sharePorts }] = await Promise.all([
     import('../features/share/ui/export/export-dialog'),
     loadVisit(),
+    loadExportTexts(page.getState().language),
   ]);
   const ports = sharePorts(page, window.location);
   return () => <ExportDialog ports={ports} />;

@@ -2,6 +2,7 @@ import { chinese } from './chinese';
 import { chineseLater } from './chinese-later';
 import type { Catalogue } from './translator';
 import cli from './zh-CN/cli.json' with { type: 'json' };
+import exportTexts from './zh-CN/export.json' with { type: 'json' };
 
 /** The Simplified Chinese texts of the page and of the command line. */
-export const catalogue: Catalogue = { ...chinese, ...chineseLater, cli };
+export const catalogue: Catalogue = { ...chinese, ...chineseLater, export: exportTexts, cli };

@@ -8,7 +8,6 @@ import costs from './zh-CN/costs.json' with { type: 'json' };
 import course from './zh-CN/course.json' with { type: 'json' };
 import events from './zh-CN/events.json' with { type: 'json' };
 import exchange from './zh-CN/exchange.json' with { type: 'json' };
-import exportTexts from './zh-CN/export.json' with { type: 'json' };
 import find from './zh-CN/find.json' with { type: 'json' };
 import hands from './zh-CN/hands.json' with { type: 'json' };
 import history from './zh-CN/history.json' with { type: 'json' };
@@ -44,7 +43,6 @@ export const chineseLater: Catalogue = {
   lecture,
   events,
   exchange,
-  export: exportTexts,
   find,
   hands,
   history,

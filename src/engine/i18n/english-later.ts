@@ -7,7 +7,6 @@ import costs from './en/costs.json' with { type: 'json' };
 import course from './en/course.json' with { type: 'json' };
 import events from './en/events.json' with { type: 'json' };
 import exchange from './en/exchange.json' with { type: 'json' };
-import exportTexts from './en/export.json' with { type: 'json' };
 import find from './en/find.json' with { type: 'json' };
 import hands from './en/hands.json' with { type: 'json' };
 import history from './en/history.json' with { type: 'json' };
@@ -44,7 +43,6 @@ export const englishLater: Catalogue = {
   lecture,
   events,
   exchange,
-  export: exportTexts,
   find,
   hands,
   history,

@@ -15,6 +15,10 @@ const forDialogs: TextSource = {
   en: async () => (await import('./english-later')).englishLater,
   'zh-CN': async () => (await import('./chinese-later')).chineseLater,
 };
+const forExports: TextSource = {
+  en: async () => ({ export: (await import('./en/export.json')).default }),
+  'zh-CN': async () => ({ export: (await import('./zh-CN/export.json')).default }),
+};
 const loading = new Map<Load, Promise<void>>();
 
 type Files = Readonly<Record<string, () => Promise<CompiledCatalogue[string]>>>;
@@ -41,6 +45,12 @@ export async function loadTexts(language: LanguageTag): Promise<void> {
 /** Loads the same, without the texts of dialogs. */
 export async function loadFirstTexts(language: LanguageTag): Promise<void> {
   await Promise.all(sources.map((source) => source[language]).map(loadInto(language)));
+}
+
+/** The texts of reports, figures and handouts load only with their dialog. */
+export function loadExportTexts(language: LanguageTag): Promise<void> {
+  addTextSource(forExports);
+  return loadTexts(language);
 }
 
 const loadInto =

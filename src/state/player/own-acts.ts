@@ -16,7 +16,7 @@ export function headingOf(state: PlayerState, t: Translate): Pick<PlayerState, '
 
 /** A request has no full stop, but needs one between other sentences. */
 export const withFullStop = (text: string, t: Translate): string =>
-  t('export.handout.sentence', { text: text.replace(/[.。]$/, '') });
+  t('share.sentence', { text: text.replace(/[.。]$/, '') });
 
 /** More would not fit above a picture. */
 const mostActs = 5;
