@@ -1,6 +1,5 @@
-import { use, useEffect, useLayoutEffect, useMemo, useReducer, useSyncExternalStore } from 'react';
-import { steadyTranslator } from '../../../engine/i18n/steady-translator';
-import { onTexts, type Translate } from '../../../engine/i18n/translator';
+import { use, useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
+import { createTranslator } from '../../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { exchangeOf } from '../../../engine/messages/exchange';
@@ -28,8 +27,8 @@ const [stepsInSlice, mostMsInRender] = [1000, 30];
 /** The diagram of the watched run. A long run is read in slices, so that the page answers. Null until they reach the playhead. */
 export function useMessageLayout(): LaidOut | null {
   const language = usePage((page) => page.language);
-  const translator = (): Translate => steadyTranslator(language);
-  const t = useSyncExternalStore(onTexts, translator, translator);
+  // The layout is cached by its translator. That of the page changes whenever another part loads its texts, but ours have all loaded.
+  const t = useMemo(() => createTranslator(language), [language]);
   const entry = usePlayer((state) => state.entry);
   const annotator = use(annotatorOf(entry)(entry.protocol.id));
   const trace = useCalmPlayer(currentTrace);
