@@ -1,4 +1,4 @@
-import { useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { ranks, storedPages } from './stored-pages';
 import { useWindowPixels } from './use-window-pixels';
@@ -26,5 +26,9 @@ export function PagesAhead({
       for (const release of held) release();
     };
   }, [pdf, stops, at, room]);
+  useEffect(() => {
+    window.addEventListener('online', storedPages.retry);
+    return () => window.removeEventListener('online', storedPages.retry);
+  }, []);
   return null;
 }

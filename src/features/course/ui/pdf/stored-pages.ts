@@ -12,7 +12,6 @@ export const withStoredPdf: PdfQueue = pdfQueue(async (id) => {
 
 export const storedPages: PageCache = pageCache(withStoredPdf);
 fileEvents.addEventListener('put', storedPages.retry);
-globalThis.window?.addEventListener('online', storedPages.retry);
 
 /** What loads first. The pages ahead take the ranks from `ahead` on. */
 export const ranks = { shown: 0, ahead: 1, printed: 10, text: 11 } as const;
