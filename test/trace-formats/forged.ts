@@ -25,8 +25,10 @@ function put(data: Data, [key = '', ...rest]: readonly string[], value: unknown)
 
 export const acting = (act: Readonly<Record<string, unknown>>): string => forged({ 'interventions.0.act': act });
 
+const annotator = await entry.annotator?.();
+
 export const written = (format: RunFormat, name: RunName = 'requests'): string =>
-  [...writeRun(format, runOf(name), entry, { title: 'A run', words: english.words })].join('');
+  [...writeRun(format, runOf(name), entry, { title: 'A run', words: english.words, annotator })].join('');
 
 export function events(change: (lines: string[]) => void): string {
   const lines = written('events').split('\n');

@@ -47,7 +47,12 @@ describe('ensemble replay', () => {
       expect(status).toBe(0);
       const expected = written(format);
       // Only the title of a report differs, because a trace file does not contain it.
-      expect(output.split('\n').slice(1)).toEqual(expected.split('\n').slice(1));
+      const untitled = (text) =>
+        text
+          .replace(/^title: .*\n/m, '')
+          .split('\n')
+          .slice(1);
+      expect(untitled(output)).toEqual(untitled(expected));
     },
   );
 

@@ -239,7 +239,7 @@ it('the handout of an answer shows every process started, and each request in fu
   const player = playerOf(foundText(plan.entry, finding.run, 'Blocked', {}), stillClock(), plan.entry);
   const html = (await handout(handoutInput(player), easel, idle)).join('');
   expect(html.includes('not started')).toBe(false);
-  const sizes = [...html.matchAll(/font-size="([\d.]+)"[^>]*>commit\?/g)].map(([, size]) => size);
+  const sizes = [...html.matchAll(/font-size="([\d.]+)"[^>]*>QUERY-TO-COMMIT/g)].map(([, size]) => size);
   expect(sizes).toEqual(Array(6).fill(sizes[0]));
 });
 
