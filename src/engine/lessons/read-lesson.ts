@@ -57,10 +57,12 @@ export function readCutLesson(source: CutSource, pictures: readonly string[]): T
   if (!named.ok) return named;
   const [first, ...others] = named.value.stops;
   const foreign = foreignKeys(source.parts.fields, reading.version);
+  // Any text, such as a scenario, would pass for one slide without a heading. It is refused.
+  const defaultTitle = named.value.stops.length === 1 ? '' : nameOf(source.file);
   const head = readHead(
     source,
     foreign,
-    named.value.stops.map(({ bodies }) => bodies.en?.headline).find(Boolean) ?? nameOf(source.file),
+    named.value.stops.map(({ bodies }) => bodies.en?.headline).find(Boolean) ?? defaultTitle,
   );
   if (!head.ok) return head;
   if (first === undefined)
