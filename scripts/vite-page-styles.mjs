@@ -12,7 +12,7 @@ export function pageStyles() {
     name: 'page-styles',
     enforce: 'pre',
     transform: {
-      filter: { id: /\/src\/ui\/story\.css$/ },
+      filter: { id: /\/src\/ui\/layout\/story\.css$/ },
       async handler(styles) {
         /** @type {{ module: typeof import('../src/ui/layout/page-styles'), dependencies: string[] }} */
         const { module, dependencies } = await runnerImport(source, { configFile: false, logLevel: 'error' });

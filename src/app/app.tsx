@@ -3,7 +3,7 @@ import type { PageStore } from '../state/page/contract';
 import { hasRun } from '../state/page/routes';
 import { usePresenting } from '../state/page/talk/presenting';
 import { useDialogId, usePage } from '../state/page/use-page';
-import { RunLibraryContext } from '../ui/controls/header/run-library';
+import { RunLibraryContext } from '../ui/header/run-library';
 import {
   AddToLecture,
   Answer,

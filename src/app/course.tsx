@@ -7,7 +7,7 @@ import { browserStudyStore } from '../features/practice/ui/study-storage';
 import { openLogs } from '../features/real-logs/ui/log-files';
 import { rulesToWrite } from '../protocols/rules-to-write';
 import type { PageStore } from '../state/page/contract';
-import { browserClock } from '../ui/browser-clock';
+import { browserClock } from '../ui/hooks/browser-clock';
 import type { FrameProps } from '../ui/late/framed';
 import { keepOffline } from '../ui/late/keep-offline';
 import { lateData } from '../ui/late/late';

@@ -3,7 +3,7 @@ import type { Registry } from '../engine/runs/registry';
 import type { Naming } from '../protocols/packages-for';
 import type { Workshop } from '../state/page/compare/second-run';
 import type { PageStore } from '../state/page/contract';
-import { browserClock } from '../ui/browser-clock';
+import { browserClock } from '../ui/hooks/browser-clock';
 import { protocolsOf } from './protocols-of';
 import { loadProtocols } from './registry';
 

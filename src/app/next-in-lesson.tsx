@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { NextInLesson } from '../features/course/ui/around/next-in-lesson';
 import { browserStudyStore } from '../features/practice/ui/study-storage';
 import type { PageStore } from '../state/page/contract';
-import { browserClock } from '../ui/browser-clock';
+import { browserClock } from '../ui/hooks/browser-clock';
 import { lateData } from '../ui/late/late';
 import { shippedLessons } from './lessons';
 import { loadProtocols } from './registry';

@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import { useWordsOf, WordsContext } from '../engine/i18n/use-words';
 import type { PageStore } from '../state/page/contract';
 import { PageProvider } from '../state/page/use-page';
-import { AddOnsContext } from '../ui/panels/add-ons';
+import { useFieldLimits } from '../ui/hooks/use-field-limits';
 import { TerminalContext } from '../ui/panels/terminal';
-import { useFieldLimits } from '../ui/use-field-limits';
+import { AddOnsContext } from '../ui/views/add-ons';
 import { ErrorBoundary } from './error-boundary';
 import { addOnsOf, loadTerminal } from './registry';
 

@@ -9,8 +9,8 @@ import { packages } from '../protocols/packages';
 import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
 import { inCourse } from '../state/player/in-course';
-import type { AddOns } from '../ui/panels/add-ons';
 import type { TerminalLoader } from '../ui/panels/terminal';
+import type { AddOns } from '../ui/views/add-ons';
 import { algorithmLoaders } from '../ui/views/algorithm/algorithms';
 
 /** The parts of each package that have loaded. */

@@ -2,7 +2,7 @@ import type { Practised } from '../features/course/ui/use-course';
 import type { PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
 import type { Route } from '../state/page/route';
-import { missingNotice } from '../ui/late/failed-downloads';
+import { missingNotice } from '../ui/hooks/failed-downloads';
 
 /** Loads the questions, makes a round of them, and shows it. If they do not load, the user is back where they were. */
 export async function startRound(page: PageStore, practised: Practised): Promise<void> {

@@ -4,7 +4,7 @@ import { StudyPage } from '../features/practice/ui/study-page';
 import { browserStudyStore } from '../features/practice/ui/study-storage';
 import type { Study } from '../features/practice/ui/use-study';
 import type { PageStore } from '../state/page/contract';
-import { browserClock } from '../ui/browser-clock';
+import { browserClock } from '../ui/hooks/browser-clock';
 import type { FrameProps } from '../ui/late/framed';
 import { lateData } from '../ui/late/late';
 import { loadBuilt } from './built/load-built';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 const files = [
   readFileSync(new URL('./theme.css', import.meta.url), 'utf8'),
-  readFileSync(new URL('../ui/story.css', import.meta.url), 'utf8'),
+  readFileSync(new URL('../ui/layout/story.css', import.meta.url), 'utf8'),
 ];
 
 /** The colours of the page by name, as `#rrggbb`. The dark theme changes some of them. */

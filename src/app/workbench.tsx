@@ -8,16 +8,16 @@ import type { BandProps } from '../ui/band/band';
 import { useShownView } from '../ui/band/shown-view';
 import { useFullParts } from '../ui/band/use-run-parts';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
-import { RunHeader } from '../ui/controls/header/run-header';
+import { RunHeader } from '../ui/header/run-header';
 import { pageBox } from '../ui/layout/layout-of';
 import { useMeasures } from '../ui/layout/measures';
 import { stageParts } from '../ui/layout/parts';
 import { useLayoutOf } from '../ui/layout/use-layout';
-import { RunFrame } from '../ui/run-frame';
-import { StoryPage } from '../ui/story-page';
+import { RunFrame } from '../ui/page/run-frame';
+import { StoryPage } from '../ui/page/story-page';
 import { Answer, EventList, Inspector, WhyPanel } from './late-parts';
 import './workbench.css';
-import '../ui/compact.css';
+import '../ui/layout/compact.css';
 
 /** The cells of the grid, in units of the page. The commands and the invariants stand at the foot of the stage's cell. */
 const grid = { inspector: 300, events: 340, commands: 42, bandShare: 0.36 };

@@ -13,9 +13,9 @@ import type { Trace } from '../engine/kernel/trace';
 import type { WriteMeasure } from '../engine/kernel/write-measure';
 import type { ProtocolTab } from '../engine/runs/protocol-tab';
 import type { Parts } from '../engine/scenario/parts';
-import type { AddOns } from '../ui/panels/add-ons';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
 import type { Terminal } from '../ui/panels/terminal';
+import type { AddOns } from '../ui/views/add-ons';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value

@@ -4,7 +4,7 @@ import { CheckerDialog } from '../../features/check/ui/checker-dialog';
 import type { Checker } from '../../features/check/ui/checker-ports';
 import type { PageStore } from '../../state/page/contract';
 import type { RouteTo } from '../../state/page/route';
-import { browserClock } from '../../ui/browser-clock';
+import { browserClock } from '../../ui/hooks/browser-clock';
 import { loadModels } from '../protocol-parts';
 import { loadProtocols } from '../registry';
 

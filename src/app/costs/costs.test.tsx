@@ -14,7 +14,7 @@ import { showAlone } from '../../state/page/show-alone';
 import { createPlayer } from '../../state/player/create-player';
 import { stillClock } from '../../state/player/player-fixture';
 import { sourceOf } from '../../state/player/source-fixture';
-import { markupIn } from '../../ui/page-fixture';
+import { markupIn } from '../../ui/page/page-fixture';
 import { loadMeasured, loadOverviews } from '../protocol-parts';
 import { Costs } from './costs';
 

@@ -1,6 +1,6 @@
 import { useEffect, useReducer } from 'react';
 import { type CountedWrite, countWrite, type Measured } from '../../engine/runs/counted-write';
-import { startInParts } from '../../ui/in-parts';
+import { startInParts } from '../../ui/hooks/in-parts';
 
 export const sizes = [3, 5, 7] as const;
 export type Size = (typeof sizes)[number];

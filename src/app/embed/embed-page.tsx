@@ -9,7 +9,7 @@ import { Speed } from '../../ui/band/speed';
 import { useRunParts } from '../../ui/band/use-run-parts';
 import { useMeasures } from '../../ui/layout/measures';
 import { useLayoutOf } from '../../ui/layout/use-layout';
-import { RunFrame } from '../../ui/run-frame';
+import { RunFrame } from '../../ui/page/run-frame';
 import { PlayButtons } from '../../ui/views/time/time-buttons';
 import { Answer, EventList, Inspector, PairPage } from '../late-parts';
 import './embed.css';

@@ -1,8 +1,8 @@
 import type { Channel } from '../../features/present/ui/notes-channel';
+import type { KeyPress } from '../../ui/keys/key-press';
+import { inEnglish } from '../../ui/keys/key-press';
 import { bindKeys } from '../../ui/keys/key-scopes';
 import type { Focused } from '../../ui/keys-sheet/action-of';
-import type { KeyPress } from '../../ui/keys-sheet/key-press';
-import { inEnglish } from '../../ui/keys-sheet/key-press';
 
 /** Sends the keys of a clicker to the page, because a click into the notes takes the keyboard away from it. */
 export function sendKeys(channel: Channel): void {

@@ -7,7 +7,7 @@ import { gate, keyOfCode } from '../../engine/runs/consent';
 import type { PageStore } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import { placeOf } from '../../state/page/routes';
-import { missingNotice } from '../../ui/late/failed-downloads';
+import { missingNotice } from '../../ui/hooks/failed-downloads';
 
 export const codeRefused: Sentence = { id: 'own-rule.consent.refused', values: {} };
 

@@ -3,7 +3,7 @@ import { RuleScreen } from '../../features/own-rule/ui/rule-screen';
 import { packages } from '../../protocols/packages';
 import type { PageStore } from '../../state/page/contract';
 import type { RouteTo } from '../../state/page/route';
-import { browserClock } from '../../ui/browser-clock';
+import { browserClock } from '../../ui/hooks/browser-clock';
 import { loadProtocols } from '../registry';
 
 export async function ruleOver(page: PageStore): Promise<ComponentType<RouteTo<'rule'>>> {

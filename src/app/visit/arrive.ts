@@ -11,7 +11,7 @@ import { setViewFull } from '../../state/page/full-view';
 import { playRoute } from '../../state/page/route';
 import { addressOf, routeAt } from '../../state/page/routes';
 import { keepUnreadLink, unreadLink } from '../../state/page/unread-link';
-import { browserClock } from '../../ui/browser-clock';
+import { browserClock } from '../../ui/hooks/browser-clock';
 import { loadedRegistry } from '../registry';
 import type { Address } from './expected';
 import { openFetched } from './open-file';

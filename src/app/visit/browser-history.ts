@@ -4,7 +4,7 @@ import { returnToRun } from '../../state/page/return-to-run';
 import { playRoute, type Route } from '../../state/page/route';
 import { addressOf, factsOf, placeOf, routeAt } from '../../state/page/routes';
 import type { Clock } from '../../state/player/playback';
-import { browserClock } from '../../ui/browser-clock';
+import { browserClock } from '../../ui/hooks/browser-clock';
 
 /** The part of the whereabouts that survives a reload. */
 type Kept = Pick<Whereabouts, 'route' | 'back' | 'dialog'>;

@@ -1,8 +1,8 @@
 import { type JSX, type ReactNode, useId } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import type { Box, ViewProps } from '../layout/box';
 import { useLayout } from '../layout/use-layout';
 import { BandNotice } from './band-notice';
-import type { Box, ViewProps } from './box';
 import { ChapterSlider } from './chapter-slider';
 import { ViewPane } from './view-pane';
 import { ViewTabs } from './view-tabs';

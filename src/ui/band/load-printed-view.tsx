@@ -3,8 +3,8 @@ import { assert, unreachable } from '../../engine/kernel/assert';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { ViewName } from '../../engine/story/view-names';
 import type { PlayerState } from '../../state/player/contract';
+import type { PrintedView } from '../layout/printed-view';
 import { loadAlgorithm } from '../views/algorithm/algorithms';
-import type { PrintedView } from './printed-view';
 
 /**
  * Loads all that it takes to print a view. The protocol must offer that view.

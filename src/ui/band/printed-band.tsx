@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { PrintedView, PrintedViewProps } from './printed-view';
+import type { PrintedView, PrintedViewProps } from '../layout/printed-view';
 
 interface PrintedBandProps extends Omit<PrintedViewProps, 'width' | 'height'> {
   readonly View: PrintedView;

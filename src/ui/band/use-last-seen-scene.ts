@@ -3,7 +3,7 @@ import { usePresenting } from '../../state/page/talk/presenting';
 import { furthestStep } from '../../state/player/furthest';
 import { sceneAt } from '../../state/player/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
-import { useToldRun } from '../use-story';
+import { useToldRun } from '../layout/use-story';
 
 /** The position of the furthest scene that has been on the stage. An audience has not seen what the speaker watched before the talk. */
 export function useLastSeenScene(): number {

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { ViewName } from '../../engine/story/view-names';
 import { useIsViewFull } from '../../state/page/full-view';
-import type { Box, ViewProps } from './box';
+import type { Box, ViewProps } from '../layout/box';
 import { views } from './views';
 
 interface ViewPaneProps extends ViewProps {

@@ -5,8 +5,8 @@ import { chooseView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
 import { Tabs } from '../controls';
+import { FillButton, keepFocus } from '../views/fill-button';
 import { Sign } from '../views/time/time-buttons';
-import { FillButton, keepFocus } from './fill-button';
 import { offeredViews } from './views';
 
 interface ViewTabsProps {

@@ -2,11 +2,11 @@ import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { type ViewName, viewNames } from '../../engine/story/view-names';
 import { late } from '../late/late';
+import type { ViewProps } from '../layout/box';
 import { hasAlgorithm } from '../views/algorithm/algorithms';
 import { hasLogs } from '../views/logs/has-logs';
 import { StatesView } from '../views/states/states-view';
 import { TimeView } from '../views/time/time-view';
-import type { ViewProps } from './box';
 
 export interface View {
   readonly Picture: ComponentType<ViewProps>;

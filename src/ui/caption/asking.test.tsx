@@ -4,9 +4,9 @@ import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { currentState } from '../../state/page/current-run';
 import { playerOf } from '../../state/player/player-fixture';
-import { RunHeader } from '../controls/header/run-header';
+import { RunHeader } from '../header/run-header';
 import { late } from '../late/late';
-import { markupIn } from '../page-fixture';
+import { markupIn } from '../page/page-fixture';
 import { ask, askedNow, stopAsking } from './asking';
 import { StoryTalk } from './story-talk';
 

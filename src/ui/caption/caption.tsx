@@ -1,6 +1,6 @@
 import type { JSX, PropsWithChildren } from 'react';
 import type { RunHeading } from '../../engine/story/run-heading';
-import { useStoryMeasures } from '../use-story';
+import { useStoryMeasures } from '../layout/use-story';
 import { NoticeLine, useIsNoticed } from './notice-line';
 import { ProtocolName } from './protocol-name';
 import './caption.css';

@@ -1,7 +1,7 @@
 import type { Chapter } from '../../engine/story/chapters';
 import { sceneAt } from '../../state/player/told-run';
 import { usePlayer } from '../../state/player/use-player';
-import { useToldRun } from '../use-story';
+import { useToldRun } from '../layout/use-story';
 
 /** The position of the chapter at the playhead. */
 export function usePresentChapter(): number {

@@ -6,7 +6,7 @@ import { playerOf } from '../../state/player/player-fixture';
 import { layoutOf } from '../layout/layout-of';
 import { stageParts } from '../layout/parts';
 import { LayoutContext } from '../layout/use-layout';
-import { markupIn } from '../page-fixture';
+import { markupIn } from '../page/page-fixture';
 import { MarksKey } from './marks-key';
 
 function keyAfter(setup: string, commands: string, view: ViewName = 'states'): string {

@@ -4,7 +4,7 @@ import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { currentState } from '../../state/page/current-run';
 import { playerOf } from '../../state/player/player-fixture';
-import { markupIn } from '../page-fixture';
+import { markupIn } from '../page/page-fixture';
 import { closeNotice, NoticeLine } from './notice-line';
 
 let page: PageStore;

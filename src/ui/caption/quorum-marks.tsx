@@ -4,7 +4,7 @@ import type { Era, Tally } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { eraColour, eraInk, paintOf } from '../stage/era-colour';
-import { placesOf, type Quorum, type QuorumPlace } from './places-of';
+import { placesOf, type Quorum, type QuorumPlace } from '../stage/places-of';
 import { canAnswer } from './quorum-note';
 
 /** The size of a card, and the distance to the next one. A large quorum has two rows of boxes without names. */

@@ -4,7 +4,7 @@ import { isChanged } from '../../state/player/branches';
 import { isUsersTurn } from '../../state/player/by-hand';
 import { headingIn } from '../../state/player/heading';
 import { usePlayer } from '../../state/player/use-player';
-import { useIsOver, useStoryMeasures } from '../use-story';
+import { useIsOver, useStoryMeasures } from '../layout/use-story';
 import { useAsked } from './asking';
 import { useOnwardWidth } from './onward';
 import './run-end.css';

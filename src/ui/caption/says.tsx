@@ -1,7 +1,7 @@
 import { Fragment, type JSX, type ReactNode, use } from 'react';
 import { useLayout } from '../layout/use-layout';
+import { type Saying, widthIn } from '../stage/saying';
 import { HelpContext } from './help';
-import { type Saying, widthIn } from './saying';
 import type { TermUse } from './terms';
 import type { TermUses } from './use-terms';
 import './says.css';

@@ -9,9 +9,9 @@ import { isNote } from '../../engine/story/notes';
 import type { Scene } from '../../engine/story/telling';
 import { usePlayer } from '../../state/player/use-player';
 import { useReason } from '../actions/by-hand/use-reason';
-import { useToldRun } from '../use-story';
+import { useToldRun } from '../layout/use-story';
+import type { Saying } from '../stage/saying';
 import { majorityOf } from './quorum-note';
-import type { Saying } from './saying';
 import { findTerms, type TermUse, termsAt } from './terms';
 
 /** Everything that the page can explain at a scene. */

@@ -1,8 +1,8 @@
 import { type JSX, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePage } from '../../state/page/use-page';
-import { showModal } from '../modal/show-modal';
 import { Button } from './button';
+import { showModal } from './show-modal';
 import './dialog.css';
 
 interface DialogProps {

@@ -1,8 +1,8 @@
 import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { returnsFocus } from '../stage/return-focus';
 import { goalOf } from './menu-keys';
 import { placeMenu } from './menu-place';
+import { returnsFocus } from './return-focus';
 import { hasPopovers, showMenu } from './show-menu';
 import './menu.css';
 

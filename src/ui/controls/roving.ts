@@ -1,4 +1,4 @@
-import type { KeyPress } from '../keys-sheet/key-press';
+import type { KeyPress } from '../keys/key-press';
 
 /** The next focus in a row of controls with one tab stop, or null if the key does not move it. */
 export function indexAfterKey(

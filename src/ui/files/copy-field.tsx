@@ -1,7 +1,7 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { Button, TextArea } from '../controls';
-import { copyText } from '../copy-text';
+import { copyText } from '../hooks/copy-text';
 
 interface CopyFieldProps {
   readonly id: string;

@@ -1,5 +1,5 @@
+import { inEnglish, type KeyPress } from '../keys/key-press';
 import { textFields } from '../keys/text-fields';
-import { inEnglish, type KeyPress } from './key-press';
 import { type KeyAction, keyBindings } from './keys';
 
 /** The only method that we need of the focused element, so that tests work without a page. */

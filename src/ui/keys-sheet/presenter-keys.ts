@@ -1,5 +1,5 @@
-import type { KeyPress } from './key-press';
-import { inEnglish } from './key-press';
+import type { KeyPress } from '../keys/key-press';
+import { inEnglish } from '../keys/key-press';
 
 /** The extra keys while presenting. */
 export type PresenterAction = 'next' | 'previous' | 'blank' | 'laser' | 'notes' | 'undo' | 'swallow';

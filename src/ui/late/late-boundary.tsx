@@ -2,7 +2,7 @@ import { Component, type ComponentType, type JSX, type ReactNode, useEffect, use
 import { useWords } from '../../engine/i18n/use-words';
 import { usePageStore } from '../../state/page/use-page';
 import { Button } from '../controls';
-import { isNotFetched } from './failed-downloads';
+import { isNotFetched } from '../hooks/failed-downloads';
 import { reloadIfServed } from './reload-page';
 import './late.css';
 

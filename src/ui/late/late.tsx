@@ -2,8 +2,8 @@ import { type ComponentType, type JSX, type ReactNode, use } from 'react';
 import { loadTexts } from '../../engine/i18n/load-texts';
 import type { PageStore } from '../../state/page/contract';
 import { usePageStore } from '../../state/page/use-page';
+import { notFetched } from '../hooks/failed-downloads';
 import { Awaited, arrivalListeners } from './awaited';
-import { notFetched } from './failed-downloads';
 import { LateBoundary } from './late-boundary';
 
 /** Shows the message about a part that could not load, for example as a dialog. */

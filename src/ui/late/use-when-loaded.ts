@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { notFetched } from './failed-downloads';
+import { notFetched } from '../hooks/failed-downloads';
 
 export interface WhenLoaded {
   readonly isLoading: boolean;

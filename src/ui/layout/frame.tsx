@@ -1,8 +1,8 @@
 import type { JSX, ReactNode } from 'react';
-import { MeasuresContext } from '../use-story';
 import { edgesOf } from './edges-of';
 import type { Layout } from './layout-of';
 import { LayoutContext } from './use-layout';
+import { MeasuresContext } from './use-story';
 
 export interface FrameProps {
   readonly layout: Layout;

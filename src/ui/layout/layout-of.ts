@@ -1,4 +1,4 @@
-import type { Box } from '../band/box';
+import type { Box } from './box';
 import { designFor } from './design-for';
 import { type Design, type LayoutKind, pageSizes } from './designs';
 import type { Kind, Measures } from './geometry';

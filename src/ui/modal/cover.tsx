@@ -8,13 +8,13 @@ import { returnToSlide } from '../../state/page/talk/return-to-slide';
 import { useDialogId, usePage, usePageStore } from '../../state/page/use-page';
 import { isFindingTold, leaveCover, restoreFinding } from '../../state/page/way-back';
 import { Button } from '../controls';
-import { Header } from '../controls/header/header';
-import type { HeaderTool } from '../controls/header/tools';
+import { showModal } from '../controls/show-modal';
+import { Header } from '../header/header';
+import type { HeaderTool } from '../header/tools';
+import { inEnglish } from '../keys/key-press';
 import { textFields } from '../keys/text-fields';
 import { useKeys } from '../keys/use-keys';
-import { inEnglish } from '../keys-sheet/key-press';
 import { useMeasures } from '../layout/measures';
-import { showModal } from './show-modal';
 
 interface CoverProps {
   readonly id: OverviewId;

@@ -3,10 +3,10 @@ import { useWords } from '../../engine/i18n/use-words';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
 import { Button } from '../controls';
-import { Logo } from '../controls/header/logo';
-import { ToolButtons, usePreferenceTools } from '../controls/header/tools';
+import { showModal } from '../controls/show-modal';
+import { Logo } from '../header/logo';
+import { ToolButtons, usePreferenceTools } from '../header/tools';
 import { useMeasures } from '../layout/measures';
-import { showModal } from './show-modal';
 import './find-field.css';
 
 interface FindDialogProps {

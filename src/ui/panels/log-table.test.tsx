@@ -3,7 +3,7 @@ import { processId } from '../../engine/kernel/ids';
 import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
-import { markupIn } from '../page-fixture';
+import { markupIn } from '../page/page-fixture';
 import { LogTable } from './log-table';
 
 let page: PageStore;

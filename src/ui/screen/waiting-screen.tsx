@@ -2,9 +2,9 @@ import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { factsOf } from '../../state/page/routes';
 import { usePage } from '../../state/page/use-page';
-import { Header } from '../controls/header/header';
+import { Header } from '../header/header';
 import { useMeasures } from '../layout/measures';
-import { MeasuresContext } from '../use-story';
+import { MeasuresContext } from '../layout/use-story';
 import './waiting-screen.css';
 
 /** The head and the title of a screen that has not loaded. `children` say why, if it has failed. */

@@ -7,7 +7,7 @@ import { textWidth } from '../../engine/text/text-width';
 import type { PlayerState } from '../../state/player/contract';
 import { shownWorld, timeLeft } from '../../state/player/shown';
 import { usePlayerStore } from '../../state/player/use-player';
-import { useReducedMotion } from '../reduced-motion';
+import { useReducedMotion } from '../hooks/reduced-motion';
 import type { CardProps } from './card-props';
 import { footerLineOf } from './card-wrapped';
 

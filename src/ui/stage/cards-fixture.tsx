@@ -2,10 +2,10 @@ import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { createPage } from '../../state/page/create-page';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
 import { type Measures, measure } from '../layout/measures';
-import { markupIn } from '../page-fixture';
-import { MeasuresContext } from '../use-story';
+import { MeasuresContext } from '../layout/use-story';
+import { markupIn } from '../page/page-fixture';
+import { StoryStage } from '../page/story-stage';
 import { IsAsking } from './ring';
-import { StoryStage } from './story-stage';
 
 interface Options {
   readonly entry?: ProtocolEntry;

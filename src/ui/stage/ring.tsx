@@ -8,7 +8,7 @@ import { textWidth } from '../../engine/text/text-width';
 import type { PlayerState } from '../../state/player/contract';
 import { timeLeft } from '../../state/player/shown';
 import { usePlayerStore } from '../../state/player/use-player';
-import { useReducedMotion } from '../reduced-motion';
+import { useReducedMotion } from '../hooks/reduced-motion';
 import type { Dial } from './dial';
 import { eraClass } from './mark';
 import { translateTo } from './ways';

@@ -2,8 +2,8 @@ import { useMemo } from 'react';
 import type { Era, Place } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { usePlayer } from '../../state/player/use-player';
-import { shownTally } from '../caption/places-of';
-import { useScene } from '../use-story';
+import { useScene } from '../layout/use-story';
+import { shownTally } from './places-of';
 
 /** An entry of the logs. Without an era, it is whichever entry has the slot. */
 export interface Pointed {

@@ -1,5 +1,5 @@
-import type { Box } from '../band/box';
-import { useStoryMeasures } from '../use-story';
+import type { Box } from '../layout/box';
+import { useStoryMeasures } from '../layout/use-story';
 import { textSizeIn } from './text-size';
 
 const [onProjector, onLaptop] = [24, 13];

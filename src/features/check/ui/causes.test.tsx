@@ -22,7 +22,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { toldRun } from '../../../state/player/told-run';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { keyMoments } from '../../share/pictures/key-moments';
 import { exportedText } from '../../share/ui/export/exported-text';
 import { RunList } from './run-list';

@@ -4,7 +4,7 @@ import { checkDialogs, checkRoute } from '../../../state/page/checking';
 import type { Route } from '../../../state/page/route';
 import { presenting } from '../../../state/page/talk/presenting';
 import { useNavigate } from '../../../state/page/use-page';
-import { SectionTabs } from '../../../ui/controls/header/section-tabs';
+import { SectionTabs } from '../../../ui/header/section-tabs';
 import { Cover } from '../../../ui/modal/cover';
 import { useKeptProtocol } from './chosen-protocol';
 

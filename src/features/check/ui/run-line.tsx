@@ -14,7 +14,7 @@ import { decisionAsOrigin } from '../../../state/page/way-back';
 import { hasEnded } from '../../../state/player/transport';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../../ui/controls';
-import { runLinksSlot } from '../../../ui/controls/header/run-header';
+import { runLinksSlot } from '../../../ui/header/run-header';
 import { useMeasures } from '../../../ui/layout/measures';
 import { useClicker } from './use-clicker';
 import { useDeciding, useDecision } from './use-decision';

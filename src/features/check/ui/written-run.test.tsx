@@ -27,7 +27,7 @@ import { actClaims } from '../../../protocols/shared/act-claims';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf } from '../../../state/player/player-fixture';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { RunList } from './run-list';
 
 let page: PageStore;

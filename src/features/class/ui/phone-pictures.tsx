@@ -10,7 +10,7 @@ import { lastStep } from '../../../engine/runs/timeline';
 import { showAlone } from '../../../state/page/show-alone';
 import { PageProvider, usePage } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { KeyPointList } from '../../course/ui/lesson/key-points';
 import { HeadingText, Prose } from '../../course/ui/lesson/prose';
 import { HeadlineWaits } from '../../course/ui/picture/stop-headline';

@@ -7,7 +7,7 @@ import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { usePage } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
 import type { Loaded } from '../../../ui/late/use-loaded';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { LecturePhrases } from '../../course/ui/lesson/lecture-phrases';
 import { type Course, CourseContext } from '../../course/ui/use-course';
 import type { Place, Scene } from '../model/messages';

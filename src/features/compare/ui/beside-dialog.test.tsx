@@ -3,7 +3,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { currentState } from '../../../state/page/current-run';
 import { entry, playerOf, stillClock } from '../../../state/player/player-fixture';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { BesideDialog } from './beside-dialog';
 
 let page: PageStore;

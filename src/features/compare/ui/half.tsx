@@ -17,14 +17,14 @@ import { pageBox } from '../../../ui/layout/layout-of';
 import type { Measures } from '../../../ui/layout/measures';
 import { type Parts, stageParts } from '../../../ui/layout/parts';
 import { useLayoutOf } from '../../../ui/layout/use-layout';
+import { RunFrame } from '../../../ui/page/run-frame';
 import { branchName } from '../../../ui/panels/branch-name';
-import { RunFrame } from '../../../ui/run-frame';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import { TimeView } from '../../../ui/views/time/time-view';
 import { pairHeights } from './pair-heights';
 import { ShortStory } from './short-story';
 import { toldTallies } from './told-tallies';
-import '../../../ui/compact.css';
+import '../../../ui/layout/compact.css';
 
 interface HalfProps {
   readonly side: Side;

@@ -8,7 +8,7 @@ import { pairOf } from '../../../state/page/compare/pair';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { useDifferences } from './use-differences';
 
 let page: PageStore;

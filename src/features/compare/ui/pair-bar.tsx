@@ -24,9 +24,9 @@ import { hasEnded } from '../../../state/player/transport';
 import { usePlayer, usePlayerStore, useRun } from '../../../state/player/use-player';
 import { Speed } from '../../../ui/band/speed';
 import { Button, Check } from '../../../ui/controls';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
+import { WayBack } from '../../../ui/page/way-back';
 import { outlines, PlayButtons, Sign } from '../../../ui/views/time/time-buttons';
-import { WayBack } from '../../../ui/way-back';
 import { useDifferences, type Verdict } from './use-differences';
 
 type Acts = ReturnType<typeof useDifferences>['acts'][0];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import '../../../cli/provide-texts';
 import { entry, playerOf } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';

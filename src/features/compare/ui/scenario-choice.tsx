@@ -6,7 +6,7 @@ import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
 import { usePage } from '../../../state/page/use-page';
 import { headingIn } from '../../../state/player/heading';
 import { Field } from '../../../ui/controls';
-import { useLessonName } from '../../../ui/use-lesson-name';
+import { useLessonName } from '../../../ui/hooks/use-lesson-name';
 
 interface ScenarioChoiceProps {
   readonly registry: Registry;

@@ -10,9 +10,9 @@ import { useShownView } from '../../../ui/band/shown-view';
 import { ProtocolName } from '../../../ui/caption/protocol-name';
 import type { Measures } from '../../../ui/layout/measures';
 import { useLayoutOf } from '../../../ui/layout/use-layout';
-import { RunFrame } from '../../../ui/run-frame';
+import { useIsOver, useScene } from '../../../ui/layout/use-story';
+import { RunFrame } from '../../../ui/page/run-frame';
 import { RulesOffLine, usePlayedRules } from '../../../ui/stage/rules-off';
-import { useIsOver, useScene } from '../../../ui/use-story';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import './short-story.css';
 

@@ -4,14 +4,14 @@ import type { LessonHead } from '../../../engine/lessons/lesson';
 import { factsOf } from '../../../state/page/routes';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import { useOpenDialog, usePage, usePageStore } from '../../../state/page/use-page';
-import { Header } from '../../../ui/controls/header/header';
-import { ScreenTabs } from '../../../ui/controls/header/section-tabs';
+import { Header } from '../../../ui/header/header';
+import { ScreenTabs } from '../../../ui/header/section-tabs';
+import { useLessonName } from '../../../ui/hooks/use-lesson-name';
 import { Awaited } from '../../../ui/late/awaited';
 import { useMeasures } from '../../../ui/layout/measures';
+import { MeasuresContext } from '../../../ui/layout/use-story';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { WaitingTitle } from '../../../ui/screen/waiting-screen';
-import { useLessonName } from '../../../ui/use-lesson-name';
-import { MeasuresContext } from '../../../ui/use-story';
 import { CourseStyles } from './course-styles';
 import { type Course, CourseContext } from './use-course';
 

@@ -4,7 +4,7 @@ import { phrasesOfStop } from '../../../engine/lessons/stop-text';
 import type { Route } from '../../../state/page/route';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import { usePageStore } from '../../../state/page/use-page';
-import { startInParts } from '../../../ui/in-parts';
+import { startInParts } from '../../../ui/hooks/in-parts';
 import { LecturePhrases } from './lesson/lecture-phrases';
 import { LessonReader, type LessonReaderProps } from './lesson/lesson-reader';
 import { prepareStops } from './picture/stretch-player';

@@ -1,6 +1,6 @@
 import { browserShelf } from '../../../engine/sharing/shelf';
 import { unsaved } from '../../../state/player/unsaved';
-import { onStorageChange } from '../../../ui/on-storage-change';
+import { onStorageChange } from '../../../ui/hooks/on-storage-change';
 import { browserFiles } from '../../course/ui/files/stored-files';
 import { createLectureStore, type LectureStore } from './lecture-store';
 import { loadedLectures } from './loaded-lectures';

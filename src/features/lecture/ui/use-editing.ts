@@ -1,8 +1,8 @@
 import { createContext, use } from 'react';
 import { assert } from '../../../engine/kernel/assert';
 import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
+import { inEnglish } from '../../../ui/keys/key-press';
 import { useKeys } from '../../../ui/keys/use-keys';
-import { inEnglish } from '../../../ui/keys-sheet/key-press';
 import { type Lecture, type LectureStop, withStops } from '../model/lecture';
 
 /** The lecture in the editor. */

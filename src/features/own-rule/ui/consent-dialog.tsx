@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Code } from '../../../engine/kernel/code';
 import type { Carrier } from '../../../engine/lessons/carrier';
 import { Button } from '../../../ui/controls';
-import { showModal } from '../../../ui/modal/show-modal';
+import { showModal } from '../../../ui/controls/show-modal';
 import type { Result } from '../order';
 import { Problem, Progress } from './exam-status';
 import styles from './own-rule.css?url';

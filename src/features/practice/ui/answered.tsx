@@ -4,7 +4,7 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { PageProvider } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
-import { useScene } from '../../../ui/use-story';
+import { useScene } from '../../../ui/layout/use-story';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { Given } from '../model/round';
 import { answerText } from '../model/sheet';

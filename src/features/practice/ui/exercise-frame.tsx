@@ -4,8 +4,8 @@ import { Frame } from '../../../ui/layout/frame';
 import { pageBox } from '../../../ui/layout/layout-of';
 import { stageParts } from '../../../ui/layout/parts';
 import { useLayoutOf } from '../../../ui/layout/use-layout';
-import { StoryStage } from '../../../ui/stage/story-stage';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
+import { StoryStage } from '../../../ui/page/story-stage';
 import type { Exercise } from '../model/exercise';
 
 interface ExerciseFrameProps {

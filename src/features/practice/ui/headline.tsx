@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useRef } from 'react';
-import { sayingOf } from '../../../ui/caption/saying';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
+import { sayingOf } from '../../../ui/stage/saying';
 
 interface HeadlineProps {
   readonly claim: string;

@@ -1,7 +1,7 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button, Input, verbatim } from '../../../ui/controls';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { isClearFor, type Prompt } from '../model/exercise';
 import { useRunKeys } from './use-run-keys';
 import { useSay } from './use-study';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { JudgedHistory } from '../../../ui/history/judged-history';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { IsAsking } from '../../../ui/stage/ring';
-import { useStoryMeasures } from '../../../ui/use-story';
 import { LogsPicture } from '../../../ui/views/logs/log-table';
 import type { Prompt } from '../model/exercise';
 import { ExerciseStage } from './exercise-frame';

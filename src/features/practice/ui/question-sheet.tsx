@@ -1,7 +1,7 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button, Tabs } from '../../../ui/controls';
-import { useLessonName } from '../../../ui/use-lesson-name';
+import { useLessonName } from '../../../ui/hooks/use-lesson-name';
 import { day, nextDue, type Standing, standingOf } from '../model/progress';
 import { questionOf } from '../model/round';
 import { keyPointsIn, type Subject } from '../model/subjects';

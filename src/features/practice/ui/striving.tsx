@@ -17,7 +17,7 @@ import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
 import { Button } from '../../../ui/controls';
-import { useIsOver, useScene } from '../../../ui/use-story';
+import { useIsOver, useScene } from '../../../ui/layout/use-story';
 import { StoryTime } from '../../../ui/views/time/story-time';
 import { PlayButtons } from '../../../ui/views/time/time-buttons';
 import type { Exercise, Prompt } from '../model/exercise';

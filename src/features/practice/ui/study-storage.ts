@@ -2,7 +2,7 @@ import { browserShelf } from '../../../engine/sharing/shelf';
 import type { PageStore } from '../../../state/page/contract';
 import { memoryOver } from '../../../state/page/memory';
 import { unsaved } from '../../../state/player/unsaved';
-import { onStorageChange } from '../../../ui/on-storage-change';
+import { onStorageChange } from '../../../ui/hooks/on-storage-change';
 import { deskKeeper } from '../model/desk-keeper';
 import { askForPersistence } from './persistence';
 import { createStudyStore, type StudyStore } from './study-store';

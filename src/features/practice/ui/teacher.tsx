@@ -13,7 +13,7 @@ import type { PlayerState } from '../../../state/player/contract';
 import { Button, Check, Field, Input, Notice, TextArea, verbatim } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import { isLocal } from '../../../ui/files/is-local';
-import { useLessonName } from '../../../ui/use-lesson-name';
+import { useLessonName } from '../../../ui/hooks/use-lesson-name';
 import { type Assignment, poseGoal, poseTask } from '../model/assignment';
 import { linkTo } from '../model/assignment-link';
 import type { Draft } from '../model/desk';

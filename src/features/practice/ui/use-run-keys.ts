@@ -1,9 +1,9 @@
 import type { Player } from '../../../state/player/contract';
 import { usePlayerStore } from '../../../state/player/use-player';
+import { useDeselect } from '../../../ui/hooks/use-deselect';
+import { inEnglish } from '../../../ui/keys/key-press';
 import { useKeys } from '../../../ui/keys/use-keys';
-import { inEnglish } from '../../../ui/keys-sheet/key-press';
 import { type KeyAction, keyBindings } from '../../../ui/keys-sheet/keys';
-import { useDeselect } from '../../../ui/use-deselect';
 
 /** The keys of the page that also work here. A sealed player ignores the acts. */
 const actions: Readonly<Partial<Record<KeyAction, (state: Player) => void>>> = {

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { NotedRun, NotedSentence } from '../../../state/page/talk/speaker-notes';
 import { clockText } from '../../../state/player/clock-text';
 import { Button, Notice, TextArea } from '../../../ui/controls';
-import { useFieldLimits } from '../../../ui/use-field-limits';
+import { useFieldLimits } from '../../../ui/hooks/use-field-limits';
 import { NotedSlide } from './noted-slide';
 import { type Channel, isToNotes, type NotesAsk, type NotesState, type ToNotes } from './notes-channel';
 import './presenter.css';

@@ -9,8 +9,8 @@ import { canUndo } from '../../../state/player/history';
 import { usePlayer } from '../../../state/player/use-player';
 import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../ui/controls';
-import { useIsOver } from '../../../ui/use-story';
-import { useWayBack } from '../../../ui/use-way-back';
+import { useWayBack } from '../../../ui/hooks/use-way-back';
+import { useIsOver } from '../../../ui/layout/use-story';
 import { perform } from './use-presenter-keys';
 
 interface PresenterBarProps {

@@ -8,7 +8,7 @@ import { isByHandNow } from '../../../state/player/by-hand';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../ui/controls';
-import { useStoryMeasures } from '../../../ui/use-story';
+import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { outlines, Sign } from '../../../ui/views/time/time-buttons';
 
 /** Always visible: whether the run is paused, and in a run that the user has changed, a comparison with the one before. */

@@ -10,7 +10,7 @@ import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
 import { calm } from '../../../state/player/calm';
 import type { Player } from '../../../state/player/contract';
 import { usePlayerStore, useRun } from '../../../state/player/use-player';
-import { shownTheme } from '../../../ui/preferences';
+import { shownTheme } from '../../../ui/hooks/preferences';
 import { type Channel, channelNameOf, type FromNotes, isFromNotes } from './notes-channel';
 import { sessionOf } from './session';
 import { perform } from './use-presenter-keys';

@@ -13,8 +13,8 @@ import type { PlayerStore } from '../../../state/player/contract';
 import { watched } from '../../../state/player/watched';
 import { ask, askedNow } from '../../../ui/caption/asking';
 import { pursue } from '../../../ui/caption/next-question';
+import { inEnglish } from '../../../ui/keys/key-press';
 import { useKeys } from '../../../ui/keys/use-keys';
-import { inEnglish } from '../../../ui/keys-sheet/key-press';
 import { type PresenterAction, presenterActionOf } from '../../../ui/keys-sheet/presenter-keys';
 import type { NotesAsk } from './notes-channel';
 

@@ -8,7 +8,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { currentState } from '../../../state/page/current-run';
 import { playerOf } from '../../../state/player/player-fixture';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { Answer } from './answer';
 
 let page: PageStore;

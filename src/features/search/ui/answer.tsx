@@ -10,10 +10,10 @@ import { openQuestion, stopAsking } from '../../../ui/caption/asking';
 import { Caption } from '../../../ui/caption/caption';
 import { RowButton } from '../../../ui/caption/next-question';
 import { QuorumRow } from '../../../ui/caption/quorum-row';
-import { sayingOf } from '../../../ui/caption/saying';
 import { Says } from '../../../ui/caption/says';
 import { SpokenClaim } from '../../../ui/caption/spoken-claim';
-import { useScene, useStoryMeasures } from '../../../ui/use-story';
+import { useScene, useStoryMeasures } from '../../../ui/layout/use-story';
+import { sayingOf } from '../../../ui/stage/saying';
 import { bestQuestion, lastReason } from './run-questions';
 import './answer.css';
 

@@ -6,9 +6,9 @@ import { playRoute } from '../../../state/page/route';
 import { startOver } from '../../../state/page/start-over';
 import { presenting } from '../../../state/page/talk/presenting';
 import { offeredViews } from '../../../ui/band/views';
+import { turnLanguage, turnTheme } from '../../../ui/hooks/preferences';
 import { capsOf } from '../../../ui/keys-sheet/caps-of';
 import { keyBindings } from '../../../ui/keys-sheet/keys';
-import { turnLanguage, turnTheme } from '../../../ui/preferences';
 import { requestAnswers } from '../../../ui/views/answers/request';
 import { type ActionName, actionNames } from '../model/command-findables';
 

@@ -5,7 +5,7 @@ import { mostRows } from '../../../engine/messages/rows';
 import type { MessageScene } from '../../../engine/messages/scene-types';
 import { chapterRanges } from '../../../engine/trace-formats/chapter-ranges';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
-import { inParts } from '../../../ui/in-parts';
+import { inParts } from '../../../ui/hooks/in-parts';
 import type { Easel } from './easel';
 import { MessageFigure, MessageKey } from './message-figure';
 import { loadExchange, messageRows } from './message-rows';

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { Box } from '../../../ui/band/box';
+import type { Box } from '../../../ui/layout/box';
 import type { Easel } from './easel';
 import { inkBox } from './ink-box';
 import { type PrintLook, painter, svgFile, viewBoxOf } from './printed';

@@ -10,7 +10,7 @@ import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/told-run';
 import { loadPrintedView } from '../../../ui/band/load-printed-view';
 import { measure } from '../../../ui/layout/measures';
-import { PrintedStage } from '../../../ui/stage/printed-stage';
+import { PrintedStage } from '../../../ui/page/printed-stage';
 import { RulesOffBanner, useBanner } from '../../../ui/stage/rules-off';
 import { PrintedTime } from '../../../ui/views/time/printed-time';
 import { MessageFigure, MessageKey } from './message-figure';

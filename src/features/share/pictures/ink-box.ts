@@ -1,4 +1,4 @@
-import type { Box } from '../../../ui/band/box';
+import type { Box } from '../../../ui/layout/box';
 
 const white = 0xffffffff;
 

@@ -4,7 +4,7 @@ import type { Exchange } from '../../../engine/messages/exchange-types';
 import { rowsOf } from '../../../engine/messages/rows';
 import { type Box, isOutcome, type MessageScene } from '../../../engine/messages/scene-types';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
-import { inParts } from '../../../ui/in-parts';
+import { inParts } from '../../../ui/hooks/in-parts';
 import { laneChoiceOf, shownLanes } from '../../../ui/views/messages/lane-choice';
 import type { StagePart } from './stage-svg';
 

@@ -13,7 +13,7 @@ const storyFolder = new URL('../../../ui/', import.meta.url);
 export const easel: Easel = {
   render: renderToStaticMarkup,
   storyStyles: [
-    'story.css',
+    'layout/story.css',
     'stage/stage.css',
     'stage/cards.css',
     'views/time/time.css',

@@ -1,7 +1,7 @@
 import { createElement, type ReactElement } from 'react';
 import type { Translate } from '../../../engine/i18n/translator';
 import { WordsContext } from '../../../engine/i18n/use-words';
-import type { Box } from '../../../ui/band/box';
+import type { Box } from '../../../ui/layout/box';
 import { type PictureTheme, variablesOf } from './colours';
 import type { Easel } from './easel';
 import { paint } from './paint';

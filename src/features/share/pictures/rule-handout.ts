@@ -13,7 +13,7 @@ import { currentScene, toldRun } from '../../../state/player/told-run';
 import { moved } from '../../../state/player/transport';
 import { pageSizes } from '../../../ui/layout/designs';
 import { layoutOf } from '../../../ui/layout/layout-of';
-import { PrintedStage } from '../../../ui/stage/printed-stage';
+import { PrintedStage } from '../../../ui/page/printed-stage';
 import { toldTallies } from '../../compare/ui/told-tallies';
 import type { ChapterDiagram } from './chapter-diagrams';
 import type { Easel } from './easel';

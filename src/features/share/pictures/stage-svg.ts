@@ -1,8 +1,8 @@
 import { createElement } from 'react';
 import type { Instant } from '../../../engine/kernel/ids';
 import { PrintedBand } from '../../../ui/band/printed-band';
-import type { PrintedView } from '../../../ui/band/printed-view';
-import { PrintedStage, type PrintedStageProps } from '../../../ui/stage/printed-stage';
+import type { PrintedView } from '../../../ui/layout/printed-view';
+import { PrintedStage, type PrintedStageProps } from '../../../ui/page/printed-stage';
 import type { Easel } from './easel';
 import { type PrintLook, printer } from './printed';
 

@@ -1,6 +1,6 @@
 const storySheets = import.meta.glob<string>(
   [
-    '../../../ui/story.css',
+    '../../../ui/layout/story.css',
     '../../../ui/stage/stage.css',
     '../../../ui/stage/cards.css',
     '../../../ui/views/time/time.css',

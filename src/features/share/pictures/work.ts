@@ -1,4 +1,4 @@
-import { inParts } from '../../../ui/in-parts';
+import { inParts } from '../../../ui/hooks/in-parts';
 export interface Work {
   /** Reports the progress from 0 to 1. */
   report(share: number): void;

@@ -3,7 +3,7 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf } from '../../../state/player/player-fixture';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { Made } from './share-dialog';
 
 let page: PageStore;

@@ -12,7 +12,7 @@ import { createPage } from '../../../state/page/create-page';
 import { currentState } from '../../../state/page/current-run';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { panels } from '.';
 import { commitRegistry, shipped } from './commit-fixture';
 

@@ -8,10 +8,10 @@ import type { Language } from '../../../state/player/contract';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { stopOf, toldRun } from '../../../state/player/told-run';
 import { measure } from '../../../ui/layout/measures';
-import { markupIn } from '../../../ui/page-fixture';
+import { MeasuresContext } from '../../../ui/layout/use-story';
+import { markupIn } from '../../../ui/page/page-fixture';
+import { StoryStage } from '../../../ui/page/story-stage';
 import { earlierMark } from '../../../ui/stage/card-cells';
-import { StoryStage } from '../../../ui/stage/story-stage';
-import { MeasuresContext } from '../../../ui/use-story';
 import { raftEntry } from '../entries';
 
 let page: PageStore;

@@ -4,7 +4,7 @@ import { whiteboard } from '../../../../test/by-hand/whiteboard';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { currentScene, toldRun } from '../../../state/player/told-run';
 import { measure } from '../../../ui/layout/measures';
-import { PrintedStage } from '../../../ui/stage/printed-stage';
+import { PrintedStage } from '../../../ui/page/printed-stage';
 import { raftEntry } from '../entries';
 
 function byHand(commands: string) {

@@ -6,9 +6,9 @@ import { toArray } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { tell } from '../../../engine/story/telling';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
-import { placesOf, shownTally } from '../../../ui/caption/places-of';
 import { cardsAfter } from '../../../ui/stage/cards-fixture';
 import { eraName, paintOf } from '../../../ui/stage/era-colour';
+import { placesOf, shownTally } from '../../../ui/stage/places-of';
 import { raftEntry } from '../entries';
 import { stateOf } from '../explain/cluster';
 

@@ -9,7 +9,7 @@ import { endOf } from '../../../engine/runs/timeline';
 import { handoutInput } from '../../../features/share/pictures/picture-fixture';
 import { playerOf } from '../../../state/player/player-fixture';
 import { measure } from '../../../ui/layout/measures';
-import { PrintedStage } from '../../../ui/stage/printed-stage';
+import { PrintedStage } from '../../../ui/page/printed-stage';
 import { commandOf } from '../../../ui/views/logs/cell-text';
 import { placeOf, voteOf } from '../explain/ensemble';
 import { story } from '../explain/story/story';

@@ -4,7 +4,7 @@ import { instant } from '../../../engine/kernel/ids';
 import { endOf } from '../../../engine/runs/timeline';
 import { handoutInput } from '../../../features/share/pictures/picture-fixture';
 import { playerOf } from '../../../state/player/player-fixture';
-import { PrintedStage } from '../../../ui/stage/printed-stage';
+import { PrintedStage } from '../../../ui/page/printed-stage';
 
 /** The stage at an instant of a run, or at its end. */
 function stageOf(script: string, at: number | null = null): string {

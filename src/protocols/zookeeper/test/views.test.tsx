@@ -18,7 +18,7 @@ import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
 import { toldRun } from '../../../state/player/told-run';
 import { MarksKey } from '../../../ui/caption/marks-key';
-import { markupIn } from '../../../ui/page-fixture';
+import { markupIn } from '../../../ui/page/page-fixture';
 import { StatesView } from '../../../ui/views/states/states-view';
 import { zookeeperEntry } from '../entries';
 import { panels as zooKeeperPanels } from '../panels';

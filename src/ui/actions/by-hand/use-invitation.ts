@@ -7,8 +7,8 @@ import type { Scene } from '../../../engine/story/telling';
 import { isUsersTurn } from '../../../state/player/by-hand';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayer } from '../../../state/player/use-player';
-import { type Saying, sayingOf } from '../../caption/saying';
-import { useStoryMeasures } from '../../use-story';
+import { useStoryMeasures } from '../../layout/use-story';
+import { type Saying, sayingOf } from '../../stage/saying';
 import { useReason } from './use-reason';
 
 /** The words of a scene. In a run by hand, they ask for the next choice if they have room. */

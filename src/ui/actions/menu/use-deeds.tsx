@@ -4,8 +4,8 @@ import type { Act } from '../../../engine/kernel/act';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Done } from '../../../state/player/history';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { returnsFocus } from '../../controls/return-focus';
 import type { Measures } from '../../layout/measures';
-import { returnsFocus } from '../../stage/return-focus';
 import type { Row } from '../../stage/row';
 
 interface Deeds {

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { textWidth } from '../../../engine/text/text-width';
-import type { Box } from '../../band/box';
+import type { Box } from '../../layout/box';
 import { type Cell, cellPadding, cellWidth } from './frames';
 import { isCode, type Layout, type PlacedRow } from './layout';
 import type { Sheet } from './sheet';

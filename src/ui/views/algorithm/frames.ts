@@ -1,5 +1,5 @@
 import { textWidth } from '../../../engine/text/text-width';
-import type { Box } from '../../band/box';
+import type { Box } from '../../layout/box';
 import type { Field, Sheet, Table } from './sheet';
 
 /** Where the card with the code stands, and the fields around it. */

@@ -1,5 +1,5 @@
 import { textWidth } from '../../../engine/text/text-width';
-import type { Box } from '../../band/box';
+import type { Box } from '../../layout/box';
 import { type Frame, frameOf, roomyHeight, type Size } from './frames';
 import type { Piece, Sheet, SheetRow } from './sheet';
 

@@ -8,7 +8,7 @@ import { allListings, type Listing } from '../../../engine/story/listing';
 import { usePlayer } from '../../../state/player/use-player';
 import { useProtocolName } from '../../caption/protocol-name';
 import { Button } from '../../controls';
-import { showModal } from '../../modal/show-modal';
+import { showModal } from '../../controls/show-modal';
 import { ChangeLink } from './change-link';
 import { MissNote } from './miss-note';
 import { ownLineId, piecesOf, textOf, writableIn } from './sheet';

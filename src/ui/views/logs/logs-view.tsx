@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { ViewProps } from '../../band/box';
+import type { ViewProps } from '../../layout/box';
 import { textSizeIn } from '../text-size';
 import { sizes } from './cell-text';
 import { LogsPicture } from './log-table';

@@ -4,7 +4,7 @@ import { at } from '../../../engine/kernel/vector';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
 import { sceneAt } from '../../../state/player/told-run';
-import type { PrintedViewProps } from '../../band/printed-view';
+import type { PrintedViewProps } from '../../layout/printed-view';
 import { layoutOf } from './layout';
 import { LogsDrawing } from './logs-drawing';
 import { ringsIn, slotsQuoted } from './marks';

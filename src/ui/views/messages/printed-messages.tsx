@@ -7,7 +7,7 @@ import { layOut, xOfStep } from '../../../engine/messages/layout';
 import { rowsOf } from '../../../engine/messages/rows';
 import { sceneOf } from '../../../engine/messages/scene';
 import { stepAt } from '../../../engine/runs/timeline';
-import type { PrintedViewProps } from '../../band/printed-view';
+import type { PrintedViewProps } from '../../layout/printed-view';
 import { firstStepOf } from './fit-stretch';
 import { laneChoiceOf, shownLanes } from './lane-choice';
 import { MessageRow, namesWidth } from './message-row';

@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { usePlayerStore } from '../../../state/player/use-player';
-import { useReducedMotion } from '../../reduced-motion';
+import { useReducedMotion } from '../../hooks/reduced-motion';
 import type { FigureNow } from './figure-now';
 import { written } from './geometry';
 import { advanced, hasArrived, type Journey, journeysTo, offsetOf } from './journeys';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { ToldRun } from '../../../state/player/told-run';
 import { usePlayer } from '../../../state/player/use-player';
-import { useScene } from '../../use-story';
+import { useScene } from '../../layout/use-story';
 import { barsOf, roundedBar } from './lanes';
 import type { LanesProps } from './past-time';
 import { laneTop } from './time-layout';

@@ -7,7 +7,7 @@ import type { Flight } from '../../../engine/story/telling';
 import { textWidth } from '../../../engine/text/text-width';
 import type { ToldRun } from '../../../state/player/told-run';
 import { usePlayer } from '../../../state/player/use-player';
-import { useScene } from '../../use-story';
+import { useScene } from '../../layout/use-story';
 import { arrowPaths, arrowsOn, clearFlights, headOf, lineOf } from './arrows';
 import { roundedBar, short } from './lanes';
 import { MarkSign } from './mark-sign';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Registry } from '../../../engine/runs/registry';
 import { usePage } from '../../../state/page/use-page';
-import { inParts } from '../../in-parts';
+import { inParts } from '../../hooks/in-parts';
 import { drawStrip, type Strip } from './strip';
 
 /** Runs are deterministic, so a strip stays valid for the whole visit. */

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { endNote, hasNewsAhead } from '../../../state/player/cluster-status';
 import { isMoving } from '../../../state/player/shown';
 import { usePlayer } from '../../../state/player/use-player';
-import { useIsOver } from '../../use-story';
+import { useIsOver } from '../../layout/use-story';
 import './time-buttons.css';
 
 export const outlines = {

@@ -1,7 +1,7 @@
 import { type CSSProperties, type JSX, useMemo } from 'react';
-import type { ViewProps } from '../../band/box';
+import type { ViewProps } from '../../layout/box';
 import type { Measures } from '../../layout/measures';
-import { MeasuresContext, useStoryMeasures } from '../../use-story';
+import { MeasuresContext, useStoryMeasures } from '../../layout/use-story';
 import { textSizeIn } from '../text-size';
 import { StoryTime, type StoryTimeProps } from './story-time';
 import { lanesIn, zoomFor } from './time-layout';

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Znodes } from '../../../engine/kernel/znodes';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
-import type { PrintedViewProps } from '../../band/printed-view';
+import type { PrintedViewProps } from '../../layout/printed-view';
 import { layoutOf } from './layout';
 import { isLastScene, restingTree } from './resting-tree';
 import { ContinuedHead, RowDrawing } from './row-drawing';

@@ -7,8 +7,8 @@ import type { Route } from '../../../../state/page/route';
 import { addressOf, factsOf } from '../../../../state/page/routes';
 import { usePage } from '../../../../state/page/use-page';
 import { Chevron } from '../../../../ui/caption/chevron';
+import { useLessonName } from '../../../../ui/hooks/use-lesson-name';
 import { useHeading } from '../../../../ui/screen/use-heading';
-import { useLessonName } from '../../../../ui/use-lesson-name';
 import { useCourse } from '../use-course';
 
 interface PlaceLinkProps extends ComponentProps<'a'> {

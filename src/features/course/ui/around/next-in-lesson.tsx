@@ -8,7 +8,7 @@ import { openLink } from '../../../../state/page/open-link';
 import { usePage, usePageStore } from '../../../../state/page/use-page';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { RowButton } from '../../../../ui/caption/next-question';
-import { useStoryMeasures } from '../../../../ui/use-story';
+import { useStoryMeasures } from '../../../../ui/layout/use-story';
 import type { StudyStore } from '../../../practice/ui/study-store';
 import { stepAfter } from '../../model/reading-on';
 import type { Practised } from '../use-course';

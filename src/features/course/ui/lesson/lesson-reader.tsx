@@ -7,7 +7,7 @@ import { isAsking, stopsInSight } from '../../../../engine/lessons/position';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
-import { useStoryMeasures } from '../../../../ui/use-story';
+import { useStoryMeasures } from '../../../../ui/layout/use-story';
 import { PagesAhead } from '../pdf/pages-ahead';
 import { PdfPage, PdfText } from '../pdf/pdf-page';
 import { StopPicture, type StopPictureProps } from '../picture/stop-picture';

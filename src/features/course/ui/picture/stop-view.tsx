@@ -1,7 +1,7 @@
 import { type JSX, useRef } from 'react';
 import type { ViewName } from '../../../../engine/story/view-names';
-import type { ViewProps } from '../../../../ui/band/box';
 import { views } from '../../../../ui/band/views';
+import type { ViewProps } from '../../../../ui/layout/box';
 import { useRoom } from '../../../../ui/layout/use-room';
 
 interface StopViewProps extends Pick<ViewProps, 'isFull' | 'stretch'> {

@@ -12,7 +12,7 @@ import { isMoving } from '../../../../state/player/shown';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../../ui/controls';
-import { useToldRun } from '../../../../ui/use-story';
+import { useToldRun } from '../../../../ui/layout/use-story';
 import { outlines, Sign } from '../../../../ui/views/time/time-buttons';
 import { usePlayhead } from '../../../../ui/views/time/use-playhead';
 import { progressIn, toggleStretch } from './stretch-player';

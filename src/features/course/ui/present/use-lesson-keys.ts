@@ -1,10 +1,10 @@
 import type { ViewName } from '../../../../engine/story/view-names';
 import type { PageStore } from '../../../../state/page/contract';
 import { presenting } from '../../../../state/page/talk/presenting';
+import { inEnglish } from '../../../../ui/keys/key-press';
 import { textFields } from '../../../../ui/keys/text-fields';
 import { useKeys } from '../../../../ui/keys/use-keys';
 import { actionOf } from '../../../../ui/keys-sheet/action-of';
-import { inEnglish } from '../../../../ui/keys-sheet/key-press';
 import { speedStep } from '../../../../ui/keys-sheet/keys';
 import { isLessonAction, type LessonAction } from '../../../../ui/keys-sheet/lesson-actions';
 import { useCourse } from '../use-course';

@@ -7,7 +7,7 @@ import { usePlayerStore } from '../../../../state/player/use-player';
 import { useShownView } from '../../../../ui/band/shown-view';
 import { Button, Tabs } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
-import { shownTheme } from '../../../../ui/preferences';
+import { shownTheme } from '../../../../ui/hooks/preferences';
 import type { SharePorts } from '../ports';
 import { ExportPanel } from './export-panel';
 import { type ExportChoice, exportChoices } from './kinds';

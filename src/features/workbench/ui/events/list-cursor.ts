@@ -1,4 +1,4 @@
-import type { KeyPress } from '../../../../ui/keys-sheet/key-press';
+import type { KeyPress } from '../../../../ui/keys/key-press';
 
 /** The row that the user has moved to, and the row of the playhead at that time. */
 export interface Cursor {

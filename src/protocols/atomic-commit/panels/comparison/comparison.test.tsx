@@ -10,7 +10,7 @@ import { currentState } from '../../../../state/page/current-run';
 import { showAlone } from '../../../../state/page/show-alone';
 import { createPlayer } from '../../../../state/player/create-player';
 import { stillClock } from '../../../../state/player/player-fixture';
-import { markupIn } from '../../../../ui/page-fixture';
+import { markupIn } from '../../../../ui/page/page-fixture';
 import { faultNames, variants } from '../../explain/faults/fault-run';
 import { resultOf } from '../../explain/faults/outcome';
 import { commitRegistry } from '../commit-fixture';

@@ -1,5 +1,5 @@
 import { useEffect, useReducer } from 'react';
-import { startInParts } from '../../../../ui/in-parts';
+import { startInParts } from '../../../../ui/hooks/in-parts';
 import {
   type FaultName,
   type FaultRun,

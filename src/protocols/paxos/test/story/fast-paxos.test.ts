@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { worldAt } from '../../../../engine/kernel/run';
 import { isToken } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
-import { shownTally } from '../../../../ui/caption/places-of';
+import { shownTally } from '../../../../ui/stage/places-of';
 import { fastPaxosEntry } from '../../entries';
 import { story } from '../../explain/fast/story';
 import { disturbed, drawn, type FastTrace } from '../fast-fixture';

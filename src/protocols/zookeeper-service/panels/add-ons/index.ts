@@ -1,4 +1,4 @@
-import type { AddOns } from '../../../../ui/panels/add-ons';
+import type { AddOns } from '../../../../ui/views/add-ons';
 import { ClientLanes } from './client-lanes';
 import { spaced } from './spaced';
 import { Tools } from './tools';

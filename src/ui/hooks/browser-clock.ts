@@ -1,0 +1,14 @@
+import type { Clock } from '../../state/player/playback';
+import { isCovered } from './is-covered';
+
+/** The animation frames of the browser. There are none while the window is hidden. */
+export const browserClock = (window: Window): Clock => ({
+  requestFrame: (callback) => window.requestAnimationFrame(callback),
+  cancelFrame: (id) => window.cancelAnimationFrame(id),
+  isHidden: () => window.document.hidden,
+  isCovered: () => isCovered(window.document),
+  onVisibilityChange: (listener) => {
+    window.document.addEventListener('visibilitychange', listener);
+    return () => window.document.removeEventListener('visibilitychange', listener);
+  },
+});

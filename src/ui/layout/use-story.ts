@@ -1,0 +1,27 @@
+import { createContext, use } from 'react';
+import type { Scene } from '../../engine/story/telling';
+import { usePair } from '../../state/page/use-page';
+import type { PlayerState } from '../../state/player/contract';
+import { currentScene, type ToldRun, toldRun } from '../../state/player/told-run';
+import { hasEnded } from '../../state/player/transport';
+import { usePlayer, usePlayerStore, useRun } from '../../state/player/use-player';
+import { type Measures, measure } from './measures';
+
+export const MeasuresContext = createContext<Measures>(measure({ width: 1440, height: 900 }, false));
+export const useStoryMeasures = (): Measures => use(MeasuresContext);
+
+/** The current run as a story. The object stays the same until the run, its notes or the language change. */
+export const useToldRun = (): ToldRun => usePlayer(toldRun);
+
+/** The current scene: what the page says now. Null before anything has happened. */
+export const useScene = (): Scene | null => usePlayer(currentScene);
+
+/** Whether nothing follows. Of two runs, the other one may still continue. A counterexample waits at its alarm instead. */
+export function useIsOver(): boolean {
+  const player = usePlayerStore();
+  const pair = usePair((found) => found);
+  const [first, second] = pair?.runs ?? [player, player];
+  const isOver = (state: PlayerState): boolean => hasEnded(state) || pair?.isAtLastStop() === true;
+  const isFirstOver = useRun(first, isOver);
+  return useRun(second, isOver) && isFirstOver;
+}

@@ -1,0 +1,240 @@
+import { type JSX, useMemo } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { Instant } from '../../engine/kernel/ids';
+import type { Tally } from '../../engine/kernel/story';
+import { at } from '../../engine/kernel/vector';
+import { hasCutLink } from '../../engine/kernel/world';
+import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
+import { worldOf } from '../../engine/runs/selectors';
+import { stepAt } from '../../engine/runs/timeline';
+import type { Scene } from '../../engine/story/telling';
+import { textWidth } from '../../engine/text/text-width';
+import { sceneAt, type ToldRun } from '../../state/player/told-run';
+import { slotsIn } from '../actions/by-hand/queue-layout';
+import { Queues } from '../actions/by-hand/queues';
+import { PrintedContest, shownContest } from '../caption/contest-line';
+import { QuorumMarks } from '../caption/quorum-marks';
+import { pageSizes } from '../layout/designs';
+import { bottomOf, layoutOf } from '../layout/layout-of';
+import type { Measures } from '../layout/measures';
+import { stageParts } from '../layout/parts';
+import { type CrowdLook, crowdMark } from '../stage/crowd';
+import { Cuts } from '../stage/cuts';
+import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from '../stage/flights';
+import { heldIn } from '../stage/held';
+import { Mark } from '../stage/mark';
+import { LabelledWays, Messages, Tails } from '../stage/messages';
+import { placesIn } from '../stage/places-in';
+import { shownTally } from '../stage/places-of';
+import { RulesOffBanner, useBannerInSky } from '../stage/rules-off';
+import { sizes as allSizes } from '../stage/sizes';
+import { StillCards } from '../stage/still-cards';
+import { useRow } from '../stage/use-row';
+import { translateTo, waysOver } from '../stage/ways';
+import { Wires } from '../stage/wires';
+import { wiresIn } from '../stage/wires-in';
+
+export interface PrintedStageProps {
+  readonly run: ToldRun;
+  readonly trace: AnyTrace;
+  readonly entry: ProtocolEntry;
+  readonly now: Instant;
+  readonly title: string;
+  /** Writes the claim and its reason above the stage. */
+  readonly hasClaim?: boolean;
+  /** Only for a picture without a claim. */
+  readonly measures?: Measures;
+  /** The process whose disk has an outline. */
+  readonly markedDisk?: number | undefined;
+}
+
+/** A projector has the largest letters. */
+const layout = layoutOf({ box: { width: pageSizes.projector.width }, kind: 'projector', parts: stageParts });
+const { stage: projector, boxes, fonts } = layout;
+/** Half of a dashed border is outside its card. */
+const border = 2;
+/** The picture has no caption, and keeps a part of its line as an edge. */
+const claimTop = boxes.claim.top - 24;
+/** From the baseline of a text to the part below it. */
+const descent = 11;
+const contestWidth = 24 * fonts.row;
+const foot = boxes.quorum.height + 6;
+
+/** The cards and the messages at one instant, without anything to click. */
+export function PrintedStage({
+  run,
+  trace,
+  entry: { story, portrait },
+  now,
+  title,
+  hasClaim = false,
+  measures = projector,
+  markedDisk,
+}: PrintedStageProps): JSX.Element {
+  const words = useWords();
+  const sizes = allSizes[measures.kind];
+  const step = stepAt(trace, now);
+  const world = worldOf(trace, step);
+  const places = placesIn(world, story, measures);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
+  const textOf = useMemo(() => textsOf(run, seats, measures, words), [run, seats, measures, words]);
+  const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
+  const wayOf = waysOver(row, below);
+  const cluster = { world, chosen: -1 };
+  const wires = wiresIn(cluster, story, places);
+  const sky = {
+    ...cluster,
+    run,
+    row,
+    entry: { story, portrait },
+    wires,
+    wayOf,
+    textOf,
+    words,
+    measures: below,
+    size: sizes.message,
+  };
+  const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
+  // On paper, a message that sinks behind its card would stay half hidden.
+  const large = all.filter((flight) => hasClaim || now <= flight.at);
+  const slots = slotsIn(sky);
+  const held = heldIn(sky);
+  const { width, margin } = measures;
+  const scene = at(run.telling.scenes, sceneAt(run, step));
+  const contest = shownContest(story, world, scene);
+  // An empty sky would only cost paper. But pictures side by side must have the same height.
+  const isLow =
+    measures === projector && [wires, large, crowd, heartbeats, slots].flat().length === 0 && !hasCutLink(world);
+  const top = isLow ? row.top - 2 * sizes.pad - banner.height : skyTop - 6;
+  return (
+    <svg
+      className="story-stage"
+      viewBox={
+        hasClaim
+          ? `0 ${claimTop} ${width} ${row.bottom + foot - claimTop}`
+          : `${margin - border} ${top} ${width - 2 * (margin - border)} ${row.bottom + border - top}`
+      }
+    >
+      <title>{title}</title>
+      {hasClaim && <Claimed scene={scene} height={row.bottom + foot} />}
+      {hasClaim && (
+        <Counted
+          tally={shownTally(story.tallies(world), scene?.claim).tally}
+          world={world}
+          top={row.bottom + 10}
+          end={width - margin - (contest ? contestWidth : 0)}
+        />
+      )}
+      {hasClaim && contest && (
+        <PrintedContest contest={contest} x={width - margin} y={row.bottom + 45} size={fonts.row} />
+      )}
+      <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
+      <Wires {...sky} />
+      <LabelledWays crowd={crowd} />
+      <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
+      <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />
+      <Messages large={large} heartbeats={heartbeats} now={now} isStill size={sizes.message} />
+      <Queues slots={slots} />
+      <Cuts {...{ held, losses, sky }} />
+      <StillCards story={story} {...{ world, row, places, sizes, markedDisk, trace, now }} lanes={run.telling.lanes} />
+    </svg>
+  );
+}
+
+interface CountedProps {
+  readonly tally: Tally | null;
+  readonly world: AnyWorld;
+  readonly top: number;
+  readonly end: number;
+}
+
+/** Several quorums share the width, and are smaller if they must be. */
+function Counted({ tally, world, top, end }: CountedProps): JSX.Element | null {
+  const words = useWords();
+  if (tally === null) return null;
+  const [size, height] = [28, 52];
+  const after = (x: number, text: string): number => x + (text === '' ? 0 : textWidth(text, size, true) + 16);
+  const left = after(projector.margin, words(tally.of));
+  const room = (end - left) / tally.quorums.length;
+  return (
+    <g fill="var(--ink)" fontSize={size} fontWeight="650">
+      <text x={projector.margin} y={top + 36}>
+        {words(tally.of)}
+      </text>
+      {tally.quorums.map((quorum, i) => {
+        const [name, x] = [quorum.name === null ? '' : words(quorum.name), left + i * room];
+        return (
+          <svg key={name} x={x} y={top} width={room} height={height} aria-hidden="true">
+            <text y="36">{name}</text>
+            <QuorumMarks
+              {...{ quorum, tally, world }}
+              x={after(0, name)}
+              width={room - after(0, name) - 16}
+              fontSize="21.4"
+              preserveAspectRatio="xMinYMid"
+            />
+          </svg>
+        );
+      })}
+    </g>
+  );
+}
+
+interface ClaimedProps {
+  readonly scene: Scene | undefined;
+  readonly height: number;
+}
+
+function Claimed({ scene, height }: ClaimedProps): JSX.Element {
+  const words = useWords();
+  const { width, margin } = projector;
+  // A program that ignores the font of the file takes a wider one.
+  const room = (width - 2 * margin) / 1.08;
+  const [says, because] = [scene?.claim.says, scene?.claim.because].map((part) =>
+    part == null ? '' : words(part.id, part.values),
+  ) as [string, string];
+  const { claim: claimSize, reason: reasonSize } = fonts;
+  const sizeFor = (text: string, size: number, isBold: boolean): string =>
+    Math.min(size, (size * room) / textWidth(text, size, isBold)).toFixed(1);
+  return (
+    <>
+      <rect className="stage-ground" y={claimTop} width={width} height={height - claimTop} />
+      <text
+        className={`stage-claim${scene?.claim.tone === 'broken' ? ' is-broken' : ''}`}
+        {...{ x: margin, y: bottomOf(boxes.claim) - descent, fontSize: sizeFor(says, claimSize, true) }}
+      >
+        {says}
+      </text>
+      <text
+        className="stage-reason"
+        {...{ x: margin, y: bottomOf(boxes.reason) - descent, fontSize: sizeFor(because, reasonSize, false) }}
+      >
+        {because}
+      </text>
+    </>
+  );
+}
+
+interface CrowdProps extends CrowdLook {
+  readonly flights: readonly Flight[];
+  readonly now: Instant;
+}
+
+/** The messages that the page paints on a canvas. */
+const Crowd = ({ flights, now, ...look }: CrowdProps): JSX.Element => (
+  <g className="sky-crowd">
+    {flights
+      .toSorted((a, b) => Number(hasName(a, now)) - Number(hasName(b, now)))
+      .map((flight) =>
+        flight.tokens.slice(0, 1).map((token) => {
+          const { opacity, ...mark } = crowdMark(flight, token, look, hasName(flight, now));
+          return (
+            <g key={flight.id} transform={translateTo(placeOf(flight, now))} opacity={opacity}>
+              <Mark {...mark} />
+            </g>
+          );
+        }),
+      )}
+  </g>
+);

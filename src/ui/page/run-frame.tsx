@@ -1,0 +1,51 @@
+import type { JSX, ReactNode } from 'react';
+import { Band, type BandProps } from '../band/band';
+import { MainView } from '../band/main-view';
+import { SmallBand, SmallBandTime } from '../band/small-band';
+import { StoryTalk, type StoryTalkProps } from '../caption/story-talk';
+import { Frame, type FrameProps } from '../layout/frame';
+import { MeasuresContext } from '../layout/use-story';
+import { type SharedTime, StoryTime } from '../views/time/story-time';
+import { type StageProps, StoryStage } from './story-stage';
+import '../layout/story.css';
+
+interface RunFrameProps extends FrameProps {
+  readonly talk?: StoryTalkProps;
+  readonly stage?: StageProps;
+  /** The buttons for the usual acts. They show only if the layout has a place for them. */
+  readonly shortcuts?: ReactNode;
+  readonly band?: BandProps;
+  /** The scale of the time line behind a menu of the views, if another run shares it. */
+  readonly shared?: SharedTime | undefined;
+}
+
+/** Draws the parts that a layout has, for the run of the player around it. */
+export function RunFrame({
+  layout,
+  isInFlow,
+  talk,
+  stage,
+  shortcuts,
+  band,
+  shared,
+  children,
+}: RunFrameProps): JSX.Element {
+  const { cards, controls, view } = layout.parts;
+  const isTime = view?.name === 'time';
+  return (
+    <Frame layout={layout} isInFlow={isInFlow}>
+      <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} />}</MeasuresContext>
+      <MainView />
+      <div className="story-near">
+        {cards && <StoryStage {...stage} />}
+        {isTime && controls === undefined && <StoryTime />}
+        {isTime && controls === 'menu' && <SmallBandTime shared={shared} />}
+      </div>
+      <MeasuresContext value={layout.around}>
+        {layout.boxes.shortcuts.height > 0 && <div className="story-shortcuts">{shortcuts}</div>}
+        {controls && (controls === 'menu' ? <SmallBand /> : <Band {...band} />)}
+        {children}
+      </MeasuresContext>
+    </Frame>
+  );
+}

@@ -1,0 +1,56 @@
+import type { JSX, PropsWithChildren } from 'react';
+import { usePresenting } from '../../state/page/talk/presenting';
+import { ActButtons } from '../actions/buttons/act-buttons';
+import { HandSwitch } from '../actions/by-hand/hand-switch';
+import { Speed } from '../band/speed';
+import { useRunParts } from '../band/use-run-parts';
+import { EditStart } from '../builder/edit-start';
+import type { StoryTalkProps } from '../caption/story-talk';
+import { RunHeader } from '../header/run-header';
+import { useLife } from '../hooks/use-life';
+import { pageBox } from '../layout/layout-of';
+import { useMeasures } from '../layout/measures';
+import { useLayoutOf } from '../layout/use-layout';
+import { MeasuresContext } from '../layout/use-story';
+import { useAddOns } from '../views/add-ons';
+import { BranchChip } from '../views/time/branch-chip';
+import { PlayButtons } from '../views/time/time-buttons';
+import { RunFrame } from './run-frame';
+
+/** One claim, one reason, the processes, and the band. A speaker moves on with keys, so a projector has no buttons for that. */
+export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps>): JSX.Element {
+  const isPresenting = usePresenting((now) => now.isOn);
+  const page = useMeasures(isPresenting);
+  const { kind } = page;
+  const layout = useLayoutOf({
+    box: pageBox(page),
+    kind,
+    parts: { ...useRunParts(kind), shortcuts: true, controls: 'buttons' },
+  });
+  useLife('live');
+  const Tools = useAddOns()?.Tools;
+  const buttons =
+    kind === 'projector' ? (
+      <EditStart />
+    ) : (
+      <>
+        <PlayButtons />
+        <Speed />
+        <HandSwitch />
+        <BranchChip />
+      </>
+    );
+  return (
+    <MeasuresContext value={page}>
+      <div className="story has-band" data-kind={kind} data-testid="story">
+        <RunHeader />
+        <main>
+          <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>
+            {Tools && kind === 'phone' && <Tools />}
+            {children}
+          </RunFrame>
+        </main>
+      </div>
+    </MeasuresContext>
+  );
+}

@@ -1,0 +1,92 @@
+import { type JSX, useEffect, useState } from 'react';
+import { positionOf } from '../../engine/kernel/world';
+import type { Flight } from '../../engine/story/telling';
+import { shownWorld } from '../../state/player/shown';
+import { usePlayer, usePlayerStore } from '../../state/player/use-player';
+import { VerbBar } from '../actions/menu/verb-bar';
+import { late } from '../late/late';
+import { useStoryMeasures, useToldRun } from '../layout/use-story';
+import { Cards } from '../stage/cards';
+import { placesIn } from '../stage/places-in';
+import { RulesOffLayer, useBannerInSky, usePlayedRules } from '../stage/rules-off';
+import { sizes as allSizes } from '../stage/sizes';
+import { useRow } from '../stage/use-row';
+import { Sky } from './sky';
+import '../stage/stage.css';
+import '../stage/cards.css';
+
+/** The verbs of a card can cut it off too, so a failed download shows no error. */
+const Hands = late(
+  async () => (await import('../actions/hands/hands')).Hands,
+  () => null,
+);
+
+export interface StageProps {
+  /** Whether logs always show their indexes. A question can name one at any time. */
+  readonly isNumbered?: boolean;
+  /** The process whose disk has an outline. */
+  readonly markedDisk?: number | undefined;
+  /** Messages that are still in flight where the run ends. A telling has only those that have arrived. */
+  readonly inFlight?: readonly Flight[] | undefined;
+  /** The names of settings that this run lacks. The banner shows them, unless a rule is off. */
+  readonly settingsOff?: string;
+}
+
+/** The processes as cards, and above them the messages that they send. */
+export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsOff = '' }: StageProps): JSX.Element {
+  const measures = useStoryMeasures();
+  const run = useToldRun();
+  const world = usePlayer(shownWorld);
+  const story = usePlayer(({ entry }) => entry.story);
+  const selection = usePlayer((state) => state.selection);
+  const chosen = selection?.type === 'process' ? selection.id : null;
+  const acted = usePlayer((state) => state.actedOn);
+  const hasActed = selection !== null && selection === acted;
+  const player = usePlayerStore();
+  // The next stage of this run, such as that of a talk, has no offer to undo. It would show the verbs, and stop the run.
+  useEffect(
+    () => () => {
+      const { selection: now, actedOn, isWorkbench, select, setActedOn } = player.getState();
+      if (actedOn === null) return;
+      if (now === actedOn && !isWorkbench) select(null);
+      setActedOn(null);
+    },
+    [player],
+  );
+  const sizes = allSizes[measures.kind];
+  const places = placesIn(world, story, measures);
+  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
+  const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
+  // A picture that is rendered to text needs no hands.
+  const [isLive, setLive] = useState(false);
+  useEffect(() => setLive(true), []);
+  const isObserved = usePlayer(({ entry }) => entry.continued !== undefined);
+  const hasGaps = !isObserved && row.form !== 'column' && row.boxes.length > 1;
+  const position = chosen === null ? -1 : positionOf(world, chosen);
+  const [box, process] = [row.boxes[position], world.processes[position]];
+  return (
+    <>
+      <RulesOffLayer {...rulesOff} />
+      <Sky
+        {...{ world, run, row, seats, places, sizes }}
+        chosen={position}
+        inFlight={inFlight}
+        measures={rulesOff.below}
+      />
+      <Cards
+        {...{ world, run, row, places, sizes, measures, hasActed }}
+        chosen={box ?? null}
+        isNumbered={isNumbered}
+        markedDisk={markedDisk}
+      />
+      {isLive && hasGaps && <Hands {...{ row, measures }} />}
+      {box !== undefined && process !== undefined && (
+        <VerbBar
+          key={process.id}
+          {...{ process, world, box, row, measures, hasActed }}
+          setActed={(isSo) => player.getState().setActedOn(isSo ? selection : null)}
+        />
+      )}
+    </>
+  );
+}
