@@ -1,6 +1,6 @@
 import { entries } from '../../src/cli/entries';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
-import { liveCluster } from '../../src/state/player/live-fixture';
+import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { isMoving } from '../../src/state/player/shown';
 import { heapAfterCollection } from './retained';
 

@@ -2,10 +2,10 @@ import { entries } from '../../src/cli/entries';
 import { openScenario } from '../../src/engine/runs/opening';
 import { tell } from '../../src/engine/story/telling';
 import { registryOf } from '../shared-run';
-import '../../src/state/player/add-client';
+import '../../src/state/player/acts/add-client';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { toldRun } from '../../src/state/player/told-run';
+import { toldRun } from '../../src/state/player/story/told-run';
 import { stopwatch } from '../stopwatch';
 
 /** A time, and that of the same run without clients. */

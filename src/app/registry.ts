@@ -8,7 +8,7 @@ import type { ProtocolFiles, ProtocolPackage } from '../protocols/package';
 import { packages } from '../protocols/packages';
 import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
-import { inCourse } from '../state/player/in-course';
+import { inCourse } from '../state/player/start/in-course';
 import type { TerminalLoader } from '../ui/panels/terminal';
 import type { AddOns } from '../ui/views/add-ons';
 import { algorithmLoaders } from '../ui/views/algorithm/algorithms';

@@ -5,9 +5,9 @@ import { wholeRun } from '../../src/engine/trace-formats/step-range';
 import { stretchPlayer } from '../../src/features/course/ui/picture/stretch-player';
 import { headlineAt, stretchUpTo } from '../../src/features/lecture/model/new-stops';
 import { chaptersIn } from '../../src/features/share/pictures/key-moments';
-import { deliverOldest } from '../../src/state/player/by-hand';
+import { deliverOldest } from '../../src/state/player/acts/by-hand';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { toldRun } from '../../src/state/player/told-run';
+import { toldRun } from '../../src/state/player/story/told-run';
 import { whiteboard } from './whiteboard';
 
 const t = createTranslator('en');

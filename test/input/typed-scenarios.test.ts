@@ -9,7 +9,7 @@ import { readScript } from '../../src/engine/scenario/read-script';
 import { readAct, saveAct } from '../../src/engine/sharing/saved-acts';
 import { readBlob } from '../../src/engine/text/read-blob';
 import { poseGoal } from '../../src/features/practice/model/assignment';
-import { readScenarioFile } from '../../src/state/player/scenario-file';
+import { readScenarioFile } from '../../src/state/player/start/scenario-file';
 import { answerTo } from '../command-line';
 import { problemsOf } from '../scenarios/entry';
 import { library, must } from '../study/fixture';

@@ -4,10 +4,10 @@ import { nameIn } from '../../src/engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
 import { mainButton, suggestion } from '../../src/state/page/suggestion';
 import { nextQuestion } from '../../src/state/page/what-next';
-import { buttonsOf, pressButton } from '../../src/state/player/buttons';
-import { toldRun } from '../../src/state/player/told-run';
-import { tryOut } from '../../src/state/player/try-out';
-import { writeVerb } from '../../src/state/player/write-verb';
+import { buttonsOf, pressButton } from '../../src/state/player/acts/buttons';
+import { tryOut } from '../../src/state/player/acts/try-out';
+import { writeVerb } from '../../src/state/player/acts/write-verb';
+import { toldRun } from '../../src/state/player/story/told-run';
 import { clusterOf, effectOf } from './cluster';
 
 const paxos = 'protocol: paxos; proposers: 2; acceptors: 3';

@@ -1,11 +1,11 @@
 import { entries } from '../../src/cli/entries';
 import { commandText } from '../../src/engine/runs/command-text';
 import { currentTrace } from '../../src/engine/runs/selectors';
-import { type ButtonId, buttonsOf } from '../../src/state/player/buttons';
+import { type ButtonId, buttonsOf } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { createPlayer } from '../../src/state/player/create-player';
-import { keepAlive } from '../../src/state/player/keep-alive';
-import type { Clock } from '../../src/state/player/playback';
+import { keepAlive } from '../../src/state/player/live/keep-alive';
+import type { Clock } from '../../src/state/player/playback/playback';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
 

@@ -4,10 +4,10 @@ import { advance, between, seeded } from '../../src/engine/kernel/random';
 import { toArray } from '../../src/engine/kernel/vector';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import type { Play } from '../../src/protocols/shared/test/play';
-import { buttonsOf, pressButton } from '../../src/state/player/buttons';
+import { buttonsOf, pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { toldRun } from '../../src/state/player/told-run';
+import { toldRun } from '../../src/state/player/story/told-run';
 import { watched } from '../../src/state/player/watched';
 import { clusterOf } from './cluster';
 

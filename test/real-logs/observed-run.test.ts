@@ -3,7 +3,7 @@ import { entries } from '../../src/cli/entries';
 import { tell } from '../../src/engine/story/telling';
 import { observedRun } from '../../src/features/real-logs/model/play/observed-run';
 import { systems } from '../../src/features/real-logs/systems';
-import { readScenarioFile } from '../../src/state/player/scenario-file';
+import { readScenarioFile } from '../../src/state/player/start/scenario-file';
 import { answerTo } from '../command-line';
 import { incidents, reportOn, textsOf } from './incidents';
 

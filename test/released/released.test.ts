@@ -12,7 +12,7 @@ import { currentTrace } from '../../src/engine/runs/selectors';
 import { readTrace } from '../../src/engine/trace-formats/read-trace';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { readScenarioFile } from '../../src/state/player/scenario-file';
+import { readScenarioFile } from '../../src/state/player/start/scenario-file';
 
 it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(

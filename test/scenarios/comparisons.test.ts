@@ -12,7 +12,7 @@ import { currentState } from '../../src/state/page/current-run';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
-import { currentScene, toldRun } from '../../src/state/player/told-run';
+import { currentScene, toldRun } from '../../src/state/player/story/told-run';
 
 let page: PageStore;
 

@@ -16,7 +16,7 @@ import { walkOver } from '../../src/state/page/talk/walk';
 import type { PlayerStore } from '../../src/state/player/contract';
 import { playerOf } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { currentScene, toldRun } from '../../src/state/player/told-run';
+import { currentScene, toldRun } from '../../src/state/player/story/told-run';
 
 /** A player at the beginning of a run that is performed already. */
 export function playerOver(

@@ -3,7 +3,7 @@ import type { Instant } from '../../src/engine/kernel/ids';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { readSavedRun } from '../../src/engine/sharing/saved-run';
 import { playerOf, stillClock } from '../../src/state/player/player-fixture';
-import { currentScene } from '../../src/state/player/told-run';
+import { currentScene } from '../../src/state/player/story/told-run';
 
 it('a command with too many steps stops at the limit, and the run can be saved', () => {
   const clock = stillClock();

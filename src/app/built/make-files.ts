@@ -5,7 +5,7 @@ import { loadSearchLibrary } from '../../cli/search-library';
 import { scenarioHomes } from '../../cli/shipped';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { packages } from '../../protocols/packages';
-import { inCourse } from '../../state/player/in-course';
+import { inCourse } from '../../state/player/start/in-course';
 import type { BuiltFiles } from './built-files';
 import { courseFiles } from './course-files';
 import { searchFiles } from './search-files';

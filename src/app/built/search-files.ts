@@ -6,7 +6,7 @@ import type { Library } from '../../features/search/model/library';
 import { packIndexes } from '../../features/search/model/packed-index';
 import { indexOf, type WholeIndex } from '../../features/search/model/search-index';
 import type { ListedRun, ListedTool, Listing } from '../../features/search/ui/listing';
-import { headingIn } from '../../state/player/heading';
+import { headingIn } from '../../state/player/story/heading';
 import type { SearchFiles } from './built-files';
 import { builtStrip } from './built-strip';
 

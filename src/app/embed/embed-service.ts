@@ -9,7 +9,7 @@ import { engineVersion } from '../../engine/trace-formats/version';
 import type { PageStore } from '../../state/page/contract';
 import { currentState, followCurrentRun } from '../../state/page/current-run';
 import type { Player } from '../../state/player/contract';
-import { currentScene } from '../../state/player/told-run';
+import { currentScene } from '../../state/player/story/told-run';
 
 /** Opens the run of a link. Returns an error text if that fails. */
 export type OpenLink = (hash: string) => Promise<Sentence | null>;

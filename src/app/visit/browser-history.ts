@@ -3,7 +3,7 @@ import type { PageStore, Whereabouts } from '../../state/page/contract';
 import { returnToRun } from '../../state/page/return-to-run';
 import { playRoute, type Route } from '../../state/page/route';
 import { addressOf, factsOf, placeOf, routeAt } from '../../state/page/routes';
-import type { Clock } from '../../state/player/playback';
+import type { Clock } from '../../state/player/playback/playback';
 import { browserClock } from '../../ui/hooks/browser-clock';
 
 /** The part of the whereabouts that survives a reload. */

@@ -6,7 +6,7 @@ import { currentState } from '../../state/page/current-run';
 import type { LeftRun } from '../../state/page/left-runs';
 import type { Memory } from '../../state/page/memory';
 import type { Player } from '../../state/player/contract';
-import { runName } from '../../state/player/run-name';
+import { runName } from '../../state/player/story/run-name';
 import { unsaved } from '../../state/player/unsaved';
 import { keptKey } from './expected';
 import { savedPresent } from './present-runs';

@@ -115,7 +115,7 @@ async function openText(page: PageStore, text: string, fileName: string): Promis
   const { entries } = await loadProtocols(page);
   if (isScenario(fileName)) {
     // It contains the YAML library.
-    const { readScenarioFile } = await import('../../state/player/scenario-file');
+    const { readScenarioFile } = await import('../../state/player/start/scenario-file');
     const opened = await withConsent(page, { type: 'scenario', text }, () =>
       readScenarioFile({ file: fileName, text }, entries),
     );

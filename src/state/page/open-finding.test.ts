@@ -8,7 +8,7 @@ import { assert } from '../../engine/kernel/assert';
 import { silentSide } from '../../features/compare/ui/silent-side';
 import type { PlayerStore } from '../player/contract';
 import { playerOf, stillClock } from '../player/player-fixture';
-import { currentScene } from '../player/told-run';
+import { currentScene } from '../player/story/told-run';
 import { checkDialogs, checkRoute } from './checking';
 import { pairOf } from './compare/pair';
 import type { PageStore } from './contract';

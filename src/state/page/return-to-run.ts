@@ -1,8 +1,8 @@
+import { runOf } from '../player/branches/history';
 import type { PlayerState, PlayerStore } from '../player/contract';
-import { headingIn } from '../player/heading';
-import { runOf } from '../player/history';
-import type { Clock } from '../player/playback';
+import type { Clock } from '../player/playback/playback';
 import { fresh } from '../player/player-state';
+import { headingIn } from '../player/story/heading';
 import { joinRuns } from './compare/lock-step';
 import type { PageStore, Whereabouts } from './contract';
 

@@ -5,7 +5,7 @@ import { madeRunOf } from '../../engine/runs/made-run';
 import { endOf, lastStep } from '../../engine/runs/timeline';
 import type { Language, PlayerStore } from '../player/contract';
 import { playerOf } from '../player/create-player';
-import type { Clock } from '../player/playback';
+import type { Clock } from '../player/playback/playback';
 
 export interface Shown {
   readonly entry: ProtocolEntry;

@@ -3,11 +3,11 @@ import { type Claim, isWhatIf } from '../../engine/kernel/story';
 import { last } from '../../engine/kernel/vector';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
-import { isChanged } from '../player/branches';
-import { type ButtonId, buttonsOf } from '../player/buttons';
-import { clusterStatus } from '../player/cluster-status';
+import { type ButtonId, buttonsOf } from '../player/acts/buttons';
+import { isChanged } from '../player/branches/branches';
 import type { PlayerState } from '../player/contract';
-import { currentScene } from '../player/told-run';
+import { clusterStatus } from '../player/live/cluster-status';
+import { currentScene } from '../player/story/told-run';
 import { nextQuestion, questionAtEnd } from './what-next';
 
 /** The question to suggest on a screen that has the buttons. It never does what one of them does. */

@@ -1,8 +1,8 @@
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
+import type { Done } from '../player/branches/history';
 import type { Player, PlayerStore } from '../player/contract';
-import type { Done } from '../player/history';
-import { hasEnded } from '../player/transport';
+import { hasEnded } from '../player/playback/transport';
 import { checkDialogs, checkRoute, routeFor } from './checking';
 import { isAsScripted } from './compare/lock-step';
 import type { Origin, PageState, PageStore, Whereabouts } from './contract';

@@ -7,9 +7,9 @@ import { last } from '../../engine/kernel/vector';
 import { hasCutLink, nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
-import { isByHandNow } from '../player/by-hand';
+import { isByHandNow } from '../player/acts/by-hand';
 import type { PlayerState } from '../player/contract';
-import { currentScene, toldRun } from '../player/told-run';
+import { currentScene, toldRun } from '../player/story/told-run';
 
 /** The question that follows from the current sentence. Null in a run with as many steps as possible, because it takes no act. */
 export function nextQuestion(state: PlayerState): Claim['next'] {

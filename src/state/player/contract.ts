@@ -9,11 +9,11 @@ import type { MadeRun } from '../../engine/runs/made-run';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';
 import type { Registry, ScenarioSource } from '../../engine/runs/registry';
 import type { Selection, View } from '../../engine/runs/view';
+import type { Done } from './branches/history';
 import type { Told } from './calm';
-import type { Done } from './history';
-import type { Life } from './life';
-import type { PartlyTold } from './partly-told';
-import type { Playback } from './playback';
+import type { Life } from './live/life';
+import type { Playback } from './playback/playback';
+import type { PartlyTold } from './story/partly-told';
 
 export type Language = 'en' | 'zh-CN';
 

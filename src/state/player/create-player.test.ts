@@ -5,14 +5,14 @@ import type { Registry } from '../../engine/runs/registry';
 import { currentTrace, inFlight, stepAtPlayhead, worldAtPlayhead, worldBefore } from '../../engine/runs/selectors';
 import { endOf, lastStep } from '../../engine/runs/timeline';
 import { secondAt } from '../../engine/story/reading';
-import { longestLog } from './acting';
+import { longestLog } from './acts/acting';
+import { leader } from './acts/targets';
 import { calm } from './calm';
 import type { PlayerStore } from './contract';
 import { createPlayer } from './create-player';
 import { entry, playerOf, type StillClock, stillClock } from './player-fixture';
 import { sourceOf } from './source-fixture';
-import { leader } from './targets';
-import { toldRun } from './told-run';
+import { toldRun } from './story/told-run';
 
 const story = sourceOf(
   'story',

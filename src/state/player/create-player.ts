@@ -5,19 +5,19 @@ import type { OpenRun } from '../../engine/runs/opening';
 import { anew, openScenario } from '../../engine/runs/opening';
 import type { Registry } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
-import { createActing, longestLog } from './acting';
-import { startOfStory } from './beginning';
-import { createBranching } from './branching';
-import { createBreaking } from './breaking';
+import { createActing, longestLog } from './acts/acting';
+import { notLoaded } from './acts/not-loaded';
+import { createBranching } from './branches/branching';
+import { createHistory, remembering } from './branches/history';
 import type { Manner, Player, PlayerStore } from './contract';
-import { headingIn } from './heading';
-import { createHistory, remembering } from './history';
-import { createLooking } from './looking';
-import { notLoaded } from './not-loaded';
-import type { Clock } from './playback';
+import { startOfStory } from './playback/beginning';
+import { createBreaking } from './playback/breaking';
+import { createLooking } from './playback/looking';
+import type { Clock } from './playback/playback';
+import { createScenes } from './playback/scenes';
+import { createTransports, type Store } from './playback/transport';
 import { fresh, newRun, resting, storeOver } from './player-state';
-import { createScenes } from './scenes';
-import { createTransports, type Store } from './transport';
+import { headingIn } from './story/heading';
 
 /** Creates a player at the beginning of a scenario, by default the first known one. It is paused. */
 export function createPlayer(
@@ -80,11 +80,11 @@ function createActingAndOpening(store: Store, first: Registry) {
       return true;
     },
     addClient: async (server) => {
-      const code = await import('./add-client').catch(() => null);
+      const code = await import('./acts/add-client').catch(() => null);
       return code === null ? notLoaded : code.addClient(store, registry, server ?? null);
     },
     callClient: async (line) => {
-      const code = await import('./client-line').catch(() => null);
+      const code = await import('./acts/client-line').catch(() => null);
       if (code !== null) return code.callClient(store, registry, line);
       get().tell({ ...notLoaded.reason, kind: 'error' });
       return false;

@@ -2,7 +2,7 @@ import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { zookeeperEntry } from '../../protocols/zookeeper/entries';
 import type { PlayerStore } from './contract';
 import { createPlayer } from './create-player';
-import type { Clock } from './playback';
+import type { Clock } from './playback/playback';
 import { sourceOf } from './source-fixture';
 
 /** ZooKeeper as the page knows it, for tests. */

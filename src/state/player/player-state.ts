@@ -2,11 +2,11 @@ import type { StepIndex } from '../../engine/kernel/ids';
 import type { OpenRun } from '../../engine/runs/opening';
 import { currentTrace } from '../../engine/runs/selectors';
 import { beforeFirst, instantOf, lastStep } from '../../engine/runs/timeline';
+import type { Remembered } from './branches/history';
 import type { Language, Player, PlayerState } from './contract';
-import { furthestAfter } from './furthest';
-import { headingIn } from './heading';
-import type { Remembered } from './history';
-import type { Store } from './transport';
+import { furthestAfter } from './playback/furthest';
+import type { Store } from './playback/transport';
+import { headingIn } from './story/heading';
 
 /** Gives a part of the player access to the state. Each change except a frame shows immediately in lists. */
 export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => void): Store => ({

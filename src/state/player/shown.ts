@@ -7,8 +7,8 @@ import { currentTrace, worldAtPlayhead, worldOf } from '../../engine/runs/select
 import { stepAt, stepBefore } from '../../engine/runs/timeline';
 import type { Interval } from '../../engine/story/pacing';
 import type { PlayerState } from './contract';
-import type { Shown } from './life';
-import { toldRun } from './told-run';
+import type { Shown } from './live/life';
+import { toldRun } from './story/told-run';
 import { rushIn } from './watched';
 
 /**

@@ -2,7 +2,7 @@ import { instant } from '../../engine/kernel/ids';
 import { stepAt } from '../../engine/runs/timeline';
 import type { Interval } from '../../engine/story/pacing';
 import type { PlayerState } from './contract';
-import type { Life, Shown } from './life';
+import type { Life, Shown } from './live/life';
 
 /**
  * The player as headline and views see it: on the copy of the run, once that has news. They do not follow a loop of heartbeats,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../engine/i18n/translator';
-import { furthestStep } from '../../state/player/furthest';
+import { furthestStep } from '../../state/player/playback/furthest';
 import { playerOf } from '../../state/player/player-fixture';
-import { sceneAt, toldRun } from '../../state/player/told-run';
+import { sceneAt, toldRun } from '../../state/player/story/told-run';
 import { nameOf, partsAround, segmentsOf } from './segments';
 
 it('colours each chapter by who leads in it, and leaves no gap between chapters', () => {

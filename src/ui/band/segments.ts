@@ -5,7 +5,7 @@ import type { Era } from '../../engine/kernel/story';
 import { at, lowerBound } from '../../engine/kernel/vector';
 import { lengthOf, secondAt } from '../../engine/story/reading';
 import type { Lane } from '../../engine/story/telling';
-import type { ToldRun } from '../../state/player/told-run';
+import type { ToldRun } from '../../state/player/story/told-run';
 import { chapterAt } from '../caption/chapters';
 import { newestPaint } from '../stage/era-colour';
 

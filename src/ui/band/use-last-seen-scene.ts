@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { usePresenting } from '../../state/page/talk/presenting';
-import { furthestStep } from '../../state/player/furthest';
-import { sceneAt } from '../../state/player/told-run';
+import { furthestStep } from '../../state/player/playback/furthest';
+import { sceneAt } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useToldRun } from '../layout/use-story';
 

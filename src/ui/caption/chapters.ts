@@ -1,5 +1,5 @@
 import type { Chapter } from '../../engine/story/chapters';
-import { sceneAt } from '../../state/player/told-run';
+import { sceneAt } from '../../state/player/story/told-run';
 import { usePlayer } from '../../state/player/use-player';
 import { useToldRun } from '../layout/use-story';
 

@@ -1,8 +1,8 @@
 import { type JSX, type PropsWithChildren, useLayoutEffect, useRef } from 'react';
 import { textWidth } from '../../engine/text/text-width';
-import { isChanged } from '../../state/player/branches';
-import { isUsersTurn } from '../../state/player/by-hand';
-import { headingIn } from '../../state/player/heading';
+import { isUsersTurn } from '../../state/player/acts/by-hand';
+import { isChanged } from '../../state/player/branches/branches';
+import { headingIn } from '../../state/player/story/heading';
 import { usePlayer } from '../../state/player/use-player';
 import { useIsOver, useStoryMeasures } from '../layout/use-story';
 import { useAsked } from './asking';

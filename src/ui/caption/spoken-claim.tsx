@@ -1,5 +1,5 @@
 import { type JSX, useEffect, useState } from 'react';
-import { readingSeconds } from '../../state/player/told-run';
+import { readingSeconds } from '../../state/player/story/told-run';
 import { usePlayer } from '../../state/player/use-player';
 
 /** The last text for the screen reader, and when it has read it. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../../state/player/playback';
+import type { Clock } from '../../state/player/playback/playback';
 import { isCovered } from './is-covered';
 
 /** The animation frames of the browser. There are none while the window is hidden. */

@@ -2,7 +2,7 @@ import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
-import type { ToldRun } from '../../state/player/told-run';
+import type { ToldRun } from '../../state/player/story/told-run';
 
 export type PrintedView = ComponentType<PrintedViewProps>;
 

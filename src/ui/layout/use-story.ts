@@ -2,8 +2,8 @@ import { createContext, use } from 'react';
 import type { Scene } from '../../engine/story/telling';
 import { usePair } from '../../state/page/use-page';
 import type { PlayerState } from '../../state/player/contract';
-import { currentScene, type ToldRun, toldRun } from '../../state/player/told-run';
-import { hasEnded } from '../../state/player/transport';
+import { hasEnded } from '../../state/player/playback/transport';
+import { currentScene, type ToldRun, toldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore, useRun } from '../../state/player/use-player';
 import { type Measures, measure } from './measures';
 

@@ -10,7 +10,7 @@ import { worldOf } from '../../engine/runs/selectors';
 import { stepAt } from '../../engine/runs/timeline';
 import type { Scene } from '../../engine/story/telling';
 import { textWidth } from '../../engine/text/text-width';
-import { sceneAt, type ToldRun } from '../../state/player/told-run';
+import { sceneAt, type ToldRun } from '../../state/player/story/told-run';
 import { slotsIn } from '../actions/by-hand/queue-layout';
 import { Queues } from '../actions/by-hand/queues';
 import { PrintedContest, shownContest } from '../caption/contest-line';

@@ -4,7 +4,7 @@ import { isByHand } from '../../engine/kernel/by-hand';
 import type { Place } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import type { Flight } from '../../engine/story/telling';
-import type { ToldRun } from '../../state/player/told-run';
+import type { ToldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { SkyHand } from '../actions/menu/sky-hand';
 import { useReducedMotion } from '../hooks/reduced-motion';

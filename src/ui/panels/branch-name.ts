@@ -1,7 +1,7 @@
 import type { Translate } from '../../engine/i18n/translator';
 import { commandsAfter } from '../../engine/runs/command-text';
 import type { Branch } from '../../engine/runs/made-run';
-import { sentenceOfAct } from '../../state/player/act-sentence';
+import { sentenceOfAct } from '../../state/player/acts/act-sentence';
 import type { PlayerState } from '../../state/player/contract';
 
 /** The name that the user gave the branch, or else what the story says about the act that started it. */

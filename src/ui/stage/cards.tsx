@@ -8,7 +8,7 @@ import type { AnyWorld } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import { facesIn } from '../../engine/story/faces-in';
 import { isMoving, shown } from '../../state/player/shown';
-import type { ToldRun } from '../../state/player/told-run';
+import type { ToldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { hasInheritedFocus } from '../controls/return-focus';
 import { useReducedMotion } from '../hooks/reduced-motion';

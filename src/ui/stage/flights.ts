@@ -13,7 +13,7 @@ import { ballotTitle, isVote } from '../../engine/story/ballot-text';
 import { isHeartbeat } from '../../engine/story/heartbeat';
 import { instantAt, secondAt } from '../../engine/story/reading';
 import type { Telling, Flight as ToldFlight } from '../../engine/story/telling';
-import type { ToldRun } from '../../state/player/told-run';
+import type { ToldRun } from '../../state/player/story/told-run';
 import type { Measures } from '../layout/measures';
 import { pillWidth, type ShownToken, widthOf } from './pill';
 import { type Row, rowOf, type Seat } from './row';

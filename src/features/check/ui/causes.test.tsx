@@ -21,7 +21,7 @@ import { fileNameOf } from '../../../state/page/checking';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { markupIn } from '../../../ui/page/page-fixture';
 import { keyMoments } from '../../share/pictures/key-moments';
 import { exportedText } from '../../share/ui/export/exported-text';

@@ -28,7 +28,7 @@ import { playRoute } from '../../../state/page/route';
 import { usePresenting } from '../../../state/page/talk/presenting';
 import { usePageStore } from '../../../state/page/use-page';
 import { amendOrigin, decisionAsOrigin, type Offer, offerAndReturn, offers } from '../../../state/page/way-back';
-import { sharedSteps } from '../../../state/player/branches';
+import { sharedSteps } from '../../../state/player/branches/branches';
 import type { PlayerStore } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { useProtocolName } from '../../../ui/caption/protocol-name';

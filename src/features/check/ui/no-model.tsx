@@ -6,7 +6,7 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import { openWithPartner } from '../../../state/page/compare/put-beside';
 import { usePage, usePageStore } from '../../../state/page/use-page';
-import { headingIn } from '../../../state/player/heading';
+import { headingIn } from '../../../state/player/story/heading';
 import { Button } from '../../../ui/controls';
 import type { Checker } from './checker-ports';
 

@@ -11,7 +11,7 @@ import { checkDialogs, checkRoute, openCheck } from '../../../state/page/checkin
 import { isRunInFront } from '../../../state/page/current-run';
 import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
 import { decisionAsOrigin } from '../../../state/page/way-back';
-import { hasEnded } from '../../../state/player/transport';
+import { hasEnded } from '../../../state/player/playback/transport';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../../ui/controls';
 import { runLinksSlot } from '../../../ui/header/run-header';

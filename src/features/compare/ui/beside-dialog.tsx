@@ -9,7 +9,7 @@ import type { BuildOffer } from '../../../engine/runs/start/cluster-draft';
 import { openBeside, putBeside } from '../../../state/page/compare/put-beside';
 import { runOfBranch, type Workshop } from '../../../state/page/compare/second-run';
 import { usePageStore } from '../../../state/page/use-page';
-import { headingIn } from '../../../state/player/heading';
+import { headingIn } from '../../../state/player/story/heading';
 import { usePlayerStore } from '../../../state/player/use-player';
 import { Button, Check } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';

@@ -10,9 +10,9 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { beforeFirst } from '../../../engine/runs/timeline';
 import { plainPlace } from '../../../protocols/shared/story';
 import { type Difference, firstOwnAlarm, haveSameFlights, lagsBehind } from '../../../state/page/compare/differences';
-import { advance } from '../../../state/player/advance';
+import { advance } from '../../../state/player/playback/advance';
 import { playerOf } from '../../../state/player/player-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { actsText, differenceText, invitation } from './pair-bar';
 import { nextMoment, verdictAt } from './use-differences';
 

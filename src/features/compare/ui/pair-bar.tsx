@@ -16,11 +16,11 @@ import { declineOffer, setMirrored, takeOffer } from '../../../state/page/compar
 import type { Offer, Pair } from '../../../state/page/compare/pair';
 import { endPair } from '../../../state/page/compare/pair';
 import { usePageStore } from '../../../state/page/use-page';
-import { sentenceOfAct } from '../../../state/player/act-sentence';
-import { isBroken } from '../../../state/player/advance';
+import { sentenceOfAct } from '../../../state/player/acts/act-sentence';
 import type { PlayerState } from '../../../state/player/contract';
-import { currentScene } from '../../../state/player/told-run';
-import { hasEnded } from '../../../state/player/transport';
+import { isBroken } from '../../../state/player/playback/advance';
+import { hasEnded } from '../../../state/player/playback/transport';
+import { currentScene } from '../../../state/player/story/told-run';
 import { usePlayer, usePlayerStore, useRun } from '../../../state/player/use-player';
 import { Speed } from '../../../ui/band/speed';
 import { Button, Check } from '../../../ui/controls';

@@ -4,7 +4,7 @@ import { byLesson } from '../../../engine/lessons/contents';
 import type { LessonHead } from '../../../engine/lessons/lesson';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
 import { usePage } from '../../../state/page/use-page';
-import { headingIn } from '../../../state/player/heading';
+import { headingIn } from '../../../state/player/story/heading';
 import { Field } from '../../../ui/controls';
 import { useLessonName } from '../../../ui/hooks/use-lesson-name';
 

@@ -4,7 +4,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { isNote } from '../../../engine/story/notes';
 import { momentsIn } from '../../../state/page/compare/lock-step';
 import { usePair } from '../../../state/page/use-page';
-import { headingIn } from '../../../state/player/heading';
+import { headingIn } from '../../../state/player/story/heading';
 import { usePlayer } from '../../../state/player/use-player';
 import { useShownView } from '../../../ui/band/shown-view';
 import { ProtocolName } from '../../../ui/caption/protocol-name';

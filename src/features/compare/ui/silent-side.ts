@@ -3,7 +3,7 @@ import { isNote } from '../../../engine/story/notes';
 import { jitter } from '../../../state/page/compare/differences';
 import { alignedStop } from '../../../state/page/compare/lock-step';
 import type { Pair } from '../../../state/page/compare/pair';
-import { currentScene } from '../../../state/player/told-run';
+import { currentScene } from '../../../state/player/story/told-run';
 
 /** Of two runs of the checker, the one that has kept its sentence since the stop before. -1 if both or neither have. */
 export function silentSide(pair: Pair): number {

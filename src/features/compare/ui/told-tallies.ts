@@ -4,7 +4,7 @@ import type { Tally } from '../../../engine/kernel/story';
 import { at } from '../../../engine/kernel/vector';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { PlayerState } from '../../../state/player/contract';
-import { currentScene, sceneAt, stopOf, toldRun } from '../../../state/player/told-run';
+import { currentScene, sceneAt, stopOf, toldRun } from '../../../state/player/story/told-run';
 
 /** In a counterexample, rivals count at the same time. These are the tallies that the current sentence is about. */
 export function toldTallies(state: PlayerState): readonly Tally[] {

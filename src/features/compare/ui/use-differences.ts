@@ -25,7 +25,7 @@ import {
 import { momentsIn } from '../../../state/page/compare/lock-step';
 import type { Pair } from '../../../state/page/compare/pair';
 import type { PlayerStore } from '../../../state/player/contract';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { useRun } from '../../../state/player/use-player';
 
 /**

@@ -5,7 +5,7 @@ import { lengthOf } from '../../../engine/story/reading';
 import { evenReading, jointReading } from '../../../state/page/compare/joint-reading';
 import type { Pair } from '../../../state/page/compare/pair';
 import type { PlayerState } from '../../../state/player/contract';
-import { currentScene, toldRun } from '../../../state/player/told-run';
+import { currentScene, toldRun } from '../../../state/player/story/told-run';
 import { useRun } from '../../../state/player/use-player';
 import { hasAlarm } from '../../../ui/views/time/new-bars';
 import type { SharedTime } from '../../../ui/views/time/story-time';

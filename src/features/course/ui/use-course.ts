@@ -11,7 +11,7 @@ import type { Registry } from '../../../engine/runs/registry';
 import type { Workshop } from '../../../state/page/compare/second-run';
 import type { PageStore } from '../../../state/page/contract';
 import { openLink, openPlace } from '../../../state/page/open-link';
-import type { Clock } from '../../../state/player/playback';
+import type { Clock } from '../../../state/player/playback/playback';
 import { useWhenLoaded } from '../../../ui/late/use-when-loaded';
 import type { Strip } from '../../../ui/views/time/strip';
 import type { Progress } from '../../practice/model/progress';

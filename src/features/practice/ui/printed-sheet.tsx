@@ -8,7 +8,7 @@ import { carrying } from '../../../engine/lessons/carrier';
 import { madeRunOf } from '../../../engine/runs/made-run';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
 import { usePage } from '../../../state/page/use-page';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { loadPrintedView } from '../../../ui/band/load-printed-view';
 import { PrintedBand } from '../../../ui/band/printed-band';
 import { JudgedHistory } from '../../../ui/history/judged-history';

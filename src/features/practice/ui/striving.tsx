@@ -11,8 +11,8 @@ import { currentTrace, runUpTo, worldAtPlayhead } from '../../../engine/runs/sel
 import { lastStep } from '../../../engine/runs/timeline';
 import { openPlayer } from '../../../state/page/study-player';
 import { PageProvider, useDialogId } from '../../../state/page/use-page';
+import { canUndo } from '../../../state/player/branches/history';
 import type { PlayerState } from '../../../state/player/contract';
-import { canUndo } from '../../../state/player/history';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';

@@ -10,9 +10,9 @@ import { currentState } from '../../../state/page/current-run';
 import { prefersCalm } from '../../../state/page/prefers-calm';
 import { type Shown, sealedPlayer } from '../../../state/page/study-player';
 import { usePage } from '../../../state/page/use-page';
-import { isBroken } from '../../../state/player/advance';
 import type { PlayerStore } from '../../../state/player/contract';
-import { toldRun } from '../../../state/player/told-run';
+import { isBroken } from '../../../state/player/playback/advance';
+import { toldRun } from '../../../state/player/story/told-run';
 import { useStudy } from './use-study';
 
 /** A page of its own, with its player, for a part of the study mode. `create` is called again only for another trace. */

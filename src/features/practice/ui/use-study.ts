@@ -4,7 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { assert } from '../../../engine/kernel/assert';
 import type { PageStore } from '../../../state/page/contract';
 import { usePage } from '../../../state/page/use-page';
-import type { Clock } from '../../../state/player/playback';
+import type { Clock } from '../../../state/player/playback/playback';
 import { type Speech, type Wording, worded } from '../model/exercise';
 import type { LiveRun } from '../model/live';
 import type { QuestionArchive } from '../model/question-archive';

@@ -1,7 +1,7 @@
 import { type JSX, type ReactNode, useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { NotedRun, NotedSentence } from '../../../state/page/talk/speaker-notes';
-import { clockText } from '../../../state/player/clock-text';
+import { clockText } from '../../../state/player/playback/clock-text';
 import { Button, Notice, TextArea } from '../../../ui/controls';
 import { useFieldLimits } from '../../../ui/hooks/use-field-limits';
 import { NotedSlide } from './noted-slide';

@@ -9,7 +9,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { sealedPlayer } from '../../../state/page/study-player';
 import { PageProvider, usePage, usePageStore } from '../../../state/page/use-page';
-import { beginStory } from '../../../state/player/beginning';
+import { beginStory } from '../../../state/player/playback/beginning';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button, Select } from '../../../ui/controls';
 import { browserClock } from '../../../ui/hooks/browser-clock';
@@ -59,7 +59,7 @@ export function History({ report, registry }: HistoryProps): JSX.Element {
 
 async function simulate(page: PageStore, { entries }: Registry, text: string): Promise<void> {
   // It contains the YAML library.
-  const reader = await import('../../../state/player/scenario-file').catch(() => null);
+  const reader = await import('../../../state/player/start/scenario-file').catch(() => null);
   const scenario = reader?.readScenarioFile({ file: 'real-logs', text }, entries).scenario;
   if (!scenario) return reading.setState({ problem: shared(reader ? 'problem.notContinued' : 'problem.notLoaded') });
   playFromLogs(page, scenario);

@@ -11,7 +11,7 @@ import type { AnyTrace, AnyWorld } from '../../../engine/runs/any-trace';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { lastCallSentences } from '../../../engine/story/call-text';
 import { type Said, saidUntil } from '../../../engine/story/said';
-import { currentScene, toldRun } from '../../../state/player/told-run';
+import { currentScene, toldRun } from '../../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { ask } from '../../../ui/caption/asking';
 import { useExplainer } from '../../../ui/caption/explainer-context';

@@ -7,7 +7,7 @@ import type { RulesOfRun } from '../../../engine/story/rules-off';
 import type { ViewName } from '../../../engine/story/view-names';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import type { PlayerState } from '../../../state/player/contract';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { loadPrintedView } from '../../../ui/band/load-printed-view';
 import { measure } from '../../../ui/layout/measures';
 import { PrintedStage } from '../../../ui/page/printed-stage';

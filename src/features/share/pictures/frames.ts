@@ -3,7 +3,7 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { instantOf, stepAt } from '../../../engine/runs/timeline';
 import { instantAt, secondAt } from '../../../engine/story/reading';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
-import { sceneAt, type ToldRun } from '../../../state/player/told-run';
+import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
 
 export interface FramePlan {
   readonly instants: readonly Instant[];

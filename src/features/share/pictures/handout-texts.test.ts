@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
-import { headingOf } from '../../../state/player/own-acts';
 import { playerOf } from '../../../state/player/player-fixture';
+import { headingOf } from '../../../state/player/story/own-acts';
 import { onPaper } from './handout-texts';
 
 it('the heading of a run is its question, and names the acts of the user', () => {

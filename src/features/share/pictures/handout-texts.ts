@@ -7,10 +7,10 @@ import { protocolNameIn } from '../../../engine/story/protocol-name';
 import type { Scene } from '../../../engine/story/telling';
 import type { Whereabouts } from '../../../state/page/contract';
 import { originOf } from '../../../state/page/way-back';
-import { sharedSteps } from '../../../state/player/branches';
+import { sharedSteps } from '../../../state/player/branches/branches';
 import type { PlayerState } from '../../../state/player/contract';
-import { actsAfter } from '../../../state/player/own-acts';
-import { sceneAt, toldRun } from '../../../state/player/told-run';
+import { actsAfter } from '../../../state/player/story/own-acts';
+import { sceneAt, toldRun } from '../../../state/player/story/told-run';
 import { isLocal } from '../../../ui/files/is-local';
 
 /** Leaves out notes such as “Now it is your turn: kill the leader.” Nobody can do that on paper. */

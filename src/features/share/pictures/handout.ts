@@ -5,7 +5,7 @@ import { toArray } from '../../../engine/kernel/vector';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
-import { withFullStop } from '../../../state/player/own-acts';
+import { withFullStop } from '../../../state/player/story/own-acts';
 import { inParts } from '../../../ui/hooks/in-parts';
 import { PrintedStage } from '../../../ui/page/printed-stage';
 import type { ChapterDiagram } from './chapter-diagrams';

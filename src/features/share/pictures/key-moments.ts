@@ -12,7 +12,7 @@ import { instantAt, secondAt } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
 import { withoutHandling } from '../../../engine/story/without-handling';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
-import { sceneAt, type ToldRun } from '../../../state/player/told-run';
+import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
 import type { StagePart } from './stage-svg';
 
 export interface KeyMoment {

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerStore } from '../../../state/player/contract';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import type { Easel } from './easel';
 import type { HandoutInput } from './handout';
 

@@ -11,11 +11,11 @@ import { easel, handoutInput } from '../../../features/share/pictures/picture-fi
 import { NearTime } from '../../../features/workbench/ui/near-time';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
+import { processToCrash } from '../../../state/player/acts/targets';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
-import { processToCrash } from '../../../state/player/targets';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { SkyHand } from '../../../ui/actions/menu/sky-hand';
 import { measure } from '../../../ui/layout/measures';
 import { markupIn } from '../../../ui/page/page-fixture';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fieldsOf, mistakesIn, pasted, started, stopped, typed } from '../../../../test/scenarios/typed-start';
-import { currentScene } from '../../../state/player/told-run';
+import { currentScene } from '../../../state/player/story/told-run';
 
 describe('a typed start of Paxos', () => {
   it.each(['3:x', '3: x', '3 : x', '(3, x)', '⟨3,"x"⟩', '３：ｘ'])('reads the proposal %s', (proposal) => {

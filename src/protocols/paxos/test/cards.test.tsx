@@ -11,7 +11,7 @@ import { easel, handoutInput } from '../../../features/share/pictures/picture-fi
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { compactMeasures } from '../../../ui/layout/layout-fixture';
 import { type Measures, measure } from '../../../ui/layout/measures';
 import { MeasuresContext } from '../../../ui/layout/use-story';

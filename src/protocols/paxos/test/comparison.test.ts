@@ -14,7 +14,7 @@ import { createPage } from '../../../state/page/create-page';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { scriptOf } from '../../shared/test/script';
 
 let page: PageStore;

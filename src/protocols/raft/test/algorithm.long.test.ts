@@ -5,7 +5,7 @@ import { processId } from '../../../engine/kernel/ids';
 import { actorOf } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
 import { allListings } from '../../../engine/story/listing';
-import { currentScene } from '../../../state/player/told-run';
+import { currentScene } from '../../../state/player/story/told-run';
 import { codeWidth, joined, layoutOf, scrollOf } from '../../../ui/views/algorithm/layout';
 import { sheetOf } from '../../../ui/views/algorithm/sheet';
 import { shownStep } from '../../../ui/views/algorithm/steps';

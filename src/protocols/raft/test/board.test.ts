@@ -15,7 +15,7 @@ import { groupsOf, withAnswers } from '../../../engine/runs/start/draft';
 import { remove } from '../../../engine/runs/start/edits';
 import { paste } from '../../../engine/runs/start/paste';
 import { readText } from '../../../state/player/start/read-text';
-import { currentScene } from '../../../state/player/told-run';
+import { currentScene } from '../../../state/player/story/told-run';
 
 describe('a typed start of Raft', () => {
   it('gives named rows to their servers, and adds the missing ones', () => {

@@ -6,7 +6,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import type { Language } from '../../../state/player/contract';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
-import { stopOf, toldRun } from '../../../state/player/told-run';
+import { stopOf, toldRun } from '../../../state/player/story/told-run';
 import { measure } from '../../../ui/layout/measures';
 import { MeasuresContext } from '../../../ui/layout/use-story';
 import { markupIn } from '../../../ui/page/page-fixture';

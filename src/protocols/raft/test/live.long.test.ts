@@ -4,12 +4,12 @@ import { replay } from '../../../engine/kernel/run';
 import { at, last } from '../../../engine/kernel/vector';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { createPage } from '../../../state/page/create-page';
-import { clusterStatus, isIdle } from '../../../state/player/cluster-status';
 import type { Player } from '../../../state/player/contract';
-import { mostUnattendedSteps } from '../../../state/player/life';
-import { liveCluster } from '../../../state/player/live-fixture';
+import { clusterStatus, isIdle } from '../../../state/player/live/cluster-status';
+import { mostUnattendedSteps } from '../../../state/player/live/life';
+import { liveCluster } from '../../../state/player/live/live-fixture';
 import { isMoving } from '../../../state/player/shown';
-import { currentScene, secondsToRead } from '../../../state/player/told-run';
+import { currentScene, secondsToRead } from '../../../state/player/story/told-run';
 import { watched } from '../../../state/player/watched';
 import { entries } from '../entries';
 

@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { whiteboard } from '../../../../test/by-hand/whiteboard';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { currentScene, toldRun } from '../../../state/player/told-run';
+import { currentScene, toldRun } from '../../../state/player/story/told-run';
 import { measure } from '../../../ui/layout/measures';
 import { PrintedStage } from '../../../ui/page/printed-stage';
 import { raftEntry } from '../entries';

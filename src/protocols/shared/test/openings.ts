@@ -7,7 +7,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 
 /** Checks that the runs of a protocol that answer a question open before their first act, where the page explains the roles. */
 export function itOpensAtTheBeginning(protocol: string): void {

@@ -20,7 +20,7 @@ import { enterLine } from '../../../features/workbench/ui/command-box/enter-line
 import type { Player } from '../../../state/player/contract';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 
 type Get = () => Player;
 

@@ -8,7 +8,7 @@ import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import {
   complete,
   createConsole,

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
-import { clusterStatus, isIdle } from '../../../state/player/cluster-status';
 import type { Player } from '../../../state/player/contract';
-import { liveCluster } from '../../../state/player/live-fixture';
+import { clusterStatus, isIdle } from '../../../state/player/live/cluster-status';
+import { liveCluster } from '../../../state/player/live/live-fixture';
 import { isMoving } from '../../../state/player/shown';
 import { watched } from '../../../state/player/watched';
 import { entries } from '../entries';

@@ -16,7 +16,7 @@ import { currentState } from '../../../state/page/current-run';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { sourceOf } from '../../../state/player/source-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { MarksKey } from '../../../ui/caption/marks-key';
 import { markupIn } from '../../../ui/page/page-fixture';
 import { StatesView } from '../../../ui/views/states/states-view';

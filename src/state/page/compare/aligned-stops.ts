@@ -2,9 +2,9 @@ import { type Instant, instant } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
 import type { Two } from '../../../engine/runs/two-runs';
 import { type Moment, otherSide, type Side } from '../../../engine/runs/two-runs';
-import { lastBootOf } from '../../player/beginning';
 import type { PlayerState } from '../../player/contract';
-import { stopOf, toldRun } from '../../player/told-run';
+import { lastBootOf } from '../../player/playback/beginning';
+import { stopOf, toldRun } from '../../player/story/told-run';
 import { jitter } from './differences';
 
 /** A sentence of a run: when it begins, and where the page stops for it. */

@@ -6,7 +6,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import type { Two } from '../../../engine/runs/two-runs';
 import type { Cut, Lane } from '../../../engine/story/telling';
 import type { PlayerState } from '../../player/contract';
-import { type ToldRun, toldRun } from '../../player/told-run';
+import { type ToldRun, toldRun } from '../../player/story/told-run';
 
 /** A process that two runs have under the same name. The runs can use different protocols. */
 export interface Twin {

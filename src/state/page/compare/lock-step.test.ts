@@ -7,7 +7,7 @@ import { beforeFirst, endOf, lastStep } from '../../../engine/runs/timeline';
 import type { Side } from '../../../engine/runs/two-runs';
 import type { PlayerStore } from '../../player/contract';
 import { playerOf, type StillClock, stillClock } from '../../player/player-fixture';
-import { toldRun } from '../../player/told-run';
+import { toldRun } from '../../player/story/told-run';
 import type { PageStore } from '../contract';
 import { createPage } from '../create-page';
 import { currentState, followCurrentRun } from '../current-run';

@@ -5,7 +5,7 @@ import type { Registry } from '../../../engine/runs/registry';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { form } from '../../../protocols/zookeeper/explain/dialect/form';
-import { isChanged } from '../../player/branches';
+import { isChanged } from '../../player/branches/branches';
 import { createPlayer } from '../../player/create-player';
 import { entry, stillClock } from '../../player/player-fixture';
 import { sourceOf } from '../../player/source-fixture';

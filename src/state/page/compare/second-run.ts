@@ -9,11 +9,11 @@ import { commandLines } from '../../../engine/runs/scenario-text';
 import { currentBranch, currentTrace } from '../../../engine/runs/selectors';
 import { type BuildOffer, fieldsOf, type ReadDraft, readDraft } from '../../../engine/runs/start/cluster-draft';
 import type { View } from '../../../engine/runs/view';
-import { forkStep } from '../../player/branch-tree';
+import { forkStep } from '../../player/branches/branch-tree';
 import type { Player, PlayerState, PlayerStore } from '../../player/contract';
 import { createPlayer } from '../../player/create-player';
-import { onBranch } from '../../player/looking';
-import type { Clock } from '../../player/playback';
+import { onBranch } from '../../player/playback/looking';
+import type { Clock } from '../../player/playback/playback';
 
 export interface Workshop {
   readonly registry: Registry;

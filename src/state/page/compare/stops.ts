@@ -1,10 +1,10 @@
 import type { Instant } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
-import { startOfStories } from '../../player/beginning';
 import type { PlayerState } from '../../player/contract';
-import { sceneAt, stopOf, toldRun } from '../../player/told-run';
-import { hasEnded } from '../../player/transport';
+import { startOfStories } from '../../player/playback/beginning';
+import { hasEnded } from '../../player/playback/transport';
+import { sceneAt, stopOf, toldRun } from '../../player/story/told-run';
 import type { Pair } from './pair';
 
 /** The next sentence of any of the runs, and after the last one the end. Null if all runs are there. */

@@ -13,8 +13,8 @@ import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { chaptersOf } from '../../../engine/story/chapters';
 import { type Scene, tell } from '../../../engine/story/telling';
 import type { PlayerState } from '../../player/contract';
-import { headingOf } from '../../player/own-acts';
-import { sceneAt, toldRun } from '../../player/told-run';
+import { headingOf } from '../../player/story/own-acts';
+import { sceneAt, toldRun } from '../../player/story/told-run';
 import { speakersQuestion } from '../suggestion';
 
 /** A page of the stored PDF with this id. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clockText } from '../../player/clock-text';
+import { clockText } from '../../player/playback/clock-text';
 import { presenting } from './presenting';
 import { keepClock } from './talk-clock';
 

@@ -4,7 +4,7 @@ import type { Step } from '../../../engine/kernel/trace';
 import { slice } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { ownId } from '../../../engine/runs/start/own-id';
-import { sharedSteps } from '../branches';
+import { sharedSteps } from '../branches/branches';
 import type { PlayerState } from '../contract';
 
 /**

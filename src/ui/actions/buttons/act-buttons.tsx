@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { startOver } from '../../../state/page/start-over';
 import { mainButton } from '../../../state/page/suggestion';
 import { usePageStore } from '../../../state/page/use-page';
-import { type ActButton, buttonsOf, pressButton } from '../../../state/player/buttons';
+import { type ActButton, buttonsOf, pressButton } from '../../../state/player/acts/buttons';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button } from '../../controls/button';
 import { useMouseActivity } from '../use-mouse-activity';

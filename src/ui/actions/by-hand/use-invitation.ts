@@ -4,7 +4,7 @@ import { last, toArray } from '../../../engine/kernel/vector';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { choiceKind } from '../../../engine/story/choice-claim';
 import type { Scene } from '../../../engine/story/telling';
-import { isUsersTurn } from '../../../state/player/by-hand';
+import { isUsersTurn } from '../../../state/player/acts/by-hand';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayer } from '../../../state/player/use-player';
 import { useStoryMeasures } from '../../layout/use-story';

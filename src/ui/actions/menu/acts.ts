@@ -5,8 +5,8 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { VerbForm } from '../../../engine/kernel/story';
 import { type Process, positionOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
-import { isCutOff } from '../../../state/player/targets';
-import { writeVerb } from '../../../state/player/write-verb';
+import { isCutOff } from '../../../state/player/acts/targets';
+import { writeVerb } from '../../../state/player/acts/write-verb';
 
 /** Something that the reader can do to a process. The menu behind "More" has the rarer ones. */
 export interface Verb {

@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { nameIn } from '../../../engine/kernel/world';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { watchedProcess } from '../../../state/player/targets';
+import { watchedProcess } from '../../../state/player/acts/targets';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import type { Miss } from './use-stepping';

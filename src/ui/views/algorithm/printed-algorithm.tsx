@@ -6,7 +6,7 @@ import type { Instant } from '../../../engine/kernel/ids';
 import { stepAt } from '../../../engine/kernel/run';
 import { at } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
-import { sceneAt, type ToldRun } from '../../../state/player/told-run';
+import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
 import { CodeRow, Surroundings } from './drawing';
 import { layoutOf, scrollOf } from './layout';
 import { sheetOf } from './sheet';

@@ -9,9 +9,9 @@ import { currentTrace, stepAtPlayhead } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { handlingsFrom } from '../../../engine/story/handling';
 import { listingsOf, takesEffect } from '../../../engine/story/listing';
+import { watchedProcess } from '../../../state/player/acts/targets';
 import type { PlayerState } from '../../../state/player/contract';
-import { watchedProcess } from '../../../state/player/targets';
-import { currentScene, sceneAt, stopOf, toldRun } from '../../../state/player/told-run';
+import { currentScene, sceneAt, stopOf, toldRun } from '../../../state/player/story/told-run';
 import { toldStep } from './told-step';
 
 export type AnyStep = Step<ProtocolTypes>;

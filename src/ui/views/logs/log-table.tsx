@@ -4,7 +4,7 @@ import type { Claim } from '../../../engine/kernel/story';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player } from '../../../state/player/contract';
-import { currentScene } from '../../../state/player/told-run';
+import { currentScene } from '../../../state/player/story/told-run';
 import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import { useRoom } from '../../layout/use-room';

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { at } from '../../../engine/kernel/vector';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
-import { sceneAt } from '../../../state/player/told-run';
+import { sceneAt } from '../../../state/player/story/told-run';
 import type { PrintedViewProps } from '../../layout/printed-view';
 import { layoutOf } from './layout';
 import { LogsDrawing } from './logs-drawing';

@@ -4,7 +4,7 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { Instant, StepIndex } from '../../../engine/kernel/ids';
 import { stepAt } from '../../../engine/kernel/run';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
-import type { ToldRun } from '../../../state/player/told-run';
+import type { ToldRun } from '../../../state/player/story/told-run';
 import { figureNow, sheetWith } from './figure-now';
 import { FigurePicture } from './figure-picture';
 import type { Size } from './geometry';

@@ -4,7 +4,7 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Telling } from '../../../engine/story/telling';
 import type { PlayerState } from '../../../state/player/contract';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
 import { type Moment, momentOf } from './moment';
 

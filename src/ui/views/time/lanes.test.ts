@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lengthOf, type Reading } from '../../../engine/story/reading';
 import { playerOf } from '../../../state/player/player-fixture';
-import { toldRun } from '../../../state/player/told-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { measure } from '../../layout/measures';
 import { laneOf, leadsWith, votesFor } from './lane-fixture';
 import { barsOf, cutLines } from './lanes';

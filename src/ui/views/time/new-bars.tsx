@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { ToldRun } from '../../../state/player/told-run';
+import type { ToldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
 import { useScene } from '../../layout/use-story';
 import { barsOf, roundedBar } from './lanes';

@@ -5,7 +5,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import type { Flight } from '../../../engine/story/telling';
 import { textWidth } from '../../../engine/text/text-width';
-import type { ToldRun } from '../../../state/player/told-run';
+import type { ToldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
 import { useScene } from '../../layout/use-story';
 import { arrowPaths, arrowsOn, clearFlights, headOf, lineOf } from './arrows';

@@ -6,7 +6,7 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { endOf } from '../../../engine/runs/timeline';
 import { instantAt, lengthOf, secondAt } from '../../../engine/story/reading';
 import type { Flight, Telling } from '../../../engine/story/telling';
-import type { ToldRun } from '../../../state/player/told-run';
+import type { ToldRun } from '../../../state/player/story/told-run';
 import { measure } from '../../layout/measures';
 import type { PrintedViewProps } from '../../layout/printed-view';
 import { clearFlights } from './arrows';

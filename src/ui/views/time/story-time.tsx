@@ -2,7 +2,7 @@ import { type JSX, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { secondAt } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
-import type { ToldRun } from '../../../state/player/told-run';
+import type { ToldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
 import { useScene, useStoryMeasures, useToldRun } from '../../layout/use-story';
 import { useAddOns } from '../add-ons';

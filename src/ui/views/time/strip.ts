@@ -8,7 +8,7 @@ import { lengthOf, type Reading, secondAt } from '../../../engine/story/reading'
 import type { Telling } from '../../../engine/story/telling';
 import { tellInParts } from '../../../engine/story/telling';
 import type { Language } from '../../../state/player/contract';
-import { readingAloud, saidIn } from '../../../state/player/told-run';
+import { readingAloud, saidIn } from '../../../state/player/story/told-run';
 import { paintOf } from '../../stage/era-colour';
 import { eraClass } from '../../stage/mark';
 

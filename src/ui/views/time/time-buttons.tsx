@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { endNote, hasNewsAhead } from '../../../state/player/cluster-status';
+import { endNote, hasNewsAhead } from '../../../state/player/live/cluster-status';
 import { isMoving } from '../../../state/player/shown';
 import { usePlayer } from '../../../state/player/use-player';
 import { useIsOver } from '../../layout/use-story';

@@ -1,6 +1,6 @@
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import { between, instantAt, lengthOf, type Reading, secondAt } from '../../../engine/story/reading';
-import type { ToldRun } from '../../../state/player/told-run';
+import type { ToldRun } from '../../../state/player/story/told-run';
 
 /** Maps the run to the width of the time line. Corresponding points: seconds of the reader, and positions. */
 export interface TimeScale {

@@ -1,6 +1,6 @@
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { Znode, ZnodeCopy, ZnodeTree } from '../../../engine/kernel/znodes';
-import { sceneAt, type ToldRun } from '../../../state/player/told-run';
+import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
 
 export const isLastScene = (run: ToldRun, step: number): boolean =>
   sceneAt(run, step) === run.telling.scenes.length - 1;

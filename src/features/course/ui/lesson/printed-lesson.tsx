@@ -14,7 +14,7 @@ import { madeRunOf } from '../../../../engine/runs/made-run';
 import { lastStep } from '../../../../engine/runs/timeline';
 import type { Shown } from '../../../../state/page/study-player';
 import { usePage } from '../../../../state/page/use-page';
-import { toldRun } from '../../../../state/player/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 import { loadPrintedView } from '../../../../ui/band/load-printed-view';
 import { PrintedBand } from '../../../../ui/band/printed-band';
 import { Button } from '../../../../ui/controls';

@@ -8,7 +8,7 @@ import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
 import { usePage } from '../../../../state/page/use-page';
 import type { PlayerStore } from '../../../../state/player/contract';
-import { currentScene } from '../../../../state/player/told-run';
+import { currentScene } from '../../../../state/player/story/told-run';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { useReason } from '../../../../ui/actions/by-hand/use-reason';
 import { NoticeLine } from '../../../../ui/caption/notice-line';

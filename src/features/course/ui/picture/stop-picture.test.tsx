@@ -7,7 +7,7 @@ import { readLesson } from '../../../../engine/lessons/read-lesson';
 import { createPage } from '../../../../state/page/create-page';
 import { PageProvider } from '../../../../state/page/use-page';
 import { entry, stillClock } from '../../../../state/player/player-fixture';
-import { toldRun } from '../../../../state/player/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 import { StopPicture } from './stop-picture';
 import { prepareStops, stretchPlayer } from './stretch-player';
 

@@ -7,7 +7,7 @@ import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import type { Picture } from '../../../../engine/lessons/staging';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import { useDialogId, usePage } from '../../../../state/page/use-page';
-import { currentScene } from '../../../../state/player/told-run';
+import { currentScene } from '../../../../state/player/story/told-run';
 import { usePlayer } from '../../../../state/player/use-player';
 import { PartitionDialog } from '../../../../ui/actions/menu/partition-dialog';
 import { QuorumMarks } from '../../../../ui/caption/quorum-marks';

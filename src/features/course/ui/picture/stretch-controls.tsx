@@ -7,7 +7,7 @@ import type { Stretch } from '../../../../engine/lessons/staging';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { endOf } from '../../../../engine/runs/timeline';
 import { instantAt, secondAt } from '../../../../engine/story/reading';
-import { isByHandNow } from '../../../../state/player/by-hand';
+import { isByHandNow } from '../../../../state/player/acts/by-hand';
 import { isMoving } from '../../../../state/player/shown';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';

@@ -11,11 +11,11 @@ import { lastStep } from '../../../../engine/runs/timeline';
 import { secondAt } from '../../../../engine/story/reading';
 import { type Telling, tellInParts } from '../../../../engine/story/telling';
 import { openPlayer, type Shown, sealedPlayer } from '../../../../state/page/study-player';
-import { isBroken } from '../../../../state/player/advance';
 import type { PlayerState, PlayerStore } from '../../../../state/player/contract';
+import { isBroken } from '../../../../state/player/playback/advance';
+import { hasEnded } from '../../../../state/player/playback/transport';
 import { isMoving } from '../../../../state/player/shown';
-import { toldRun } from '../../../../state/player/told-run';
-import { hasEnded } from '../../../../state/player/transport';
+import { toldRun } from '../../../../state/player/story/told-run';
 
 /** `coming`: the stretch has not reached its end. `own`: the user has acted, or has gone beyond it. */
 export type Progress = 'coming' | 'arrived' | 'own';

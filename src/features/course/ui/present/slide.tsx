@@ -7,7 +7,7 @@ import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { positionAfter, stretchOf } from '../../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
 import { usePage } from '../../../../state/page/use-page';
-import { currentScene } from '../../../../state/player/told-run';
+import { currentScene } from '../../../../state/player/story/told-run';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
 import { Button } from '../../../../ui/controls';
 import { Phrases, Prose } from '../lesson/prose';

@@ -5,7 +5,7 @@ import { readLesson } from '../../../../engine/lessons/read-lesson';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { createPage } from '../../../../state/page/create-page';
 import { entry, stillClock } from '../../../../state/player/player-fixture';
-import { currentScene, sceneAt, secondsToRead, toldRun } from '../../../../state/player/told-run';
+import { currentScene, sceneAt, secondsToRead, toldRun } from '../../../../state/player/story/told-run';
 import { playStretch, progressIn, stretchPlayer } from '../picture/stretch-player';
 import { givesAnswerAway } from './gives-answer-away';
 import { slideNames } from './slide-names';

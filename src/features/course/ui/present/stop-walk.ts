@@ -7,7 +7,7 @@ import { endOf } from '../../../../engine/runs/timeline';
 import { stopAfter, stopBefore } from '../../../../state/page/compare/stops';
 import { viewStop } from '../../../../state/page/talk/view-stops';
 import { walkOver } from '../../../../state/page/talk/walk';
-import { deliverOldest } from '../../../../state/player/by-hand';
+import { deliverOldest } from '../../../../state/player/acts/by-hand';
 import type { PlayerState } from '../../../../state/player/contract';
 import { hasActed, playStretch, progressIn, toggleStretch } from '../picture/stretch-player';
 import { type Move, moveFor, type Press, type Situation } from './presses';

@@ -3,7 +3,7 @@ import { exactLines } from '../../../../engine/runs/exact-lines';
 import { scenarioText } from '../../../../engine/runs/scenario-text';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { isAsScripted } from '../../../../state/page/compare/lock-step';
-import { sharedSteps } from '../../../../state/player/branches';
+import { sharedSteps } from '../../../../state/player/branches/branches';
 import type { PlayerState } from '../../../../state/player/contract';
 
 /** The commands of the checker wait for events, and expect what it has found. That says more than instants. */

@@ -6,7 +6,7 @@ import { runFormats, writeRun } from '../../../../engine/trace-formats/write-run
 import { fileNameOf } from '../../../../state/page/checking';
 import type { Whereabouts } from '../../../../state/page/contract';
 import type { PlayerState } from '../../../../state/player/contract';
-import { notesOf, saidIn } from '../../../../state/player/told-run';
+import { notesOf, saidIn } from '../../../../state/player/story/told-run';
 import { gathered, type Work } from '../../pictures/work';
 import type { MadeLink } from '../ports';
 import { exportedText } from './exported-text';

@@ -2,7 +2,7 @@ import { currentTrace } from '../../../../engine/runs/selectors';
 import { otherSide } from '../../../../engine/runs/two-runs';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 import { momentsIn } from '../../../../state/page/compare/lock-step';
-import { toldRun } from '../../../../state/player/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 import { offeredViews } from '../../../../ui/band/views';
 import fontFile from '../../../../ui/fonts/source-sans-3.woff2?url';
 import type { PrintedView } from '../../../../ui/layout/printed-view';

@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { chapterRanges } from '../../../../engine/trace-formats/chapter-ranges';
-import { toldRun } from '../../../../state/player/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 import { useStoredRun } from '../../../../state/player/use-player';
 import { offeredViews } from '../../../../ui/band/views';
 import { Button, Check, Field, Input, Select } from '../../../../ui/controls';

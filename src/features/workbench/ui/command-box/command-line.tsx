@@ -1,7 +1,13 @@
 import { type FormEvent, type JSX, type KeyboardEvent, useId, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
-import { asksForHelp, type Completion, commandNow, complete, completionsOf } from '../../../../state/player/completion';
+import {
+  asksForHelp,
+  type Completion,
+  commandNow,
+  complete,
+  completionsOf,
+} from '../../../../state/player/acts/completion';
 import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { Button, verbatim } from '../../../../ui/controls';
 import { type Recall, recalled } from '../../../../ui/panels/recall';

@@ -7,7 +7,7 @@ import { at, lowerBound } from '../../../../engine/kernel/vector';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { fieldsOfMessage } from '../../../../engine/story/message-fields';
 import type { Flight, Telling } from '../../../../engine/story/telling';
-import { toldRun } from '../../../../state/player/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
 import { timeText } from '../../../../ui/panels/time-text';
 import { TokenSign } from '../../../../ui/panels/token-sign';

@@ -3,7 +3,7 @@ import { processId } from '../../../../engine/kernel/ids';
 import { nameIn } from '../../../../engine/kernel/world';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import { playerOf } from '../../../../state/player/player-fixture';
-import { currentScene } from '../../../../state/player/told-run';
+import { currentScene } from '../../../../state/player/story/told-run';
 import { inspectedProcess } from './inspected';
 
 it('shows a server that runs, if nobody leads, and keeps what the user has chosen', () => {

@@ -5,7 +5,7 @@ import type { Claim } from '../../../../engine/kernel/story';
 import { isRunning, type Process, processOf } from '../../../../engine/kernel/world';
 import type { AnyWorld } from '../../../../engine/runs/any-trace';
 import type { Selection } from '../../../../engine/runs/view';
-import { leader } from '../../../../state/player/targets';
+import { leader } from '../../../../state/player/acts/targets';
 
 /**
  * The process that the inspector shows: the selected one, or else the leader. If there is no leader, the first that runs, if possible one

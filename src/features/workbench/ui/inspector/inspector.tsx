@@ -8,7 +8,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead, worldBefore } from '../../../../engine/runs/selectors';
 import { ownName } from '../../../../engine/story/own-name';
 import { useOpenDialog } from '../../../../state/page/use-page';
-import { currentScene } from '../../../../state/player/told-run';
+import { currentScene } from '../../../../state/player/story/told-run';
 import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
 import { Button, Tabs } from '../../../../ui/controls';
 import { type LogSource, LogTable } from '../../../../ui/panels/log-table';

@@ -1,7 +1,7 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { milestoneName } from '../../../../engine/story/own-name';
-import { readableCondition } from '../../../../state/player/readable-condition';
+import { readableCondition } from '../../../../state/player/playback/readable-condition';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { Button, Check, Select } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toArray } from '../../../../engine/kernel/vector';
 import { playerOf } from '../../../../state/player/player-fixture';
-import { toldRun } from '../../../../state/player/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 
 /** ZOOKEEPER-4643 loses 2.1, but S2 keeps it in its snapshot. Then S2 leads S3, whose log has that write. */
 const scenario = `---

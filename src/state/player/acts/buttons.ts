@@ -1,0 +1,91 @@
+import type { Act } from '../../../engine/kernel/act';
+import type { Buttons } from '../../../engine/kernel/buttons';
+import type { Sentence } from '../../../engine/kernel/describe';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { oncePer } from '../../../engine/kernel/once-per';
+import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
+import { lifeOf } from '../../../engine/kernel/story';
+import { hasCutLink, isRunning, processOf, sidesOf } from '../../../engine/kernel/world';
+import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import type { Player, PlayerState } from '../contract';
+
+export type ButtonId = 'kill' | 'write' | 'split' | 'restore';
+type AnyAct = Act<ProtocolTypes>;
+
+/** One of the buttons below the cards. */
+export interface ActButton {
+  readonly id: ButtonId;
+  readonly name: Sentence;
+  readonly effect:
+    | { readonly type: 'acts'; readonly acts: readonly AnyAct[] }
+    | { readonly type: 'command'; readonly command: string }
+    | { readonly type: 'startOver' }
+    | { readonly type: 'disabled'; readonly reason: Sentence };
+}
+
+const none: readonly ActButton[] = [];
+
+/** The buttons at the moment at which an act would happen. The same world gives the same list, so a component can select it. */
+export function buttonsOf(state: PlayerState): readonly ActButton[] {
+  const { buttons } = state.entry.story;
+  return buttons === undefined ? none : buttonsIn(buttons)(worldAtPlayhead(state.life ?? state));
+}
+
+/** Carries out the acts or the request of a button, as one step for Undo. Returns whether the run has changed. */
+export function pressButton(state: Player, id: ButtonId): boolean {
+  const effect = buttonsOf(state).find((button) => button.id === id)?.effect;
+  if (effect?.type !== 'acts' && effect?.type !== 'command') return false;
+  // The verbs of a selected process would hold the clock.
+  if (!state.isWorkbench) state.select(null);
+  return effect.type === 'acts' ? state.act(effect.acts) : state.command(effect.command);
+}
+
+const buttonsIn = oncePer((buttons: Buttons<ProtocolTypes>) =>
+  oncePer((world: AnyWorld): readonly ActButton[] => {
+    const named = buttons.leader(world);
+    const leader = named !== null && isRunning(processOf(world, named)) ? named : null;
+    const role = buttons.role(world);
+    const kill = leader === null ? disabled('noLeader', { role }) : acting([{ type: 'crash', process: leader }]);
+    return [
+      { id: 'kill', name: say('kill', { role }), effect: kill },
+      writeButton(buttons, world),
+      { id: 'split', name: say('split'), effect: split(world, buttons.minority(world, leader)) },
+      { id: 'restore', name: say('restore'), effect: restore(world) },
+    ];
+  }),
+);
+
+function writeButton({ request, requestName: name }: Buttons<ProtocolTypes>, world: AnyWorld): ActButton {
+  const usual = request(world);
+  if (usual.type === 'decided')
+    return { id: 'write', name: { id: 'story.startOver', values: {} }, effect: { type: 'startOver' } };
+  return usual.type === 'possible'
+    ? { id: 'write', name, effect: { type: 'command', command: usual.command } }
+    : { id: 'write', name, effect: { type: 'disabled', reason: usual.reason } };
+}
+
+function split(world: AnyWorld, minority: readonly ProcessId[]): ActButton['effect'] {
+  if (new Set(sidesOf(world)).size > 1) return disabled('isSplit');
+  const ids = world.processes.map(({ id }) => id);
+  const groups = [ids.filter((id) => minority.includes(id)), ids.filter((id) => !minority.includes(id))];
+  return groups.some((group) => group.length === 0) ? disabled('alone') : acting([{ type: 'partition', groups }]);
+}
+
+/** The network heals first, so that no process starts behind a cut. */
+function restore(world: AnyWorld): ActButton['effect'] {
+  const acts: AnyAct[] = hasCutLink(world) ? [{ type: 'heal', who: [] }] : [];
+  const { start, processes } = world.setup;
+  for (const [i, process] of world.processes.entries()) {
+    const life = lifeOf(process);
+    // Any other process that is off is about to boot, or is a client that the user adds later.
+    const needsStart = start === 'none' && processes[i]?.waitsBeside === undefined;
+    if (life === 'down' || (life === 'off' && needsStart)) acts.push({ type: 'start', process: process.id });
+    if (life === 'paused') acts.push({ type: 'resume', process: process.id });
+  }
+  return acts.length === 0 ? disabled('nothingBroken') : acting(acts);
+}
+
+const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.button.${id}`, values });
+const acting = (acts: readonly AnyAct[]): ActButton['effect'] => ({ type: 'acts', acts });
+const disabled = (id: string, values?: Facts): ActButton['effect'] => ({ type: 'disabled', reason: say(id, values) });

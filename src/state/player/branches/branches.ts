@@ -1,0 +1,35 @@
+import type { StepIndex } from '../../../engine/kernel/ids';
+import { at, last, lowerBound } from '../../../engine/kernel/vector';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
+import type { Branch, Note } from '../../../engine/runs/made-run';
+import type { PlayerState } from '../contract';
+
+export const withTrace = (branches: readonly Branch[], id: number, trace: AnyTrace): readonly Branch[] =>
+  branches.map((branch) => (branch.id === id && branch.trace !== trace ? { ...branch, trace } : branch));
+
+type Annotated = Pick<PlayerState, 'notes' | 'scriptEnd' | 'branches' | 'branch' | 'step'>;
+
+/** The latest note of the scenario at the playhead. It no longer fits after an act of the user. */
+export function noteFor(state: Annotated): Note | null {
+  const shared = sharedSteps(state);
+  const trace = state.branches.find(({ id }) => id === state.branch)?.trace;
+  const position = trace === undefined ? 0 : lowerBound(trace.interventions, ({ step }) => step > shared);
+  const ownAct = trace === undefined ? undefined : at(trace.interventions, position);
+  if (ownAct !== undefined && ownAct.step <= state.step) return null;
+  return state.notes.findLast(({ step }) => step <= Math.min(shared, state.step)) ?? null;
+}
+
+/** Whether the user has changed the run of a scenario, in another branch or at its end. */
+export function isChanged({ branches: [first], branch, scriptEnd }: Omit<Annotated, 'notes' | 'step'>): boolean {
+  const act = first && last(first.trace.interventions);
+  return branch > 0 || (act !== undefined && scriptEnd >= 0 && act.step > scriptEnd);
+}
+
+/** The last step that a branch shares with the run of the scenario. */
+export function sharedSteps({ branches, branch, scriptEnd }: Omit<Annotated, 'notes' | 'step'>): StepIndex {
+  const parentOf = (id: number): Branch['parent'] => branches.find((each) => each.id === id)?.parent ?? null;
+  let shared = scriptEnd;
+  for (let parent = parentOf(branch); parent !== null; parent = parentOf(parent.branch))
+    if (parent.step < shared) shared = parent.step;
+  return shared;
+}

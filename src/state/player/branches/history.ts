@@ -1,0 +1,78 @@
+import type { Branch } from '../../../engine/runs/made-run';
+import type { Notice } from '../../../engine/runs/notice';
+import { isSameRun } from '../../../engine/runs/same-run';
+import type { PlayerActions, PlayerState } from '../contract';
+import type { Store } from '../playback/transport';
+import { headingIn } from '../story/heading';
+import { newsOf } from '../watched';
+
+/** What undo restores: the run and the view. Versions of a trace share their steps, so this needs little memory. */
+export type Remembered = Readonly<ReturnType<typeof runOf>>;
+
+/** A change, and the run before it (for undo) or after it (for redo). */
+export interface Done {
+  readonly what: string;
+  readonly run: Remembered;
+}
+
+/** Users rarely undo more actions than this. */
+export const longestHistory = 200;
+
+/** Makes the next change undoable. `what` names it: a command or a title. */
+export const remembering = (state: PlayerState, what: string): Pick<PlayerState, 'undoable' | 'redoable'> => ({
+  undoable: [...state.undoable, { what, run: runOf(state) }].slice(-longestHistory),
+  redoable: [],
+});
+
+/** Undo and redo of changes to the run or its branches. */
+export function createHistory({ get, set }: Store): Pick<PlayerActions, 'undo' | 'redo'> {
+  return {
+    undo: (scope) => {
+      const state = get();
+      const deed = state.undoable.at(-1);
+      if (deed === undefined || (scope !== 'anywhere' && !canUndo(state)))
+        return set({ notice: told('commands.nothingToUndo', '') });
+      const redoable = [...state.redoable, { ...deed, run: runOf(state) }];
+      const notice = isOther(state, deed.run) ? null : told('commands.undone', deed.what);
+      set({ ...broughtBack(state, deed.run), undoable: state.undoable.slice(0, -1), redoable, notice });
+    },
+    redo: () => {
+      const state = get();
+      const deed = state.redoable.at(-1);
+      if (deed === undefined) return set({ notice: told('commands.nothingToRedo', '') });
+      const undoable = [...state.undoable, { ...deed, run: runOf(state) }];
+      const notice = isOther(state, deed.run) ? null : told('commands.redone', deed.what);
+      set({ ...broughtBack(state, deed.run), redoable: state.redoable.slice(0, -1), undoable, notice });
+    },
+  };
+}
+
+/** If undo returns to another run, its title says that. */
+const isOther = (state: PlayerState, { scenario }: Remembered): boolean => !isSameRun(scenario, state.scenario);
+
+/** Whether the user has changed the present run. What opened it is for the back button of the browser. */
+export function canUndo(state: PlayerState): boolean {
+  const deed = state.undoable.at(-1);
+  return deed !== undefined && !isOther(state, deed.run);
+}
+
+const told = (id: string, command: string): Notice => ({ kind: 'info', id, values: { command } });
+
+/** Restores a run, but keeps the steps that became known since then. */
+function broughtBack(state: PlayerState, run: Remembered): Partial<PlayerState> {
+  const branches = run.branches.map((branch) => asKnownNow(branch, state.branches));
+  return { ...run, ...headingIn(run.scenario, state.language), branches, selection: null, problem: null };
+}
+
+function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
+  const grown = present.find(({ id, trace }) => id === branch.id && trace.setup === branch.trace.setup);
+  const isSameStory = grown?.trace.interventions === branch.trace.interventions;
+  const isLonger = grown !== undefined && grown.trace.steps.length > branch.trace.steps.length;
+  return isSameStory && isLonger ? { ...branch, trace: grown.trace } : branch;
+}
+
+export function runOf(state: PlayerState) {
+  const { entry, scenario, title, summary, notes, scriptEnd, furthest } = state;
+  const { branches, branch, playhead, step } = newsOf(state.life) ?? state;
+  return { entry, scenario, title, summary, notes, scriptEnd, branches, branch, playhead, step, furthest };
+}

@@ -1,0 +1,73 @@
+import { instant } from '../../../engine/kernel/ids';
+import type { MadeRun } from '../../../engine/runs/made-run';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { lastStep, stepAt } from '../../../engine/runs/timeline';
+import { instantAt, lengthOf, type Scale, secondAt } from '../../../engine/story/reading';
+import { withTrace } from '../branches/branches';
+import type { PlayerState } from '../contract';
+import { isBroken } from '../playback/advance';
+import { livesOn } from '../story/story-end';
+import { heartbeatLoop } from './heartbeat-loop';
+import { firstStretch, type LiveStretch, stretchAfter } from './live-stretch';
+import { scaleOf } from './stretch-scale';
+
+export type Shown = Pick<MadeRun, 'branches' | 'branch' | 'step' | 'playhead'>;
+
+/** A moment after the end of a story. Its branches are copies, which nothing saves or exports. */
+export interface Life extends Shown {
+  readonly stretch: Scale & Pick<LiveStretch, 'trace' | 'again' | 'rush' | 'quietSince'>;
+  /** Where the stretch before it has ended. Null in the first one. */
+  readonly before: Shown | null;
+  readonly isPaused: boolean;
+  /** Why it has paused without the user: nothing is due, or the copy has become too long. */
+  readonly halt: 'idle' | 'long' | null;
+}
+
+/** Rising terms never loop. Without a pause, a forgotten tab would fill the memory, and the next link would open slowly. */
+export const mostUnattendedSteps = 5_000;
+
+/** Null if the stage must rest. */
+export function lifeAfter(state: PlayerState): Life | null {
+  const run = currentTrace(state);
+  if (livesOn(state)) {
+    const stretch = firstStretch(state.entry)(run);
+    return stretch && lifeIn({ ...stretch, ...scaleOf(stretch, state) }, state);
+  }
+  const loop = heartbeatLoop(run, state.entry);
+  return loop && lifeIn({ ...loop, rush: null, quietSince: state.playhead }, state);
+}
+
+const lifeIn = (stretch: Life['stretch'], { branches, branch, step, playhead }: Shown): Life => ({
+  branches: withTrace(branches, branch, stretch.trace),
+  branch,
+  step,
+  playhead,
+  stretch,
+  before: null,
+  isPaused: false,
+  halt: null,
+});
+
+/** One frame. It changes only `life`, unless a property breaks: then the copy becomes the run, and stops there. */
+export function lived(state: PlayerState, life: Life, wallMs: number): Partial<PlayerState> {
+  const { stretch } = life;
+  const end = lengthOf(stretch);
+  let second = secondAt(stretch, life.playhead) + wallMs / 1000;
+  if (second >= end) {
+    if (stretch.again === null) return afterStretch(state, life);
+    const again = secondAt(stretch, stretch.again);
+    second = again + ((second - end) % (end - again));
+  }
+  const playhead = instant(instantAt(stretch, second));
+  return { life: { ...life, playhead, step: stepAt(stretch.trace, playhead) } };
+}
+
+function afterStretch(state: PlayerState, life: Life): Partial<PlayerState> {
+  const { trace, quietSince } = life.stretch;
+  const end = { branches: life.branches, branch: life.branch, step: lastStep(trace), playhead: trace.head.world.now };
+  if (isBroken(trace, end.step)) return end;
+  const next = stretchAfter(trace, quietSince, state.entry);
+  if (next === null || (next.again === null && end.step - state.step >= mostUnattendedSteps))
+    return { life: { ...life, ...end, isPaused: true, halt: next === null ? 'idle' : 'long' } };
+  return { life: { ...lifeIn({ ...next, ...scaleOf(next, state) }, end), before: end } };
+}
