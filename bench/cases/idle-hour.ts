@@ -1,7 +1,7 @@
 import { entries } from '../../src/cli/entries';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
-import { isMoving } from '../../src/state/player/shown';
+import { isMoving } from '../../src/state/player/playback/is-moving';
 import { heapAfterCollection } from './retained';
 
 export interface IdleHour {

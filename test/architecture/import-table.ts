@@ -88,7 +88,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/lessons/read-blocks': ['mdast'],
 
   'state/player': [...belowPlayer, 'zustand'],
-  'state/player/use-player': ['engine/kernel', 'zustand', 'react'],
+  'state/player/use-player': [...engine('kernel runs'), 'zustand', 'react'],
   'state/page': [...belowPage, 'zustand'],
   'state/page/use-page': ['engine/kernel', 'state/player', 'zustand', 'react'],
 

@@ -7,8 +7,8 @@ import type { Play } from '../../src/protocols/shared/test/play';
 import { buttonsOf, pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { stillClock } from '../../src/state/player/player-fixture';
+import { atViewPosition } from '../../src/state/player/position';
 import { toldRun } from '../../src/state/player/story/told-run';
-import { watched } from '../../src/state/player/watched';
 import { clusterOf } from './cluster';
 
 /** Between two presses, the user watches for a while, or steps into the middle of what happens. */
@@ -45,6 +45,6 @@ export async function afterRandomPresses(setup: string, seed: number): Promise<P
 
 /** The run and its story as End would show them. The playhead does not move. */
 export function playOf(state: PlayerState): Play<ProtocolTypes> {
-  const shown = watched(state);
+  const shown = atViewPosition(state);
   return { trace: currentTrace(shown), scenes: toArray(toldRun(shown).telling.scenes) };
 }

@@ -10,9 +10,9 @@ import type { CommandProblem, Notice } from '../../engine/runs/notice';
 import type { Registry, ScenarioSource } from '../../engine/runs/registry';
 import type { Selection, View } from '../../engine/runs/view';
 import type { Done } from './branches/history';
-import type { Told } from './calm';
 import type { Life } from './live/life';
 import type { Playback } from './playback/playback';
+import type { ThrottledPosition } from './position';
 import type { PartlyTold } from './story/partly-told';
 
 export type Language = 'en' | 'zh-CN';
@@ -24,7 +24,7 @@ export interface Manner {
   readonly isWorkbench: boolean;
 }
 
-/** The state of one run. It stores nothing about servers: views read that from the world at the playhead. */
+/** The state of one run. The worlds of its trace hold every server and znode, and `position.ts` says which world shows. */
 export interface PlayerState extends MadeRun, View, Manner {
   readonly title: string;
   /** The last step of this branch that the user has seen. An act there replaces the future, which was only computed. */
@@ -42,7 +42,7 @@ export interface PlayerState extends MadeRun, View, Manner {
   /** A command that runs to an instant as fast as possible. Null while the user watches. */
   readonly running: { readonly command: string; readonly until: Instant } | null;
   /** What lists and tables show while the run plays. Null means the playhead. */
-  readonly told: Told | null;
+  readonly throttled: ThrottledPosition | null;
   /** Another multiplier, which the user does not choose and the page does not save. */
   readonly haste: number;
   readonly notice: Notice | null;

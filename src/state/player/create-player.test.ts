@@ -7,10 +7,10 @@ import { endOf, lastStep } from '../../engine/runs/timeline';
 import { secondAt } from '../../engine/story/reading';
 import { longestLog } from './acts/acting';
 import { leader } from './acts/targets';
-import { calm } from './calm';
 import type { PlayerStore } from './contract';
 import { createPlayer } from './create-player';
 import { entry, playerOf, type StillClock, stillClock } from './player-fixture';
+import { atThrottledPosition } from './position';
 import { sourceOf } from './source-fixture';
 import { toldRun } from './story/told-run';
 
@@ -305,21 +305,21 @@ describe('what lists and tables show', () => {
     for (let now = 0; now <= 960; now += 16) {
       clock.frame(now);
       steps.add(state().step);
-      toldSteps.add(calm(state()).step);
+      toldSteps.add(atThrottledPosition(state()).step);
     }
     expect(steps.size).toBeGreaterThan(15);
     expect(toldSteps.size).toBeLessThan(10);
     expect(toldSteps.size).toBeGreaterThan(2);
-    expect(calm(state()).step).toBeLessThanOrEqual(state().step);
+    expect(atThrottledPosition(state()).step).toBeLessThanOrEqual(state().step);
     state().select({ type: 'process', id: processId(1) });
-    expect(calm(state()).step).toBe(state().step);
+    expect(atThrottledPosition(state()).step).toBe(state().step);
     clock.frame(976);
     clock.frame(992);
     state().pause();
-    expect(calm(state())).toBe(state());
+    expect(atThrottledPosition(state())).toBe(state());
     for (let i = 0; i < 3; i++) {
       state().stepBack();
-      expect(calm(state())).toBe(state());
+      expect(atThrottledPosition(state())).toBe(state());
     }
   });
 });

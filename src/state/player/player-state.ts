@@ -13,7 +13,7 @@ export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => 
   get,
   set: (changes) =>
     set({
-      told: null,
+      throttled: null,
       ...(endsLife(changes) && { life: null }),
       ...(changes.isPlaying === false && { partlyTold: null }),
       ...dated(changes, get().step),
@@ -46,7 +46,7 @@ export const resting = {
   life: null,
   partlyTold: null,
   running: null,
-  told: null,
+  throttled: null,
   noticeStep: beforeFirst,
   warning: null,
   speed: 1,

@@ -4,9 +4,9 @@ import type { Question } from '../../engine/kernel/describe';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { PlayerStore } from '../../state/player/contract';
-import { isResumable } from '../../state/player/shown';
+import { isResumable } from '../../state/player/playback/is-moving';
+import { atViewPosition } from '../../state/player/position';
 import { usePlayer } from '../../state/player/use-player';
-import { watched } from '../../state/player/watched';
 
 interface Asked {
   readonly question: Question;
@@ -31,12 +31,12 @@ export function ask(player: PlayerStore, question: Question): void {
   const isPlaying = isResumable(player.getState());
   pause();
   dismissNotice();
-  const { step, ...run } = watched(player.getState());
+  const { step, ...run } = atViewPosition(player.getState());
   const trace = currentTrace(run);
   change({ question, trace });
   goOn = isPlaying ? () => player.getState().play() : () => undefined;
   unsubscribe = player.subscribe((state) => {
-    const now = watched(state);
+    const now = atViewPosition(state);
     if (isResumable(now) || now.step !== step || currentTrace(now) !== trace) change(null);
   });
 }

@@ -1,8 +1,7 @@
 import { type JSX, useEffect, useState } from 'react';
 import { positionOf } from '../../engine/kernel/world';
 import type { Flight } from '../../engine/story/telling';
-import { shownWorld } from '../../state/player/shown';
-import { usePlayer, usePlayerStore } from '../../state/player/use-player';
+import { useCluster, usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';
 import { useStoryMeasures, useToldRun } from '../layout/use-story';
@@ -36,7 +35,7 @@ export interface StageProps {
 export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsOff = '' }: StageProps): JSX.Element {
   const measures = useStoryMeasures();
   const run = useToldRun();
-  const world = usePlayer(shownWorld);
+  const world = useCluster();
   const story = usePlayer(({ entry }) => entry.story);
   const selection = usePlayer((state) => state.selection);
   const chosen = selection?.type === 'process' ? selection.id : null;

@@ -5,7 +5,8 @@ import type { Footer } from '../../engine/kernel/story';
 import type { ScaledRing } from '../../engine/story/rings';
 import { textWidth } from '../../engine/text/text-width';
 import type { PlayerState } from '../../state/player/contract';
-import { shownWorld, timeLeft } from '../../state/player/shown';
+import { timeLeft } from '../../state/player/playback/time-left';
+import { stageWorld } from '../../state/player/position';
 import { usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import type { CardProps } from './card-props';
@@ -55,7 +56,7 @@ export function useRunningFooters(picture: RefObject<SVGSVGElement | null>): voi
       footers.each(function ({ ring, textAt }) {
         const isStill = ring === null || (isCalm && state.isPlaying);
         const ofRing = isStill ? 0 : ring.due - timeLeft(state, ring.owner, ring.timer);
-        const text = textAt(Math.max(shownWorld(state).now, ofRing));
+        const text = textAt(Math.max(stageWorld(state).now, ofRing));
         if (text !== this.textContent) this.textContent = text;
       });
     };

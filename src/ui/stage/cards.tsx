@@ -7,7 +7,8 @@ import { nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import { facesIn } from '../../engine/story/faces-in';
-import { isMoving, shown } from '../../state/player/shown';
+import { isMoving } from '../../state/player/playback/is-moving';
+import { stagePosition } from '../../state/player/position';
 import type { ToldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { hasInheritedFocus } from '../controls/return-focus';
@@ -57,7 +58,7 @@ export function Cards({
   const picture = useRef<SVGSVGElement>(null);
   useSlide(picture, row);
   const story = usePlayer(({ entry }) => entry.story);
-  const state = shown(player.getState());
+  const state = stagePosition(player.getState());
   const trace = currentTrace(state);
   const faces = facesIn(world, story, trace);
   const rings = useRings(world, story);
@@ -66,7 +67,7 @@ export function Cards({
   const isCalm = useReducedMotion();
   // Where the run stops between two steps, a screen reader must get the time of the rings there.
   const now =
-    usePlayer((present) => (isMoving(present) ? null : shown(present).playhead)) ??
+    usePlayer((present) => (isMoving(present) ? null : stagePosition(present).playhead)) ??
     shownInstant(player.getState(), isCalm);
   const pointed = usePointed(world, places, isNumbered);
   const logs = alignedLogs(

@@ -6,7 +6,7 @@ import type { AnyWorld } from '../../engine/runs/any-trace';
 import { ringsIn, type ScaledRing, shareOf } from '../../engine/story/rings';
 import { textWidth } from '../../engine/text/text-width';
 import type { PlayerState } from '../../state/player/contract';
-import { timeLeft } from '../../state/player/shown';
+import { timeLeft } from '../../state/player/playback/time-left';
 import { usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import type { Dial } from './dial';

@@ -3,7 +3,8 @@ import type { AnyWorld } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import { instantOf } from '../../engine/runs/timeline';
 import type { PlayerState } from '../../state/player/contract';
-import { isMoving, shown, shownWorld } from '../../state/player/shown';
+import { isMoving } from '../../state/player/playback/is-moving';
+import { stagePosition, stageWorld } from '../../state/player/position';
 import { usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import type { Measures } from '../layout/measures';
@@ -38,11 +39,11 @@ export function useFlight({ world, group, tails, crowd, canvas, look, measures }
     move(player.getState());
     return player.subscribe((state) => {
       // A new step brings new flights, and React has not drawn them yet.
-      if (shownWorld(state) === world) move(state);
+      if (stageWorld(state) === world) move(state);
     });
   });
 }
 
 /** If the reader prefers less motion, messages stay where they were at the last step. */
 export const shownInstant = (state: PlayerState, isCalm: boolean): number =>
-  isCalm ? instantOf(currentTrace(shown(state)), shown(state).step) : shown(state).playhead;
+  isCalm ? instantOf(currentTrace(stagePosition(state)), stagePosition(state).step) : stagePosition(state).playhead;

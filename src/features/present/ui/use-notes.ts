@@ -7,8 +7,8 @@ import { explaining, notedIn } from '../../../state/page/talk/speaker-notes';
 import { keepClock } from '../../../state/page/talk/talk-clock';
 import type { Walk } from '../../../state/page/talk/walk';
 import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
-import { calm } from '../../../state/player/calm';
 import type { Player } from '../../../state/player/contract';
+import { atThrottledPosition } from '../../../state/player/position';
 import { usePlayerStore, useRun } from '../../../state/player/use-player';
 import { shownTheme } from '../../../ui/hooks/preferences';
 import { type Channel, channelNameOf, type FromNotes, isFromNotes } from './notes-channel';
@@ -96,7 +96,7 @@ function useTell(): (channel: Channel, isIdle?: boolean) => void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other values of the runs only change together with these
   return useCallback(
     (channel, isIdle) => {
-      const shown = [...new Set([first, second])].map((run) => calm(run.getState()));
+      const shown = [...new Set([first, second])].map((run) => atThrottledPosition(run.getState()));
       const { scenario, isPlaying, language } = first.getState();
       const state = { scenario: scenario.id, isPlaying, isBlank, since, language, theme };
       channel.postMessage({ type: 'state', state: { ...state, ...(cover ?? notedIn(shown, t, isIdle, answer)) } });
@@ -107,7 +107,7 @@ function useTell(): (channel: Channel, isIdle?: boolean) => void {
 
 /** Lists update at this rate too, and it is fast enough for a reader. */
 const placeIn = (state: Player): string => {
-  const { scenario, title, branch, step, isPlaying } = calm(state);
+  const { scenario, title, branch, step, isPlaying } = atThrottledPosition(state);
   return [scenario.id, title, branch, step, isPlaying].join();
 };
 

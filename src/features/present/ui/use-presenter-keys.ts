@@ -10,7 +10,7 @@ import { usePageStore } from '../../../state/page/use-page';
 import { isFindingTold } from '../../../state/page/way-back';
 import { nextQuestion } from '../../../state/page/what-next';
 import type { PlayerStore } from '../../../state/player/contract';
-import { watched } from '../../../state/player/watched';
+import { atViewPosition } from '../../../state/player/position';
 import { ask, askedNow } from '../../../ui/caption/asking';
 import { pursue } from '../../../ui/caption/next-question';
 import { inEnglish } from '../../../ui/keys/key-press';
@@ -86,7 +86,7 @@ export function perform(
     case 'restartClock':
       return presenting.restartClock(Date.now());
     case 'question': {
-      const next = speakersQuestion(watched(player.getState()), pairOf(page) !== null);
+      const next = speakersQuestion(atViewPosition(player.getState()), pairOf(page) !== null);
       presenting.setBlank(false);
       return next === null ? undefined : pursue(player, next);
     }

@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { instant } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { useOpenDialog } from '../../../state/page/use-page';
-import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../state/player/use-player';
+import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../state/player/use-player';
 import { HandSwitch } from '../../../ui/actions/by-hand/hand-switch';
 import { Speed } from '../../../ui/band/speed';
 import { Button } from '../../../ui/controls';
@@ -15,8 +15,8 @@ import { usePlayhead } from '../../../ui/views/time/use-playhead';
 /** One event back or forward, play, and the exact time. */
 export function BenchBar(): JSX.Element {
   const t = useWords();
-  const step = useCalmPlayer((state) => state.step);
-  const steps = useCalmPlayer((state) => currentTrace(state).steps.length);
+  const step = useThrottledPlayer((state) => state.step);
+  const steps = useThrottledPlayer((state) => currentTrace(state).steps.length);
   const player = usePlayerStore();
   const button = (action: 'stepBack' | 'stepForward', outline: string): JSX.Element => (
     <button

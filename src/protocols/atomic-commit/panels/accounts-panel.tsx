@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { useCalmPlayer } from '../../../state/player/use-player';
+import { useThrottledPlayer } from '../../../state/player/use-player';
 import { InvariantSign } from '../../../ui/panels/invariant-sign';
 import { type AccountRow, type AccountSum, accountRows, accountSum } from './account-rows';
 import { ColumnHeads } from './column-heads';
@@ -10,7 +10,7 @@ const columns = ['balance', 'records', 'lock'] as const;
 
 export function AccountsPanel({ trace, world, process }: CommitPanelProps): JSX.Element {
   const t = useWords();
-  const step = useCalmPlayer((state) => state.step);
+  const step = useThrottledPlayer((state) => state.step);
   return (
     <div className="accounts" data-testid="accounts">
       <table>

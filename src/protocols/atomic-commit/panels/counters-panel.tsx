@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { instant } from '../../../engine/kernel/ids';
 import { nameIn } from '../../../engine/kernel/world';
 import { useNavigate } from '../../../state/page/use-page';
-import { useCalmPlayer } from '../../../state/player/use-player';
+import { useThrottledPlayer } from '../../../state/player/use-player';
 import { Button } from '../../../ui/controls';
 import { timeText } from '../../../ui/panels/time-text';
 import { type Counters, countersIn, runningIn } from '../explain/counters';
@@ -17,7 +17,7 @@ import { talliesAt } from './tallies-at';
 /** The costs of the run up to the current step, in total and for each process. */
 export function CountersPanel({ trace, world, process }: CommitPanelProps): JSX.Element {
   const t = useWords();
-  const step = useCalmPlayer((state) => state.step);
+  const step = useThrottledPlayer((state) => state.step);
   const navigate = useNavigate();
   const tallies = talliesAt(trace, step);
   const counters = countersIn(tallies, world);

@@ -8,9 +8,9 @@ import type { Player } from '../../../state/player/contract';
 import { clusterStatus, isIdle } from '../../../state/player/live/cluster-status';
 import { mostUnattendedSteps } from '../../../state/player/live/life';
 import { liveCluster } from '../../../state/player/live/live-fixture';
-import { isMoving } from '../../../state/player/shown';
+import { isMoving } from '../../../state/player/playback/is-moving';
+import { atViewPosition } from '../../../state/player/position';
 import { currentScene, secondsToRead } from '../../../state/player/story/told-run';
-import { watched } from '../../../state/player/watched';
 import { entries } from '../entries';
 
 const [raft] = entries;
@@ -18,7 +18,7 @@ const [raft] = entries;
 const untold = { ...raft, dialect: { ...raft.dialect, isSettled: () => true } };
 const five = '---\nprotocol: raft\n---\nrun settled\n';
 const termOf = (state: Player): number =>
-  Math.max(...worldAtPlayhead(watched(state)).processes.map(({ disk }) => disk.stable.term));
+  Math.max(...worldAtPlayhead(atViewPosition(state)).processes.map(({ disk }) => disk.stable.term));
 
 async function withoutMajority() {
   const cluster = liveCluster(five, raft);
@@ -57,7 +57,7 @@ it('an export has the term on the screen, and the cluster goes on afterwards', a
   const { get, watch, player } = await withoutMajority();
   const page = createPage(player);
   await watch(40);
-  const [{ step }, term] = [watched(get()), termOf(get())];
+  const [{ step }, term] = [atViewPosition(get()), termOf(get())];
   page.getState().openDialog('export');
   expect(get().step).toBe(step);
   await watch(60);
@@ -69,7 +69,7 @@ it('pauses after many steps and says why. Play keeps them, and goes on', async (
   const { step } = get();
   get().setSpeed(16);
   await watch(600, (state) => !isMoving(state));
-  const paused = watched(get());
+  const paused = atViewPosition(get());
   expect([clusterStatus(get()), get().step]).toEqual(['long', step]);
   expect(paused.step - step).toBeGreaterThanOrEqual(mostUnattendedSteps);
   expect(paused.step - step).toBeLessThan(mostUnattendedSteps + 200);
@@ -101,7 +101,7 @@ function untoldAfter(text: string, lines: readonly string[]) {
 it('each sentence on the copy stays long enough to read it', async () => {
   const { get, watch } = untoldAfter(five, ['crash leader']);
   for (let i = 0; i < 4; i++) {
-    const scene = currentScene(watched(get()));
+    const scene = currentScene(atViewPosition(get()));
     const seconds = await watch(30, (state) => currentScene(state).step !== scene.step);
     expect(seconds).toBeGreaterThan(secondsToRead(scene, createTranslator('en')) - 0.11);
     expect(seconds).toBeLessThan(30);

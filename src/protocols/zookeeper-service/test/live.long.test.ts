@@ -4,8 +4,8 @@ import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player } from '../../../state/player/contract';
 import { clusterStatus, isIdle } from '../../../state/player/live/cluster-status';
 import { liveCluster } from '../../../state/player/live/live-fixture';
-import { isMoving } from '../../../state/player/shown';
-import { watched } from '../../../state/player/watched';
+import { isMoving } from '../../../state/player/playback/is-moving';
+import { atViewPosition } from '../../../state/player/position';
 import { entries } from '../entries';
 import { runCommand, skipAnimation } from '../panels/console/run-command';
 
@@ -24,7 +24,7 @@ it('a time to live ends while the user watches, and the page says that time runs
   expect([hasZnode(get()), clusterStatus(get())]).toEqual([true, 'rushing']);
   expect(await watch(120, (state) => !hasZnode(state))).toBeLessThan(30);
   await watch(120);
-  expect([hasZnode(watched(get())), isIdle(get())]).toEqual([false, true]);
+  expect([hasZnode(atViewPosition(get())), isIdle(get())]).toEqual([false, true]);
   expect(get().branches).toBe(branches);
 });
 

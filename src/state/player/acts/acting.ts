@@ -19,11 +19,10 @@ import { isChanged } from '../branches/branches';
 import { fork } from '../branches/fork';
 import { remembering } from '../branches/history';
 import type { PlayerActions, PlayerState } from '../contract';
-import type { Shown } from '../live/life';
 import { moved, type Store } from '../playback/transport';
+import { atViewPosition, type Position } from '../position';
 import { beginTelling } from '../story/partly-told';
 import { storyOfAct } from '../story/story-end';
-import { watched } from '../watched';
 import { keyActs } from './key-acts';
 import { runInKnownFuture } from './run-known';
 
@@ -48,7 +47,7 @@ export function createActing({ get, set }: Store): Pick<PlayerActions, 'act' | '
     demonstrate: (continued, name) => {
       if (carryOut(demonstrated(get(), continued, name), true)) get().play();
     },
-    actByKey: (key) => keyActs[key](watched(get())),
+    actByKey: (key) => keyActs[key](atViewPosition(get())),
     command: (text, options) => {
       const line = text.trim();
       const until = instantMeant(get(), line);
@@ -115,7 +114,7 @@ function commanded(state: PlayerState, line: string): Deed {
 }
 
 /** An act keeps all that the stage has shown since the end of the story, so its timers are those of the rings. */
-const present = (state: PlayerState): Shown => state.life ?? state;
+const present = (state: PlayerState): Position => state.life ?? state;
 
 /** While a run plays, the playhead can be between two microseconds. */
 const now = (state: PlayerState): Instant => instant(Math.floor(present(state).playhead));

@@ -3,8 +3,8 @@ import type { Notice } from '../../../engine/runs/notice';
 import { isSameRun } from '../../../engine/runs/same-run';
 import type { PlayerActions, PlayerState } from '../contract';
 import type { Store } from '../playback/transport';
+import { newsOf } from '../position';
 import { headingIn } from '../story/heading';
-import { newsOf } from '../watched';
 
 /** What undo restores: the run and the view. Versions of a trace share their steps, so this needs little memory. */
 export type Remembered = Readonly<ReturnType<typeof runOf>>;

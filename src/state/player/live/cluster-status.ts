@@ -2,8 +2,8 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { isByHandNow } from '../acts/by-hand';
 import type { PlayerState } from '../contract';
 import { isBroken } from '../playback/advance';
+import { isMoving } from '../playback/is-moving';
 import { hasEnded } from '../playback/transport';
-import { isMoving } from '../shown';
 import { livesOn } from '../story/story-end';
 import { firstStretch, isFull } from './live-stretch';
 

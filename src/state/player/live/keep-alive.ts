@@ -1,9 +1,9 @@
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerState, PlayerStore } from '../contract';
 import { isBroken } from '../playback/advance';
+import { isMoving } from '../playback/is-moving';
 import { hasEnded } from '../playback/transport';
-import { isMoving } from '../shown';
-import { newsOf } from '../watched';
+import { newsOf } from '../position';
 import { clusterStatus } from './cluster-status';
 
 export interface LifeOptions {

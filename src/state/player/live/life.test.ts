@@ -5,8 +5,10 @@ import { last } from '../../../engine/kernel/vector';
 import { isRunning, processOf } from '../../../engine/kernel/world';
 import { currentTrace, inFlight } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
+import { isMoving } from '../playback/is-moving';
+import { timeLeft } from '../playback/time-left';
 import { entry, playerOf, stillClock } from '../player-fixture';
-import { isMoving, shown, shownWorld, timeLeft } from '../shown';
+import { stagePosition, stageWorld } from '../position';
 import { toldRun } from '../story/told-run';
 import { heartbeatLoop } from './heartbeat-loop';
 import { keepAlive } from './keep-alive';
@@ -42,7 +44,7 @@ describe('after its story, a healthy cluster', () => {
   it('loops heartbeats on a copy, and leaves the run as it is', async () => {
     const { get, watch } = await living();
     const { branches, step, playhead } = get();
-    const moments = watch(90).map(shown);
+    const moments = watch(90).map(stagePosition);
     expect(moments.filter((now, i) => now.playhead < moments[i - 1]?.playhead).length).toBeGreaterThan(1);
     expect(new Set(moments.map(currentTrace)).size).toBe(1);
     expect(moments.filter((now) => inFlight(now).length > 0).length / moments.length).toBeGreaterThan(0.5);
@@ -53,7 +55,7 @@ describe('after its story, a healthy cluster', () => {
   it('takes an act at the moment shown, and undo takes the heartbeats back too', async () => {
     const { get, watch } = await living();
     watch(3);
-    const [before, { step, playhead }] = [currentTrace(get()), shown(get())];
+    const [before, { step, playhead }] = [currentTrace(get()), stagePosition(get())];
     get().command('crash leader');
     const after = currentTrace(get());
     expect(playhead).toBeGreaterThan(endOf(before));
@@ -75,13 +77,13 @@ describe('after its story, a healthy cluster', () => {
     const { get, watch, clock } = await living();
     watch(1);
     get().togglePlay();
-    const { playhead } = shown(get());
+    const { playhead } = stagePosition(get());
     expect([isMoving(get()), clock.isWaiting()]).toEqual([false, false]);
     get().togglePlay();
     watch(1);
-    expect(shown(get()).playhead).toBeGreaterThan(playhead);
+    expect(stagePosition(get()).playhead).toBeGreaterThan(playhead);
     get().play();
-    expect(shown(get()).playhead).toBeLessThan(endOf(currentTrace(get())));
+    expect(stagePosition(get()).playhead).toBeLessThan(endOf(currentTrace(get())));
   });
 
   it('rests when its stage leaves the page', async () => {
@@ -102,7 +104,7 @@ describe('a long wait', () => {
     get().seek(instant(500_000));
     player.setState({ haste });
     get().play();
-    const ids = watch(20).flatMap((state) => inFlight(shown(state)).map(({ id }) => id));
+    const ids = watch(20).flatMap((state) => inFlight(stagePosition(state)).map(({ id }) => id));
     const frames = [...new Set(ids)].map((id) => ids.filter((each) => each === id).length);
     // Two rounds, two followers, there and back.
     expect(frames).toHaveLength(8);
@@ -115,7 +117,7 @@ describe('a long wait', () => {
     get().seek(from);
     get().play();
     const states = watch(10).filter(({ playhead }) => playhead < to);
-    const follower = processOf(shownWorld(states[0]), processId(1));
+    const follower = processOf(stageWorld(states[0]), processId(1));
     const [timer] = Object.keys(isRunning(follower) ? follower.timers : {});
     const left = states.map((state) => timeLeft(state, processId(1), timer));
     expect(states.length * frameMs).toBeGreaterThan(2000);

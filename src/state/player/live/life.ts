@@ -1,23 +1,21 @@
 import { instant } from '../../../engine/kernel/ids';
-import type { MadeRun } from '../../../engine/runs/made-run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep, stepAt } from '../../../engine/runs/timeline';
 import { instantAt, lengthOf, type Scale, secondAt } from '../../../engine/story/reading';
 import { withTrace } from '../branches/branches';
 import type { PlayerState } from '../contract';
 import { isBroken } from '../playback/advance';
+import type { Position } from '../position';
 import { livesOn } from '../story/story-end';
 import { heartbeatLoop } from './heartbeat-loop';
 import { firstStretch, type LiveStretch, stretchAfter } from './live-stretch';
 import { scaleOf } from './stretch-scale';
 
-export type Shown = Pick<MadeRun, 'branches' | 'branch' | 'step' | 'playhead'>;
-
 /** A moment after the end of a story. Its branches are copies, which nothing saves or exports. */
-export interface Life extends Shown {
+export interface Life extends Position {
   readonly stretch: Scale & Pick<LiveStretch, 'trace' | 'again' | 'rush' | 'quietSince'>;
   /** Where the stretch before it has ended. Null in the first one. */
-  readonly before: Shown | null;
+  readonly before: Position | null;
   readonly isPaused: boolean;
   /** Why it has paused without the user: nothing is due, or the copy has become too long. */
   readonly halt: 'idle' | 'long' | null;
@@ -37,7 +35,7 @@ export function lifeAfter(state: PlayerState): Life | null {
   return loop && lifeIn({ ...loop, rush: null, quietSince: state.playhead }, state);
 }
 
-const lifeIn = (stretch: Life['stretch'], { branches, branch, step, playhead }: Shown): Life => ({
+const lifeIn = (stretch: Life['stretch'], { branches, branch, step, playhead }: Position): Life => ({
   branches: withTrace(branches, branch, stretch.trace),
   branch,
   step,

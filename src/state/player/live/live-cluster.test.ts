@@ -4,10 +4,10 @@ import { last, toArray } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { savedRunOf } from '../../../engine/sharing/save-run';
+import { isMoving } from '../playback/is-moving';
 import { entry } from '../player-fixture';
-import { isMoving, shown, shownWorld } from '../shown';
+import { atViewPosition, stagePosition, stageWorld } from '../position';
 import { currentScene, toldRun } from '../story/told-run';
-import { watched } from '../watched';
 import { clusterStatus, endNote, isIdle } from './cluster-status';
 import { liveCluster } from './live-fixture';
 
@@ -19,9 +19,9 @@ describe('under Play', () => {
     const saved = savedRunOf(get(), { scenarios: [] });
     get().play();
     await watch(120);
-    const copy = currentTrace(shown(get()));
+    const copy = currentTrace(stagePosition(get()));
     await watch(120);
-    expect(currentTrace(shown(get()))).toBe(copy);
+    expect(currentTrace(stagePosition(get()))).toBe(copy);
     expect([isMoving(get()), isIdle(get())]).toEqual([true, true]);
     expect(savedRunOf(get(), { scenarios: [] })).toEqual(saved);
   });
@@ -30,9 +30,9 @@ describe('under Play', () => {
     const { get, watch } = liveCluster(`${three}crash S1 S2 S3`);
     get().togglePlay();
     await watch(20);
-    const { step } = watched(get());
+    const { step } = atViewPosition(get());
     get().togglePlay();
-    expect(watched(get())).toMatchObject({ step, isPlaying: false, notice: { id: 'story.nothingToPlay' } });
+    expect(atViewPosition(get())).toMatchObject({ step, isPlaying: false, notice: { id: 'story.nothingToPlay' } });
     expect(endNote(get())).toBe('story.cluster.idle');
     get().toStart();
     expect(get().step).toBe(-1);
@@ -42,21 +42,21 @@ describe('under Play', () => {
     const { get, watch, clock } = liveCluster(three);
     get().play();
     await watch(1);
-    const { playhead } = shown(get());
+    const { playhead } = stagePosition(get());
     clock.hide(true);
     await watch(60);
     clock.hide(false);
     await watch(0.1);
-    expect(shown(get()).playhead).toBeCloseTo(playhead);
+    expect(stagePosition(get()).playhead).toBeCloseTo(playhead);
     await watch(1);
-    expect(shown(get()).playhead).toBeGreaterThan(playhead);
+    expect(stagePosition(get()).playhead).toBeGreaterThan(playhead);
   });
 
   it('a step forward keeps the heartbeats that were shown', async () => {
     const { get, watch } = liveCluster(three);
     get().play();
     await watch(4);
-    const { step } = shown(get());
+    const { step } = stagePosition(get());
     expect(step).toBeGreaterThan(get().step);
     get().stepForward();
     expect(get()).toMatchObject({ step: step + 1, life: null });
@@ -66,7 +66,7 @@ describe('under Play', () => {
     const { get, watch } = liveCluster(`${three}S1 create /a\nrun settled\ncrash S1`);
     get().seek(instant(100_000));
     for (const line of ['crash S3', 'isolate S2', 'heal']) {
-      const { playhead } = shown(get());
+      const { playhead } = stagePosition(get());
       get().command(line);
       expect(get().playhead).toBeGreaterThanOrEqual(Math.floor(playhead));
       await watch(2);
@@ -74,7 +74,7 @@ describe('under Play', () => {
     await watch(200, isIdle);
     const { interventions } = currentTrace(get());
     expect(toArray(interventions).map(({ act }) => act.type)).toEqual(['crash', 'partition', 'heal']);
-    expect([isMoving(get()), entry.dialect.roles.leader(shownWorld(get()))]).toEqual([true, 2]);
+    expect([isMoving(get()), entry.dialect.roles.leader(stageWorld(get()))]).toEqual([true, 2]);
   });
 
   it('the copy takes over where a story is cut short, and tells the rest', async () => {
@@ -84,9 +84,9 @@ describe('under Play', () => {
     expect(entry.dialect.isSettled(run)).toBe(false);
     await watch(300, isIdle);
     expect(currentTrace(get())).toBe(run);
-    expect(entry.dialect.roles.leader(shownWorld(get()))).toBe(2);
-    expect(currentScene(watched(get()))).toBe(last(toldRun(watched(get())).telling.scenes));
-    expect(currentScene(watched(get())).step).toBeGreaterThan(lastStep(run));
+    expect(entry.dialect.roles.leader(stageWorld(get()))).toBe(2);
+    expect(currentScene(atViewPosition(get()))).toBe(last(toldRun(atViewPosition(get())).telling.scenes));
+    expect(currentScene(atViewPosition(get())).step).toBeGreaterThan(lastStep(run));
   });
 
   it('with less motion, heartbeats wait for the Play button', async () => {

@@ -1,7 +1,7 @@
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { Player, PlayerStore } from '../contract';
 import { playerOf, type StillClock, stillClock } from '../player-fixture';
-import { watched } from '../watched';
+import { atViewPosition } from '../position';
 import { keepAlive, type LifeOptions } from './keep-alive';
 
 export interface LiveCluster {
@@ -28,7 +28,7 @@ export function liveCluster(text: string, entry?: ProtocolEntry, options: LifeOp
   let wallMs = 0;
   const watch: LiveCluster['watch'] = async (seconds, isWanted) => {
     const start = wallMs;
-    while (wallMs < start + seconds * 1000 && !isWanted?.(watched(get()))) {
+    while (wallMs < start + seconds * 1000 && !isWanted?.(atViewPosition(get()))) {
       wallMs += frameMs;
       clock.frame(wallMs);
       await Promise.resolve();

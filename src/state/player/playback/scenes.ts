@@ -2,15 +2,15 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, lastStep } from '../../../engine/runs/timeline';
 import type { Player, PlayerActions } from '../contract';
 import { hasNewsAhead } from '../live/cluster-status';
+import { atViewPosition } from '../position';
 import { sceneAt, stopOf, toldRun } from '../story/told-run';
-import { watched } from '../watched';
 import { hasEnded, type Store } from './transport';
 
 /** Moves from sentence to sentence and from chapter to chapter. */
 export function createScenes(
   store: Store,
 ): Pick<PlayerActions, 'nextScene' | 'previousScene' | 'nextChapter' | 'previousChapter'> {
-  const get = (): Player => ({ ...watched(store.get()), partlyTold: null });
+  const get = (): Player => ({ ...atViewPosition(store.get()), partlyTold: null });
   const goTo = (position: number): void => {
     const stop = stopOf(get(), position);
     if (stop === undefined) return;

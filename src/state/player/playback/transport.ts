@@ -7,17 +7,16 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { beforeFirst, endOf, instantOf, lastStep, stepBefore } from '../../../engine/runs/timeline';
 import type { Reading } from '../../../engine/story/reading';
 import { withTrace } from '../branches/branches';
-import { toldNext } from '../calm';
 import type { Player, PlayerActions, PlayerState } from '../contract';
-import { lifeAfter, lived, type Shown } from '../live/life';
-import { isMoving } from '../shown';
+import { lifeAfter, lived } from '../live/life';
+import { atViewPosition, newsOf, type Position, storedPosition, throttle } from '../position';
 import { preparedStart } from '../start/prepared-start';
 import { tellMore } from '../story/partly-told';
 import { isTold, livesOn, wholeStory } from '../story/story-end';
 import { toldRun } from '../story/told-run';
-import { momentOf, newsOf, watched } from '../watched';
 import { advance, type Halt, manySteps, maxStepsPerFrame, nextOf, nextPlace, steppedTo } from './advance';
 import { startOfStories } from './beginning';
+import { isMoving } from './is-moving';
 import { paceOf } from './known-pace';
 import { type Clock, createPlayback } from './playback';
 
@@ -61,8 +60,8 @@ export function createTransports(
   const isPlaying = (): boolean => states().every((state) => state.isPlaying);
   const isLive = (): boolean => stores.length === 1 && states().every((state) => state.isLive && !state.isWorkbench);
   /** Makes the copy the run. By default only if it has news, which the user must find again after a move. */
-  const keepCopy = (moment: Shown | null = newsOf(stateOf(states(), 0).life)): void => {
-    if (moment !== null && stores.length === 1) setAll(momentOf(moment));
+  const keepCopy = (moment: Position | null = newsOf(stateOf(states(), 0).life)): void => {
+    if (moment !== null && stores.length === 1) setAll(storedPosition(moment));
   };
   const pass = (elapsedMs: number): void => {
     const now = states();
@@ -154,16 +153,16 @@ export function createTransports(
         togglePlay,
         live,
         seek,
-        seekStep: (step) => stopAt(instantOfKnown(watched(store.get()), step)),
+        seekStep: (step) => stopAt(instantOfKnown(atViewPosition(store.get()), step)),
         stopAt,
-        stepBack: () => stopAt(instantBefore(states().map(watched))),
+        stepBack: () => stopAt(instantBefore(states().map(atViewPosition))),
         stepForward: () => stepForward(store),
         toStart: () => stopAt(null),
         toEnd: () =>
           stopAt(
             greatest(
               states()
-                .map(watched)
+                .map(atViewPosition)
                 .map((state) => instantOfKnown(state, lastStep(currentTrace(state)))),
             ),
           ),
@@ -244,8 +243,8 @@ function hurried(
       const notice = place.playhead === until ? commandNotice('done', command) : halted('limit');
       return { ...change, isPlaying: false, running: null, notice };
     }
-    const told = toldNext(state.told, { ...state, ...change }, elapsedMs);
-    return { ...change, told, notice: commandNotice('running', command) };
+    const throttled = throttle(state.throttled, { ...state, ...change }, elapsedMs);
+    return { ...change, throttled, notice: commandNotice('running', command) };
   });
 }
 
@@ -274,7 +273,7 @@ function played(states: readonly Player[], elapsedMs: number, reading: Reading):
   if (halt === null)
     return changes.map((change, i) => {
       const state = stateOf(states, i);
-      return { ...change, told: toldNext(state.told, { ...state, ...change }, elapsedMs) };
+      return { ...change, throttled: throttle(state.throttled, { ...state, ...change }, elapsedMs) };
     });
   const place = run === null ? undefined : places[run];
   const hit =

@@ -2,7 +2,7 @@ import { type JSX, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { commandText } from '../../../engine/runs/command-text';
 import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
-import { shown } from '../../../state/player/shown';
+import { stagePosition } from '../../../state/player/position';
 import { usePlayer } from '../../../state/player/use-player';
 import type { AnyAct, MenuItem } from './menu-items';
 
@@ -21,8 +21,8 @@ export const MenuSection = ({ title, ...rows }: RowsProps & { readonly title: st
 
 export function MenuRows({ items, perform }: RowsProps): JSX.Element[] {
   const entry = usePlayer((state) => state.entry);
-  const trace = usePlayer((state) => currentTrace(shown(state)));
-  const step = usePlayer((state) => shown(state).step);
+  const trace = usePlayer((state) => currentTrace(stagePosition(state)));
+  const step = usePlayer((state) => stagePosition(state).step);
   // The name of a message in a command depends on the others in flight.
   const past = useMemo(() => runUpTo(trace, step), [trace, step]);
   const commandOf = (act: AnyAct): string => commandText(act, past, entry);

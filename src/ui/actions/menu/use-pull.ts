@@ -1,5 +1,5 @@
 import { type HTMLAttributes, type PointerEvent, useRef, useState } from 'react';
-import { isResumable } from '../../../state/player/shown';
+import { isResumable } from '../../../state/player/playback/is-moving';
 import { usePlayerStore } from '../../../state/player/use-player';
 import type { Point } from '../../stage/ways';
 import { type Pull, pullOf } from './pull';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { PlayerStore } from '../../../state/player/contract';
-import { isMoving } from '../../../state/player/shown';
+import { isMoving } from '../../../state/player/playback/is-moving';
 import { usePlayerStore } from '../../../state/player/use-player';
 
 /** Pauses the run, so that the user has time to choose. In the Workbench, the user decides when time passes. */

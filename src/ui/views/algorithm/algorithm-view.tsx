@@ -5,7 +5,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { nameIn } from '../../../engine/kernel/world';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { textWidth } from '../../../engine/text/text-width';
-import { shown } from '../../../state/player/shown';
+import { stagePosition } from '../../../state/player/position';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import { lateData } from '../../late/late';
@@ -47,7 +47,7 @@ export function AlgorithmView({ box }: ViewProps): JSX.Element {
   const [isWhole, setWhole] = useState(false);
   // A run can grow in every frame, but that changes nothing about this step.
   const sheet = useMemo(
-    () => sheetOf({ algorithm, entry, trace: currentTrace(shown(player.getState())), t }, step, wanted),
+    () => sheetOf({ algorithm, entry, trace: currentTrace(stagePosition(player.getState())), t }, step, wanted),
     [algorithm, entry, player, t, step, wanted],
   );
   const whose = { name: process === null ? null : nameIn({ setup }, process), isNarrowed: process !== null };

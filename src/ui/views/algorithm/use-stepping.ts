@@ -5,9 +5,9 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace, stepAtPlayhead } from '../../../engine/runs/selectors';
 import { watchedProcess } from '../../../state/player/acts/targets';
+import { atViewPosition } from '../../../state/player/position';
 import { currentScene } from '../../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
-import { watched } from '../../../state/player/watched';
 import { type AnyStep, type LinePlace, nearestStep, shownStep, stepRunning } from './steps';
 import { toldStep } from './told-step';
 
@@ -45,7 +45,7 @@ export function useStepping(algorithm: Algorithm): Stepping {
   });
   const process = usePlayer(watchedProcess);
   if (miss !== null && (miss.step !== step || miss.process !== process)) setMiss(null);
-  const index = Math.min(step?.index ?? -1, currentTrace(watched(player.getState())).steps.length);
+  const index = Math.min(step?.index ?? -1, currentTrace(atViewPosition(player.getState())).steps.length);
   const dismiss = (): void => setMiss(null);
   const goTo = ({ at }: AnyStep, line?: Line): void => {
     player.getState().stopAt(at);
@@ -53,7 +53,7 @@ export function useStepping(algorithm: Algorithm): Stepping {
   };
   // The Workbench has not computed the steps after its last act yet.
   const wholeRun = (): AnyTrace => {
-    const state = watched(player.getState());
+    const state = atViewPosition(player.getState());
     return state.isWorkbench ? foresee(currentTrace(state), state.entry) : currentTrace(state);
   };
   const move = (way: 1 | -1): void => {

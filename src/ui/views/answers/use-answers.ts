@@ -3,7 +3,7 @@ import { booted, type Impossibility, judgeEnd, originTopics, type Topic } from '
 import { rewind } from '../../../engine/kernel/run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePresenting } from '../../../state/page/talk/presenting';
-import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';
 import { useKeys } from '../../keys/use-keys';
 import { useLoaded } from '../../late/use-loaded';
 import { IsAsking } from '../../stage/ring';
@@ -41,8 +41,8 @@ export function useAnswers(): Answering {
   const hasVerbs = usePlayer(({ selection }) => selection?.type === 'process');
   useKeys('presentation', isOpen && isProjected && !hasVerbs ? { Escape: () => setWanted(false) } : {});
   const { data: answers, hasFailed } = useLoaded(isOpen ? load : null);
-  const trace = useCalmPlayer((state) => answers && currentTrace(state));
-  const step = useCalmPlayer((state) => (answers === null ? 0 : state.step));
+  const trace = useThrottledPlayer((state) => answers && currentTrace(state));
+  const step = useThrottledPlayer((state) => (answers === null ? 0 : state.step));
   const found = useMemo(() => {
     if (answers === null || trace === null) return null;
     const past = booted(rewind(trace, step));

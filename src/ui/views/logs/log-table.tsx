@@ -5,7 +5,7 @@ import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player } from '../../../state/player/contract';
 import { currentScene } from '../../../state/player/story/told-run';
-import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import { useRoom } from '../../layout/use-room';
 import { AnswersPanel, panelWidth } from '../answers/answers-panel';
@@ -29,8 +29,8 @@ interface LogsPictureProps {
 
 /** The logs at the playhead. It fills the width of its parent, and at most its height. Nothing if the protocol has no logs. */
 export function LogsPicture(props: LogsPictureProps): JSX.Element | null {
-  const sheet = useCalmPlayer(useMemo(steadySheet, []));
-  const claim = useCalmPlayer((state) => currentScene(state)?.claim);
+  const sheet = useThrottledPlayer(useMemo(steadySheet, []));
+  const claim = useThrottledPlayer((state) => currentScene(state)?.claim);
   // What the user has unfolded belongs to one scenario.
   const scenario = usePlayer((state) => state.scenario.id);
   return sheet && <LogTable key={scenario} sheet={sheet} claim={claim} {...props} />;

@@ -5,8 +5,8 @@ import { nextArrowStep, xOfStep } from '../../../engine/messages/layout';
 import { sceneOf } from '../../../engine/messages/scene';
 import type { Lane } from '../../../engine/messages/scene-types';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { isMoving } from '../../../state/player/shown';
-import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { isMoving } from '../../../state/player/playback/is-moving';
+import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';
 import { useKeys } from '../../keys/use-keys';
 import { keepFocus } from '../fill-button';
 import { changeLaneChoice, laneChoiceOf } from './lane-choice';
@@ -32,7 +32,7 @@ const details = { width: 210, height: 124, besideFrom: 520 };
 /** The part of the diagram that is in sight. */
 export function LiveDiagram({ exchange, layout, laneCount, width, height, zoom }: LiveDiagramProps): JSX.Element {
   const t = useWords();
-  const step = useCalmPlayer((state) => state.step);
+  const step = useThrottledPlayer((state) => state.step);
   const isPlaying = usePlayer((state) => state.isPlaying);
   const seekStep = usePlayer((state) => state.seekStep);
   const families = usePlayer(({ entry }) => entry.portrait.families);

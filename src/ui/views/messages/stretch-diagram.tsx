@@ -2,7 +2,7 @@ import { type JSX, useLayoutEffect, useMemo, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { sceneOfRow } from '../../../engine/messages/rows';
 import { stepAt } from '../../../engine/runs/timeline';
-import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';
 import type { ViewProps } from '../../layout/box';
 import type { Room } from '../../layout/use-room';
 import { keepFocus } from '../fill-button';
@@ -30,7 +30,7 @@ export function useFittedStretch(
 /** A stretch from its start. Its rows fill as it plays, and nothing in them moves. */
 export function StretchDiagram({ rows, lanes, zoom }: FittedStretch): JSX.Element {
   const t = useWords();
-  const step = useCalmPlayer((state) => state.step);
+  const step = useThrottledPlayer((state) => state.step);
   const isPlaying = usePlayer((state) => state.isPlaying);
   const families = usePlayer(({ entry }) => entry.portrait.families);
   const begun = rows.filter(({ heads }, i) => i === 0 || heads.some((head) => head.step <= step));

@@ -9,8 +9,8 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import { offerViewStops } from '../../../state/page/talk/view-stops';
 import { usePage } from '../../../state/page/use-page';
-import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../state/player/use-player';
-import { watched } from '../../../state/player/watched';
+import { atViewPosition } from '../../../state/player/position';
+import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../state/player/use-player';
 import { lateData } from '../../late/late';
 import { shownLanes, useLaneChoice } from './lane-choice';
 
@@ -31,7 +31,7 @@ export function useMessageLayout(): LaidOut | null {
   const t = useMemo(() => createTranslator(language), [language]);
   const entry = usePlayer((state) => state.entry);
   const annotator = use(annotatorOf(entry)(entry.protocol.id));
-  const trace = useCalmPlayer(currentTrace);
+  const trace = useThrottledPlayer(currentTrace);
   const choice = useLaneChoice(trace.setup);
   const readOn = useMemo(() => {
     const options = { lanes: shownLanes(trace.setup, choice), showsAll: choice.showsAll, t };
@@ -54,7 +54,7 @@ export function useMessageLayout(): LaidOut | null {
     const timer = setTimeout(renderAgain);
     return () => clearTimeout(timer);
   });
-  return useCalmPlayer(({ step }) => step < laidOut.exchange.length) ? laidOut : null;
+  return useThrottledPlayer(({ step }) => step < laidOut.exchange.length) ? laidOut : null;
 }
 
 /** While there is a layout, a clicker goes from arrow to arrow. */
@@ -63,7 +63,7 @@ export function useArrowStops(layout: Layout | undefined): void {
   useLayoutEffect(() => {
     if (layout === undefined) return;
     return offerViewStops(player, (way) => {
-      const state = watched(player.getState());
+      const state = atViewPosition(player.getState());
       const step = nextArrowStep(layout, state.step, way);
       return step === null ? null : instantOf(currentTrace(state), step);
     });

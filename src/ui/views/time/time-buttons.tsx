@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { endNote, hasNewsAhead } from '../../../state/player/live/cluster-status';
-import { isMoving } from '../../../state/player/shown';
+import { isMoving } from '../../../state/player/playback/is-moving';
 import { usePlayer } from '../../../state/player/use-player';
 import { useIsOver } from '../../layout/use-story';
 import './time-buttons.css';

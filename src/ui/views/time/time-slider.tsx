@@ -3,7 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, instantOf } from '../../../engine/runs/timeline';
 import { durationText } from '../../../engine/text/duration-text';
-import { useCalmPlayer, usePlayerStore } from '../../../state/player/use-player';
+import { usePlayerStore, useThrottledPlayer } from '../../../state/player/use-player';
 import type { TimeLayout } from './time-layout';
 import { instantUnder, type TimeScale } from './time-scale';
 import { useScrub } from './use-scrub';
@@ -35,8 +35,8 @@ export function TimeSlider({ scale, layout: { top, bottom, width }, hold }: Time
 /** The attributes of an element that stands for the playhead. */
 export function useSliderRole(labelId: string): AriaAttributes & { readonly role: 'slider'; readonly tabIndex: 0 } {
   const t = useWords();
-  const now = useCalmPlayer((state) => instantOf(currentTrace(state), state.step));
-  const end = useCalmPlayer((state) => endOf(currentTrace(state)));
+  const now = useThrottledPlayer((state) => instantOf(currentTrace(state), state.step));
+  const end = useThrottledPlayer((state) => endOf(currentTrace(state)));
   return {
     role: 'slider',
     tabIndex: 0,

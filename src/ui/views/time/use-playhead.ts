@@ -5,15 +5,15 @@ import type { Pair } from '../../../state/page/compare/pair';
 import { prefersCalm } from '../../../state/page/prefers-calm';
 import { usePair } from '../../../state/page/use-page';
 import type { Player } from '../../../state/player/contract';
+import { atViewPosition } from '../../../state/player/position';
 import { usePlayerStore } from '../../../state/player/use-player';
-import { watched } from '../../../state/player/watched';
 
 /** Calls `draw` with the instant of the playhead: in each frame, and after each render. */
 export function usePlayhead(draw: (when: number) => void): void {
   const player = usePlayerStore();
   const pair = usePair((found) => found);
   useLayoutEffect(() => {
-    const drawNow = (state: Player): void => draw(shownInstant(watched(state), pair));
+    const drawNow = (state: Player): void => draw(shownInstant(atViewPosition(state), pair));
     drawNow(player.getState());
     return player.subscribe(drawNow);
   });

@@ -1,19 +1,16 @@
 import { type CSSProperties, type JSX, use } from 'react';
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { Znodes } from '../../../engine/kernel/znodes';
-import type { AnyWorld } from '../../../engine/runs/any-trace';
-import { currentTrace, worldAtPlayhead, worldBefore } from '../../../engine/runs/selectors';
 import { watchedProcess } from '../../../state/player/acts/targets';
-import type { Player } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/story/told-run';
-import { useCalmPlayer, usePlayer } from '../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';
 import { lateData } from '../../late/late';
 import type { ViewProps } from '../../layout/box';
 import { textSizeIn } from '../text-size';
 import { ConsolePane } from './console/console-pane';
 import { LiveTree } from './live-tree';
 import { isLastScene, restingTree } from './resting-tree';
-import { worldBeforeScene } from './world-before-scene';
+import { useZnodeTree } from './use-znode-tree';
 import './znodes.css';
 
 export function ZnodesView({ box, isEditable = false }: ViewProps): JSX.Element {
@@ -54,10 +51,8 @@ function Browser({
   isEditable = false,
   wanted = null,
 }: BrowserProps & { readonly znodes: Znodes }): JSX.Element {
-  const world = useCalmPlayer(worldAtPlayhead);
-  const before = useCalmPlayer(earlierWorld) ?? world;
-  const isAtRest = useCalmPlayer((state) => !state.isWorkbench && isLastScene(toldRun(state), state.step));
-  const tree = znodes.treeOf({ world, before });
+  const isAtRest = useThrottledPlayer((state) => !state.isWorkbench && isLastScene(toldRun(state), state.step));
+  const tree = useZnodeTree(znodes);
   const selected = usePlayer(watchedProcess);
   return (
     <div className="znodes" data-wide={isWide || undefined} data-testid="znodes">
@@ -71,6 +66,3 @@ function Browser({
     </div>
   );
 }
-
-const earlierWorld = (state: Player): AnyWorld | null =>
-  state.isWorkbench ? worldBefore(state) : worldBeforeScene(toldRun(state), currentTrace(state), state.step);

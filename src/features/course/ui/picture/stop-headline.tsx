@@ -9,7 +9,7 @@ import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
 import { usePage } from '../../../../state/page/use-page';
 import type { PlayerStore } from '../../../../state/player/contract';
 import { currentScene } from '../../../../state/player/story/told-run';
-import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { useReason } from '../../../../ui/actions/by-hand/use-reason';
 import { NoticeLine } from '../../../../ui/caption/notice-line';
 import { useStoryMeasures, useToldRun } from '../../../../ui/layout/use-story';
@@ -36,7 +36,7 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
     usePage(({ language }) => language),
   );
   const progress = usePlayer((state) => progressIn(stretchOf(stop, isTurned), state));
-  const scene = useCalmPlayer(currentScene);
+  const scene = useThrottledPlayer(currentScene);
   const claim = scene?.claim;
   const reason = useReason(scene);
   const isRefused = usePlayer(({ notice, problem }) => problem !== null || notice?.kind === 'error');

@@ -8,7 +8,7 @@ import { currentTrace } from '../../../../engine/runs/selectors';
 import { endOf } from '../../../../engine/runs/timeline';
 import { instantAt, secondAt } from '../../../../engine/story/reading';
 import { isByHandNow } from '../../../../state/player/acts/by-hand';
-import { isMoving } from '../../../../state/player/shown';
+import { isMoving } from '../../../../state/player/playback/is-moving';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../../ui/controls';

@@ -8,7 +8,7 @@ import { positionAfter, stretchOf } from '../../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
 import { usePage } from '../../../../state/page/use-page';
 import { currentScene } from '../../../../state/player/story/told-run';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
 import { Button } from '../../../../ui/controls';
 import { Phrases, Prose } from '../lesson/prose';
 import { PagesAhead } from '../pdf/pages-ahead';
@@ -88,7 +88,7 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
   const { blocks, choices, afterwards } = text;
   const progress = usePlayer((state) => (stop.hasNoRun ? 'arrived' : progressIn(stretchOf(stop, isTurned), state)));
   // The sentence that the premise has replaced would show only for the rest of its time.
-  const keepsPremise = useCalmPlayer((state) => isTurned && (currentScene(state)?.at ?? 0) <= stop.stretch.to);
+  const keepsPremise = useThrottledPlayer((state) => isTurned && (currentScene(state)?.at ?? 0) <= stop.stretch.to);
   const hasOptions = stop.kind === 'predict' && (isTurned ? progress !== 'own' : progress === 'arrived');
   const isRevealed = isTurned && progress === 'arrived';
   const answer = stop.kind === 'predict' && isRevealed ? stop.answer : null;

@@ -8,7 +8,7 @@ import {
   complete,
   completionsOf,
 } from '../../../../state/player/acts/completion';
-import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { Button, verbatim } from '../../../../ui/controls';
 import { type Recall, recalled } from '../../../../ui/panels/recall';
 import { enterLine } from './enter-line';
@@ -25,7 +25,7 @@ export function CommandLine(): JSX.Element {
   const player = usePlayerStore();
   const isWaiting = useRef(false);
   const entry = usePlayer((state) => state.entry);
-  const world = useCalmPlayer(worldAtPlayhead);
+  const world = useThrottledPlayer(worldAtPlayhead);
   const completions = useMemo(
     () => (text.trim() === '' || isDismissed ? [] : completionsOf(text, { entry, world })),
     [text, isDismissed, entry, world],

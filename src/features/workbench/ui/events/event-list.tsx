@@ -4,7 +4,7 @@ import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { Step } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { ownName } from '../../../../engine/story/own-name';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
 import { Input, Tabs } from '../../../../ui/controls';
 import { EventRows } from './event-rows';
 import { type Matches, matchSteps, passes } from './step-filter';
@@ -47,7 +47,7 @@ export const EventList = memo(function EventList(): JSX.Element {
 /** The steps that pass the filter. Keeps the last result, so that a growing run only checks its new steps. */
 function useMatches(family: string | null, text: string): Matches {
   const t = useWords();
-  const trace = useCalmPlayer(currentTrace);
+  const trace = useThrottledPlayer(currentTrace);
   const { portrait } = usePlayer((state) => state.entry);
   const summaryOf = useSummaries();
   const filter = useMemo(() => ({ family, text, quiet: [...portrait.quiet, 'connection'] }), [family, text, portrait]);

@@ -12,7 +12,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { instant, type StepIndex } from '../../../../engine/kernel/ids';
 import { at, last } from '../../../../engine/kernel/vector';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
 import { timeText } from '../../../../ui/panels/time-text';
 import { useViewport } from '../../../../ui/panels/use-viewport';
 import { mostRows, rowWindow, scrollToRow, type Viewport } from '../../../../ui/panels/windowing';
@@ -26,9 +26,9 @@ const rowsAhead = 2;
 /** Renders only the visible rows. Keys move a cursor through them. */
 export function EventRows({ rows }: { readonly rows: readonly StepIndex[] }): JSX.Element {
   const t = useWords();
-  const { steps } = useCalmPlayer(currentTrace);
+  const { steps } = useThrottledPlayer(currentTrace);
   const seekStep = usePlayer((state) => state.seekStep);
-  const now = useCalmPlayer((state) => state.step);
+  const now = useThrottledPlayer((state) => state.step);
   const playheadRow = rowAtStep(rows, now);
   const scroller = useRef<HTMLDivElement>(null);
   const viewport: Viewport = { ...useViewport(scroller), count: rows.length };

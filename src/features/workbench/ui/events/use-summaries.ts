@@ -4,12 +4,12 @@ import { rewind } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { commandText } from '../../../../engine/runs/command-text';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
 import { type StepSummary, summarize } from './step-summary';
 
 /** Returns a function that summarizes a step. */
 export function useSummaries(): (step: Step<ProtocolTypes>) => StepSummary {
-  const trace = useCalmPlayer(currentTrace);
+  const trace = useThrottledPlayer(currentTrace);
   const entry = usePlayer((state) => state.entry);
   return useMemo(() => {
     const { portrait } = entry;

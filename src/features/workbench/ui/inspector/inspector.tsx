@@ -9,7 +9,7 @@ import { currentTrace, worldAtPlayhead, worldBefore } from '../../../../engine/r
 import { ownName } from '../../../../engine/story/own-name';
 import { useOpenDialog } from '../../../../state/page/use-page';
 import { currentScene } from '../../../../state/player/story/told-run';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
 import { Button, Tabs } from '../../../../ui/controls';
 import { type LogSource, LogTable } from '../../../../ui/panels/log-table';
 import { chosenTab, type Overview, type ProtocolPanel } from '../../../../ui/panels/panel';
@@ -29,10 +29,10 @@ interface InspectorProps {
 /** One process: its state, and what it knows. */
 export const Inspector = memo(function Inspector({ panels, tools }: InspectorProps) {
   const t = useWords();
-  const trace = useCalmPlayer(currentTrace);
-  const world = useCalmPlayer(worldAtPlayhead);
-  const before = useCalmPlayer(worldBefore);
-  const scene = useCalmPlayer(currentScene);
+  const trace = useThrottledPlayer(currentTrace);
+  const world = useThrottledPlayer(worldAtPlayhead);
+  const before = useThrottledPlayer(worldBefore);
+  const scene = useThrottledPlayer(currentScene);
   const selection = usePlayer((state) => state.selection);
   const entry = usePlayer((state) => state.entry);
   const openDialog = useOpenDialog();

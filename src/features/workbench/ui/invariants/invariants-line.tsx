@@ -1,7 +1,7 @@
 import { type JSX, memo, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { useCalmPlayer, usePlayer } from '../../../../state/player/use-player';
+import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
 import { useKeys } from '../../../../ui/keys/use-keys';
 import { InvariantSign } from '../../../../ui/panels/invariant-sign';
 import { InvariantList } from './invariant-list';
@@ -12,8 +12,8 @@ import './invariants.css';
 export const InvariantsLine = memo(function InvariantsLine(): JSX.Element {
   const t = useWords();
   const { protocol, portrait } = usePlayer((state) => state.entry);
-  const violations = useCalmPlayer((state) => currentTrace(state).violations);
-  const step = useCalmPlayer((state) => state.step);
+  const violations = useThrottledPlayer((state) => currentTrace(state).violations);
+  const step = useThrottledPlayer((state) => state.step);
   const states = invariantStates(protocol.auditor.invariants, violations, step);
   const [isOpen, setOpen] = useState(false);
   const line = useRef<HTMLElement>(null);

@@ -5,7 +5,7 @@ import { currentTrace, worldAtPlayhead } from '../../../../engine/runs/selectors
 import { useOpenDialog } from '../../../../state/page/use-page';
 import { complete, completionsOfCondition } from '../../../../state/player/acts/completion';
 import { problemWith } from '../../../../state/player/playback/breakpoints';
-import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { Button, Input, verbatim } from '../../../../ui/controls';
 import { ProblemText } from '../../../../ui/panels/problem-text';
 
@@ -24,7 +24,7 @@ export function ConditionForm({ text, write }: ConditionFormProps): JSX.Element 
   // Show the problem until the user changes the text.
   const problem = found?.line === text.trim() ? found : null;
   const entry = usePlayer((state) => state.entry);
-  const world = useCalmPlayer(worldAtPlayhead);
+  const world = useThrottledPlayer(worldAtPlayhead);
   const completions = useMemo(() => completionsOfCondition(text, { entry, world }), [text, entry, world]);
   const runUntil = (condition: string): void => {
     openDialog(null);

@@ -5,8 +5,8 @@ import { instant } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { useNavigate, useOpenDialog } from '../../../../state/page/use-page';
+import { atViewPosition } from '../../../../state/player/position';
 import { usePlayerStore } from '../../../../state/player/use-player';
-import { watched } from '../../../../state/player/watched';
 import { Button } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
 import { barStyle, LanePicture } from '../../../../ui/history/lane-picture';
@@ -27,7 +27,7 @@ export function ConsistencyDialog(): JSX.Element {
   const say = usePanelWords();
   const player = usePlayerStore();
   const rules = usePlayedRules();
-  const [trace] = useState(() => serviceTrace(currentTrace(watched(player.getState()))));
+  const [trace] = useState(() => serviceTrace(currentTrace(atViewPosition(player.getState()))));
   return (
     <Dialog id="consistency" title={say('consistency')}>
       <RulesOffLine {...rules} />

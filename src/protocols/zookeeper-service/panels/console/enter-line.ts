@@ -8,7 +8,7 @@ import { currentTrace } from '../../../../engine/runs/selectors';
 import { noMemory, readShellLine, type Seat, type ShellLine } from '../../../../engine/runs/shell-line';
 import { instantOf } from '../../../../engine/runs/timeline';
 import type { PlayerStore } from '../../../../state/player/contract';
-import { watched } from '../../../../state/player/watched';
+import { atViewPosition } from '../../../../state/player/position';
 import type { Entered, Line, TerminalState, TypedLine } from '../../../../ui/panels/terminal';
 import { withoutZeros } from '../../explain/overview';
 import { fourLetterWords } from '../../model/server/four-letter-words';
@@ -62,7 +62,7 @@ function isRefusedByClient(trace: AnyTrace): boolean {
 
 /** Puts a line below all that the console shows now. */
 function placed(player: PlayerStore, line: Omit<Line, 'step'>): TerminalState['own'][number] {
-  const shown = watched(player.getState());
+  const shown = atViewPosition(player.getState());
   const trace = currentTrace(shown);
   const step = lastNews(trace, shown.step);
   return { ...line, step, at: instantOf(trace, step) };

@@ -5,7 +5,7 @@ import { oncePer } from '../../../../engine/kernel/once-per';
 import { lastNews } from '../../../../engine/runs/last-news';
 import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
 import { usePageStore } from '../../../../state/page/use-page';
-import { useCalmPlayer, usePlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { TerminalContext, type TerminalScreen } from '../../../panels/terminal';
 import {
   type ConsolePorts,
@@ -47,8 +47,8 @@ export function useConsole(): ConsolePorts {
 /** What the console has printed up to the moment on the stage. */
 export function useScreen(store: ConsoleStore): TerminalScreen | null {
   const entry = usePlayer((state) => state.entry);
-  const trace = useCalmPlayer(currentTrace);
-  const step = useCalmPlayer((state) => lastNews(currentTrace(state), state.step));
+  const trace = useThrottledPlayer(currentTrace);
+  const step = useThrottledPlayer((state) => lastNews(currentTrace(state), state.step));
   const { terminal, user, memory, own } = useStore(store);
   return useMemo(
     () => terminal?.screenOf(runUpTo(trace, step), entry, { ...store.getState(), user, memory, own }) ?? null,

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import { last } from '../../../../engine/kernel/vector';
 import type { TreeServer, ZnodeChange, Znodes, ZnodeTree } from '../../../../engine/kernel/znodes';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
-import { useCalmPlayer, usePlayerStore } from '../../../../state/player/use-player';
+import { usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { type Answer, answerTo, pathOfChild } from './answer';
 
 /** What the user is typing into a row, or has sent from there. */
@@ -35,7 +35,7 @@ export function useEditor(znodes: Znodes, tree: ZnodeTree, frame: RefObject<HTML
   const player = usePlayerStore();
   const [edit, setEdit] = useState<Edit | null>(null);
   const [wanted, chooseServer] = useState<ProcessId | null>(null);
-  const asked = useCalmPlayer((state) => {
+  const asked = useThrottledPlayer((state) => {
     const newest = last(worldAtPlayhead(state).requests);
     return edit?.sent && newest?.request === edit.sent.request ? newest : undefined;
   });

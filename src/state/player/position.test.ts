@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { instant, stepIndex } from '../../engine/kernel/ids';
-import { type Told, toldForMs, toldNext } from './calm';
+import { type ThrottledPosition, throttle, throttleMs } from './position';
 
-const place = (step: number): Omit<Told, 'forMs'> => ({
+const place = (step: number): Omit<ThrottledPosition, 'ageMs'> => ({
   branches,
   branch: 0,
   playhead: instant(step * 10),
   step: stepIndex(step),
 });
-const branches: Told['branches'] = [];
+const branches: ThrottledPosition['branches'] = [];
 
 /** The steps that lists show, in frames of 16 ms with the playhead at these positions. */
-function told(steps: readonly number[]): readonly number[] {
-  let last: Told | null = null;
+function throttledSteps(steps: readonly number[]): readonly number[] {
+  let last: ThrottledPosition | null = null;
   return steps.map((step) => {
-    last = toldNext(last, place(step), 16);
+    last = throttle(last, place(step), 16);
     return last.step;
   });
 }
@@ -22,9 +22,9 @@ function told(steps: readonly number[]): readonly number[] {
 describe('what lists show while the run plays', () => {
   it('changes at most eight times a second, and never shows a future step', () => {
     const steps = Array.from({ length: 60 }, (_, frame) => frame * 5);
-    const shown = told(steps);
+    const shown = throttledSteps(steps);
     expect(shown[0]).toBe(0);
-    expect(new Set(shown).size).toBeLessThanOrEqual(1 + (60 * 16) / toldForMs);
+    expect(new Set(shown).size).toBeLessThanOrEqual(1 + (60 * 16) / throttleMs);
     expect(new Set(shown).size).toBeGreaterThan(5);
     shown.forEach((step, frame) => {
       expect(step).toBeLessThanOrEqual(steps[frame] ?? 0);
@@ -33,12 +33,12 @@ describe('what lists show while the run plays', () => {
 
   it('shows every step if the run is slow enough', () => {
     const steps = Array.from({ length: 60 }, (_, frame) => Math.floor(frame / 12));
-    expect(told(steps)).toEqual(steps);
+    expect(throttledSteps(steps)).toEqual(steps);
   });
 
   it('follows to another branch', () => {
-    const first = toldNext(null, place(3), 16);
+    const first = throttle(null, place(3), 16);
     const other = { ...place(3), branch: 1 };
-    expect(toldNext({ ...first, forMs: toldForMs }, other, 16).branch).toBe(1);
+    expect(throttle({ ...first, ageMs: throttleMs }, other, 16).branch).toBe(1);
   });
 });
