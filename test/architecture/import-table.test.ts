@@ -55,6 +55,10 @@ describe('the order of folders', () => {
           ]);
     },
   );
+
+  it.each(['src/ui/loose.ts', 'src/ui/new/x.ts'])('refuses %s, which would escape the order', (path) =>
+    expect(importViolations([{ path, text: '' }])).toEqual([expect.stringContaining('no place in the order')]),
+  );
 });
 
 describe('a circle', () => {

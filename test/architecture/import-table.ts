@@ -6,13 +6,16 @@ const within = (parent, names) => names.split(' ').map((name) => `${parent}/${na
 const engine = (names) => within('engine', names);
 const models = (names) => within('features', names).map((feature) => `${feature}/model`);
 
+const uiFolders =
+  'keys hooks layout controls late files keys-sheet history stage panels actions caption builder views band header modal screen page';
+
 /** A folder imports only from those before it. That includes types and `import()`, but not tests and fixtures. */
 export const order = [
   ...engine(
     'kernel text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions lessons',
   ),
   ...within('state', 'player page'),
-  'ui',
+  ...within('ui', uiFolders),
   'protocols',
   ...within(
     'features',
@@ -194,6 +197,7 @@ function violationsIn(file: ProjectFile): readonly string[] {
   const allowed = table[from.row];
   if (/^src\/protocols\/[^/]+\/test\//.test(file.path)) return [];
   if (allowed === undefined) return [`${file.path}: ${from.row} is not in the table, so it may hold data and no code`];
+  if (from.row === 'ui' && rankOf(from) < 0) return [`${file.path}: its folder has no place in the order of folders`];
   const additions = isTest(file.path) ? (additionsForTests[from.row] ?? testToolsAbove) : [];
   return importsOf(file).flatMap(({ specifier, line }) => {
     const reason =

@@ -3,9 +3,6 @@ import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { ViewName } from '../../engine/story/view-names';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
-import { layoutOf } from '../layout/layout-of';
-import { stageParts } from '../layout/parts';
-import { LayoutContext } from '../layout/use-layout';
 import { markupIn } from '../page/page-fixture';
 import { MarksKey } from './marks-key';
 
@@ -14,13 +11,7 @@ function keyAfter(setup: string, commands: string, view: ViewName = 'states'): s
   player.getState().toEnd();
   const [tally = null] = player.getState().entry.story.tallies(worldAtPlayhead(player.getState()));
   const terms = [{ id: 'zookeeper.story.term.disk', values: {} }, ...(player.getState().entry.story.terms ?? [])];
-  const layout = layoutOf({ box: { width: 800 }, kind: 'compact', parts: { ...stageParts, view: { name: view } } });
-  return markupIn(
-    createPage(player),
-    <LayoutContext value={layout}>
-      <MarksKey tally={tally} terms={terms} />
-    </LayoutContext>,
-  );
+  return markupIn(createPage(player), <MarksKey tally={tally} terms={terms} view={view} />);
 }
 
 it('explains the blocks, the halves, the rings and the boxes of a write', () => {

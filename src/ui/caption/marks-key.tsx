@@ -3,9 +3,8 @@ import { useWords } from '../../engine/i18n/use-words';
 import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { ringsIn } from '../../engine/story/rings';
+import type { ViewName } from '../../engine/story/view-names';
 import { usePlayer } from '../../state/player/use-player';
-import { useShownView } from '../band/shown-view';
-import { useLayout } from '../layout/use-layout';
 import { paintOf } from '../stage/era-colour';
 import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';
 import { majorityOf } from './quorum-note';
@@ -14,21 +13,18 @@ import './marks-key.css';
 interface MarksKeyProps {
   readonly tally: Tally | null;
   readonly terms: readonly Term[];
+  readonly view?: ViewName | undefined;
 }
 
 /** What the blocks, boxes and rings of the picture mean, and the terms that no word of a sentence is sure to lead to. */
-export function MarksKey({ tally, terms }: MarksKeyProps): JSX.Element {
+export function MarksKey({ tally, terms, view }: MarksKeyProps): JSX.Element {
   const t = useWords();
-  const { view, controls } = useLayout().parts;
-  const shownView = useShownView();
-  // The Workbench has its band in another frame.
-  const viewName = view?.name ?? (controls === undefined ? shownView : null);
   const { story } = usePlayer((state) => state.entry);
   const world = usePlayer(worldAtPlayhead);
   const cell = world.processes.flatMap((each) => story.place(each, world).cells).at(-1);
   const marks = [
     ...(cell ? keyMarks(paintOf(cell)) : []),
-    ...(viewName === 'time' ? [{ ...writeMark, id: 'key.lane' }] : []),
+    ...(view === 'time' ? [{ ...writeMark, id: 'key.lane' }] : []),
   ];
   const sentences = [
     'story.key.card',

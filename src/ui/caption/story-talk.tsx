@@ -4,6 +4,7 @@ import type { Question } from '../../engine/kernel/describe';
 import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { Scene } from '../../engine/story/telling';
+import type { ViewName } from '../../engine/story/view-names';
 import { usePair } from '../../state/page/use-page';
 import type { PlayerState } from '../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
@@ -35,6 +36,8 @@ export interface StoryTalkProps {
   readonly answer: AnswerType;
   /** The tallies to choose from. The default is all of them. */
   readonly talliesIn?: ((state: PlayerState) => readonly Tally[]) | undefined;
+  /** The open view, whose marks the key explains too. */
+  readonly view?: ViewName | undefined;
 }
 
 /** The three places for text: the claim, its reason, and one line below the cards. */
@@ -43,7 +46,12 @@ export function StoryTalk(props: StoryTalkProps): JSX.Element | null {
   return scene && <SceneTalk {...props} scene={scene} />;
 }
 
-function SceneTalk({ answer: Answer, talliesIn, scene }: StoryTalkProps & { readonly scene: Scene }): JSX.Element {
+function SceneTalk({
+  answer: Answer,
+  talliesIn,
+  view,
+  scene,
+}: StoryTalkProps & { readonly scene: Scene }): JSX.Element {
   const t = useWords();
   const asked = useAsked();
   const { kind, boxes } = useLayout();
@@ -73,7 +81,7 @@ function SceneTalk({ answer: Answer, talliesIn, scene }: StoryTalkProps & { read
         {help !== null && (
           <HelpBox help={help}>
             {help.type === 'key' ? (
-              <MarksKey tally={tally} terms={terms} />
+              <MarksKey tally={tally} terms={terms} view={view} />
             ) : (
               <>
                 <strong>{help.word}</strong>

@@ -1,6 +1,7 @@
 import type { JSX, ReactNode } from 'react';
 import { Band, type BandProps } from '../band/band';
 import { MainView } from '../band/main-view';
+import { useShownView } from '../band/shown-view';
 import { SmallBand, SmallBandTime } from '../band/small-band';
 import { StoryTalk, type StoryTalkProps } from '../caption/story-talk';
 import { Frame, type FrameProps } from '../layout/frame';
@@ -31,10 +32,13 @@ export function RunFrame({
   children,
 }: RunFrameProps): JSX.Element {
   const { cards, controls, view } = layout.parts;
+  const shownView = useShownView();
+  // The Workbench has its band in another frame.
+  const openView = view?.name ?? (controls === undefined ? shownView : undefined);
   const isTime = view?.name === 'time';
   return (
     <Frame layout={layout} isInFlow={isInFlow}>
-      <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} />}</MeasuresContext>
+      <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} view={openView} />}</MeasuresContext>
       <MainView />
       <div className="story-near">
         {cards && <StoryStage {...stage} />}
