@@ -63,7 +63,7 @@ export interface ProtocolPackage {
     readonly fits: (name: string, text: string) => boolean;
     readonly load: () => Promise<{ readonly takeFile: (text: string) => Overview['id'] }>;
   };
-  /** Its tabs in Play. A package that `replaces` a protocol shares the tab of that one. */
+  /** Its tabs in Play. Every protocol needs one, unless its package `replaces` a protocol and shares that tab. */
   readonly tabs?: readonly ProtocolTab[];
   /** The scenario to show to a newcomer. */
   readonly firstScenario: string;

@@ -48,10 +48,14 @@ export interface PlainLooks<P extends PlainProtocol> {
   readonly families: Readonly<Record<P['message']['type'], string>>;
 }
 
-/** A scenario can set the seed, the timing and whether processes start. It can expect a process to be in a state. */
+/**
+ * A scenario can set the seed, the timing and whether processes start. It can expect a process to be in a state.
+ * A run is settled when nothing is in flight, and only `endlessTimers` run, such as that of a heartbeat.
+ */
 export function plainDialect<P extends PlainProtocol>(
   { protocol, processes, config }: Pick<Setup<P>, 'protocol' | 'processes' | 'config'>,
   { requests, expectation, states }: PlainWords,
+  endlessTimers: readonly string[] = [],
 ): Dialect<P> {
   const verbs = requests.map(({ form }) => form);
   const names = processes.map(({ name }) => name);
@@ -85,7 +89,12 @@ export function plainDialect<P extends PlainProtocol>(
       };
       return wrong ?? { ok: true, value: { check } };
     },
-    isSettled: ({ head }) => entries(head.world.agenda).every(({ type }) => type === 'timer'),
+    isSettled: ({ head: { world } }) =>
+      entries(world.agenda).every(({ type }) => type === 'timer') &&
+      world.processes.every(
+        (process) =>
+          process.status !== 'up' || Object.keys(process.timers).every((timer) => endlessTimers.includes(timer)),
+      ),
     facts: (trace) => ({
       protocol,
       processes: trace.head.world.processes.map((process, i) => ({ name: names[i], state: stateOf(process) })),

@@ -9,5 +9,6 @@ export const pingPong: ProtocolPackage = {
   load: () => import('./entries'),
   explain: () => import('./explain'),
   firstScenario: 'first-ping',
+  tabs: [{ name: 'Ping', place: 7, protocols: ['ping-pong'], healthyRun: 'first-ping', variants: [] }],
   files: () => import('./files'),
 };
