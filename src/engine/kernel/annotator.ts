@@ -4,7 +4,7 @@ import type { ProtocolTypes } from './protocol';
 import type { Step, Trace } from './trace';
 import type { World } from './world';
 
-/** The name of a message and the values that decide: "Promise 2, has 1: x". Every view and report takes this wording. */
+/** The name of a message and the values that decide: "Promise 2, has 1: x". The checker and practice have their own wording. */
 export interface MessageLabel extends Sentence {
   /** Its values without words, for a place that is too narrow for the label: `t4 #3`. */
   readonly brief?: string;

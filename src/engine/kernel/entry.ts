@@ -38,6 +38,6 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   continued?(trace: Trace<P>): string;
 }
 
-/** Hides the types of a protocol from code that works with every protocol. No other function may cast them away. */
+/** Hides the types of a protocol from code that works with every protocol. Each part that loads on demand has a function like it, such as `examOf`. */
 export const entryOf = <P extends ProtocolTypes>(entry: ProtocolEntry<P>): ProtocolEntry =>
   entry as unknown as ProtocolEntry;
