@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { type ViewName, viewNames } from '../../src/engine/story/view-names';
+import { type ViewName, viewNames } from '../../src/engine/story/view-facts';
 import { atLeast, atMost, detail, type Figure } from '../figures';
 import { showBarePage } from '../page/bare-page';
 import { beRealistic, type FrameTimes, measureFrames, paceFrames } from '../page/frame-meter';

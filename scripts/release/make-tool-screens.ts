@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { viewNames } from '../../src/engine/story/view-names';
+import { viewNames } from '../../src/engine/story/view-facts';
 import { addressOf } from '../../src/state/page/routes';
 import { planInterview } from './make-study-aids';
 import { outcomeOf } from './outputs';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../engine/story/view-names';
+import type { ViewName } from '../engine/story/view-facts';
 import { chooseView, chosenView } from '../state/page/chosen-view';
 import { turnToOther } from '../state/page/compare/pair';
 import type { PageStore } from '../state/page/contract';

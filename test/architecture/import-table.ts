@@ -63,7 +63,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/exam': engine('kernel scenario runs checker findings'),
   'engine/exam/sandbox': ['engine/kernel', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   'engine/sharing': [
-    ...engine('kernel scenario runs trace-formats i18n/languages story/view-names'),
+    ...engine('kernel scenario runs trace-formats i18n/languages story/view-facts'),
     'fflate',
     'valibot',
   ],
@@ -95,7 +95,12 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'state/page': [...belowPage, 'zustand'],
   'state/page/use-page': ['engine/kernel', 'state/player', 'zustand', 'react'],
 
-  ui: [...belowPage.filter((row) => row !== 'engine/scenario'), 'state', ...viewLibraries],
+  ui: [
+    ...belowPage.filter((row) => row !== 'engine/scenario'),
+    'engine/trace-formats/step-range',
+    'state',
+    ...viewLibraries,
+  ],
   'ui/files': [...engine('i18n trace-formats'), 'react'],
 
   // The list of protocols.

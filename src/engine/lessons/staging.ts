@@ -10,7 +10,7 @@ import type { Line } from '../questions/study-file';
 import { filled, type Values } from '../questions/values';
 import type { AnyTrace } from '../runs/any-trace';
 import type { Registry } from '../runs/registry';
-import { viewNames } from '../story/view-names';
+import { viewNames } from '../story/view-facts';
 import { type Cursor, goToCommand, goUntil, obey, openScenario, openSetup, sameActsWith, takeSteps } from './cursor';
 import type { Direction, Stop } from './lesson';
 

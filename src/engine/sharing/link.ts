@@ -1,5 +1,5 @@
 import type { Sentence } from '../kernel/describe';
-import { isViewName, type ViewName, viewNames } from '../story/view-names';
+import { isViewName, type ViewName, viewNames } from '../story/view-facts';
 import { crc32 } from '../trace-formats/crc32';
 import { fromBase64Url, toBase64Url } from './base64url';
 import { deflate, inflate } from './deflate';

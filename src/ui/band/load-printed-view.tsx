@@ -1,7 +1,7 @@
 import type { LanguageTag } from '../../engine/i18n/languages';
 import { assert, unreachable } from '../../engine/kernel/assert';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 import type { PlayerState } from '../../state/player/contract';
 import type { PrintedView } from '../layout/printed-view';
 import { loadAlgorithm } from '../views/algorithm/algorithms';

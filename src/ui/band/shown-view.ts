@@ -1,5 +1,5 @@
 import { foundId } from '../../engine/findings/found-id';
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 import { chosenView, useChosenView } from '../../state/page/chosen-view';
 import type { PageStore } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 import { useIsViewFull } from '../../state/page/full-view';
 import type { Box, ViewProps } from '../layout/box';
 import { views } from './views';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { type ViewName, viewNames } from '../../engine/story/view-names';
+import { type ViewName, viewNames } from '../../engine/story/view-facts';
 import { chooseView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';

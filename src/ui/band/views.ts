@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
-import { type ViewName, viewNames } from '../../engine/story/view-names';
+import { type ViewName, viewNames } from '../../engine/story/view-facts';
 import { late } from '../late/late';
 import type { ViewProps } from '../layout/box';
 import { hasAlgorithm } from '../views/algorithm/algorithms';

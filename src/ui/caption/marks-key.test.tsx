@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
 import { markupIn } from '../page/page-fixture';

@@ -3,7 +3,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { ringsIn } from '../../engine/story/rings';
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 import { usePlayer } from '../../state/player/use-player';
 import { paintOf } from '../stage/era-colour';
 import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';

@@ -4,7 +4,7 @@ import type { Question } from '../../engine/kernel/describe';
 import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { Scene } from '../../engine/story/telling';
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 import { usePair } from '../../state/page/use-page';
 import type { PlayerState } from '../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { viewNames } from '../../engine/story/view-names';
+import { viewNames } from '../../engine/story/view-facts';
 import { rowOf } from '../stage/row';
 import { timeLayout } from '../views/time/time-layout';
 import { edgesOf } from './edges-of';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../engine/story/view-names';
+import type { ViewName } from '../../engine/story/view-facts';
 
 /** What a screen wants to show of a run. `src/ui/README.md` has a picture. */
 export interface Parts {

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../engine/story/view-names';
+import type { ViewName } from '../../../engine/story/view-facts';
 import { chooseView } from '../../../state/page/chosen-view';
 import type { PageStore } from '../../../state/page/contract';
 import { currentState } from '../../../state/page/current-run';

@@ -4,7 +4,7 @@ import { stepIndex } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import type { RulesOfRun } from '../../../engine/story/rules-off';
-import type { ViewName } from '../../../engine/story/view-names';
+import type { ViewName } from '../../../engine/story/view-facts';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/story/told-run';
@@ -12,9 +12,9 @@ import { loadPrintedView } from '../../../ui/band/load-printed-view';
 import { measure } from '../../../ui/layout/measures';
 import { PrintedStage } from '../../../ui/page/printed-stage';
 import { RulesOffBanner, useBanner } from '../../../ui/stage/rules-off';
+import { MessageFigure, MessageKey } from '../../../ui/views/messages/message-figure';
+import { loadExchange, messageRows } from '../../../ui/views/messages/message-rows';
 import { PrintedTime } from '../../../ui/views/time/printed-time';
-import { MessageFigure, MessageKey } from './message-figure';
-import { loadExchange, messageRows } from './message-rows';
 
 /** The room for the views of one moment. It is ample, so that little is folded. Cropping removes the rest. */
 const rooms = {

@@ -1,5 +1,5 @@
 import { type JSX, useRef } from 'react';
-import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewName } from '../../../../engine/story/view-facts';
 import { views } from '../../../../ui/band/views';
 import type { ViewProps } from '../../../../ui/layout/box';
 import { useRoom } from '../../../../ui/layout/use-room';

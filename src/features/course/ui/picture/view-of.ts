@@ -2,7 +2,7 @@ import type { ProtocolEntry } from '../../../../engine/kernel/entry';
 import { phrasesIn } from '../../../../engine/lessons/blocks';
 import type { Picture } from '../../../../engine/lessons/staging';
 import type { StopText } from '../../../../engine/lessons/stop-text';
-import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewName } from '../../../../engine/story/view-facts';
 import { offeredViews } from '../../../../ui/band/views';
 
 /** The view that takes the place of the disks. The time line does not: it stands below them. */

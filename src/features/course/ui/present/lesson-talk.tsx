@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { type Position, positionAfter } from '../../../../engine/lessons/position';
-import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewName } from '../../../../engine/story/view-facts';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { returnToSlide } from '../../../../state/page/talk/return-to-slide';
 import type { Walk } from '../../../../state/page/talk/walk';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewName } from '../../../../engine/story/view-facts';
 import type { PageStore } from '../../../../state/page/contract';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { inEnglish } from '../../../../ui/keys/key-press';

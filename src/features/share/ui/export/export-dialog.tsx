@@ -1,7 +1,7 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewName } from '../../../../engine/story/view-facts';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { useShownView } from '../../../../ui/band/shown-view';

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../../engine/i18n/translator';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
-import type { ViewName } from '../../../../engine/story/view-names';
+import type { ViewName } from '../../../../engine/story/view-facts';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 
 export const rangeTypes = ['whole', 'chapter', 'steps'] as const;

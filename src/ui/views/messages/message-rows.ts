@@ -4,13 +4,13 @@ import type { Exchange } from '../../../engine/messages/exchange-types';
 import { rowsOf } from '../../../engine/messages/rows';
 import { type Box, isOutcome, type MessageScene } from '../../../engine/messages/scene-types';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
-import { inParts } from '../../../ui/hooks/in-parts';
-import { laneChoiceOf, shownLanes } from '../../../ui/views/messages/lane-choice';
-import type { StagePart } from './stage-svg';
+import { inParts } from '../../hooks/in-parts';
+import type { PrintedViewProps } from '../../layout/printed-view';
+import { laneChoiceOf, shownLanes } from './lane-choice';
 
 /** Reads the messages of a run up to the end of a range, while the page responds. */
 export async function loadExchange(
-  { trace, entry }: Pick<StagePart, 'trace' | 'entry'>,
+  { trace, entry }: Pick<PrintedViewProps, 'trace' | 'entry'>,
   { to }: StepRange,
   signal: AbortSignal,
 ): Promise<Exchange> {

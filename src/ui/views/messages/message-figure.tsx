@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { type Arrow, type Box, type MessageScene, sizes } from '../../../engine/messages/scene-types';
 import { textWidth } from '../../../engine/text/text-width';
-import { baseline, LanesDrawing, MessageRow, namesWidth } from '../../../ui/views/messages/message-row';
+import { baseline, LanesDrawing, MessageRow, namesWidth } from './message-row';
 
 interface MessageFigureProps {
   readonly rows: readonly MessageScene[];
