@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { languages } from '../engine/i18n/languages';
 import { createTranslator, hasText } from '../engine/i18n/translator';
 import { actionOf, type Focused } from '../ui/keys-sheet/action-of';
-import { keyBindings } from '../ui/keys-sheet/keys';
+import { helpTextOf, keyBindings } from '../ui/keys-sheet/keys';
 
 const press = (key: string, modifiers: Partial<Parameters<typeof actionOf>[0]> = {}) => ({
   ...{ key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, defaultPrevented: false },
@@ -72,7 +72,7 @@ describe('keys', () => {
     expect(new Set(actions).size).toBe(actions.length);
     for (const language of languages) {
       for (const action of actions)
-        expect(hasText(language, `keys.${action}`), createTranslator(language)(action)).toBe(true);
+        expect(hasText(language, helpTextOf(action)), createTranslator(language)(action)).toBe(true);
     }
   });
 });

@@ -1,4 +1,4 @@
-import type { ViewName } from '../engine/story/view-facts';
+import { isViewName, type ViewName } from '../engine/story/view-facts';
 import { chooseView, chosenView } from '../state/page/chosen-view';
 import { turnToOther } from '../state/page/compare/pair';
 import type { PageStore } from '../state/page/contract';
@@ -35,7 +35,8 @@ export function attachKeyboard(
     // A dialog that is still loading does not have the focus yet. What the user types is meant for it.
     const { where } = page.getState();
     if (!isRunInFront(where) && action !== 'escape' && !(action === 'find' && where.dialog === null)) return false;
-    perform[action](currentState(page), page, document);
+    if (isViewName(action)) showView(currentState(page), action);
+    else perform[action](currentState(page), page, document);
     return true;
   });
 }
@@ -65,7 +66,9 @@ function keepForTalk(event: KeyboardEvent, focused: Element | null, page: PageSt
   return true;
 }
 
-const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, document: Document) => void>> = {
+type Perform = (state: Player, page: PageStore, document: Document) => void;
+
+const perform: Readonly<Record<Exclude<KeyAction, ViewName>, Perform>> = {
   togglePlay: (state) => state.togglePlay(),
   stepBack: (state) => (state.isWorkbench ? state.stepBack() : state.previousScene()),
   stepForward: (state) => (state.isWorkbench ? state.stepForward() : state.nextScene()),
@@ -98,12 +101,6 @@ const perform: Readonly<Record<KeyAction, (state: Player, page: PageStore, docum
   redo: (state) => state.redo(),
   breakpoint: (state) => state.toggleBreakpointHere(),
   why: (_, page) => (askedNow() === null ? ask(currentRun(page.getState()), openQuestion) : stopAsking()),
-  states: (state) => showView(state, 'states'),
-  algorithm: (state) => showView(state, 'algorithm'),
-  logs: (state) => showView(state, 'logs'),
-  znodes: (state) => showView(state, 'znodes'),
-  time: (state) => showView(state, 'time'),
-  messages: (state) => showView(state, 'messages'),
   fillScreen: () => setViewFull(!isViewFull()),
   logsOrTime: (state) => showView(state, chosenView(state.entry) === 'logs' ? 'time' : 'logs'),
   beside: (_, page) => page.getState().openDialog('beside'),

@@ -1,6 +1,53 @@
-/** The views below the stage, in the order of their tabs. Links, embeds and lessons use these names. */
-export const viewNames = ['states', 'algorithm', 'logs', 'znodes', 'time', 'messages'] as const;
+/** What other code must know of a view. Its components are in `src/ui/band/views.ts`. */
+export interface ViewFacts {
+  /** The key that shows it. */
+  readonly key: string;
+  /** A `low` view fits below the cards even on a phone. A `tall` one takes their place in a lesson. */
+  readonly height?: 'low' | 'tall';
+  /** It also serves as the slider. A screen without tabs draws it as a part of the stage, below the disks. */
+  readonly isTimeLine?: boolean;
+  /** It shows what has happened, and not a state. So a printed stop leaves it out at its start. */
+  readonly showsSteps?: boolean;
+  /** It shows one role at a time. */
+  readonly showsOneRole?: boolean;
+  /** Its exported figure shows a range of steps, and not the playhead. It needs `loadFigure` for that. */
+  readonly hasRange?: boolean;
+  /** Its exported figure can have blanks in place of its labels. */
+  readonly hasBlanks?: boolean;
+  /** A handout with this view has a sequence diagram for each chapter. */
+  readonly hasChapterDiagrams?: boolean;
+  /** A printed stop needs no stage above it. */
+  readonly printsWithoutStage?: boolean;
+  /** A printed stop shows all its steps in this view, in as many rows as they need. */
+  readonly printsAllSteps?: boolean;
+}
 
-export type ViewName = (typeof viewNames)[number];
+/** The views below the stage, in the order of their tabs. Links, embeds and lessons use these names. */
+const rows = {
+  states: { key: '1', showsOneRole: true },
+  algorithm: { key: '2', showsSteps: true, showsOneRole: true },
+  logs: { key: '3', height: 'low', printsWithoutStage: true },
+  znodes: { key: '4' },
+  time: { key: '5', height: 'low', isTimeLine: true, showsSteps: true, hasRange: true },
+  messages: {
+    key: '6',
+    height: 'tall',
+    showsSteps: true,
+    hasRange: true,
+    hasBlanks: true,
+    hasChapterDiagrams: true,
+    printsAllSteps: true,
+  },
+} satisfies Record<string, ViewFacts>;
+
+export type ViewName = keyof typeof rows;
+
+export const viewFacts: Readonly<Record<ViewName, ViewFacts>> = rows;
+
+export const viewNames = Object.keys(rows) as readonly ViewName[];
 
 export const isViewName = (name: unknown): name is ViewName => viewNames.includes(name as ViewName);
+
+/** For a choice among views and other things, such as the cards. Those have no facts. */
+export const factsOfView = (name: string | null | undefined): Partial<ViewFacts> =>
+  isViewName(name) ? viewFacts[name] : {};

@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import { viewFacts } from '../../engine/story/view-facts';
 import { chooseView } from '../../state/page/chosen-view';
 import { usePlayer } from '../../state/player/use-player';
 import { useLayout } from '../layout/use-layout';
@@ -20,7 +21,7 @@ export function SmallBand(): JSX.Element {
   const view = useShownView();
   const entry = usePlayer((state) => state.entry);
   const names = offeredViews(entry);
-  const isTime = view === 'time';
+  const isTime = viewFacts[view].isTimeLine;
   return (
     <div className={isTime ? 'band is-small is-clear' : 'band is-small'} data-testid="band">
       <div className="band-bar">

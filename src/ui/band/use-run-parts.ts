@@ -1,6 +1,5 @@
-import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { useWords } from '../../engine/i18n/use-words';
-import { currentTrace } from '../../engine/runs/selectors';
 import { rulesOffText } from '../../engine/story/rules-off';
 import { useChosenView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
@@ -11,6 +10,7 @@ import type { Kind } from '../layout/measures';
 import { type Parts, stageParts } from '../layout/parts';
 import { usePlayedRules } from '../stage/rules-off';
 import { useShownView } from './shown-view';
+import { views } from './views';
 
 /**
  * The parts of a whole run with the view that the user has chosen. The sheet of a phone is closed until there is such a choice.
@@ -19,12 +19,10 @@ import { useShownView } from './shown-view';
 export function useRunParts(kind: Kind, hasTabs = true): Parts {
   const shown = useShownView();
   const isClosed = useChosenView() === null && kind === 'phone';
-  const { story, mainView = null } = usePlayer(({ entry }) => entry);
+  const { mainView = null } = usePlayer(({ entry }) => entry);
   const name = !hasTabs ? mainView : isClosed ? null : shown;
-  const world = usePlayer((state) => (name === 'logs' ? currentTrace(state).head.world : null));
-  const rows = useMemo(() => (world === null ? undefined : story.logs?.(world).rows.length), [story, world]);
-  const lanes = usePlayer((state) => currentTrace(state).setup.processes.length);
-  const view = name === null ? null : { name, rows: name === 'messages' ? lanes : rows };
+  const leastHeight = usePlayer(useShallow((state) => (name === null ? undefined : views[name].leastHeight?.(state))));
+  const view = name === null ? null : { name, leastHeight };
   const summary = useSummaryWidth();
   const full = useFullParts();
   if (full !== null && hasTabs) return full;

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { ViewName } from '../../engine/story/view-facts';
+import { type ViewName, viewFacts } from '../../engine/story/view-facts';
 import { useIsViewFull } from '../../state/page/full-view';
 import type { Box, ViewProps } from '../layout/box';
 import { views } from './views';
@@ -17,7 +17,7 @@ export function ViewPane({ view, box, isEditable, time }: ViewPaneProps): JSX.El
   const isFull = useIsViewFull();
   return (
     <div className="band-view" style={{ width: units(box.width), height: units(box.height) }}>
-      {view === 'time' && time ? time(box) : <Picture box={box} isEditable={isEditable} isFull={isFull} />}
+      {viewFacts[view].isTimeLine && time ? time(box) : <Picture box={box} isEditable={isEditable} isFull={isFull} />}
     </div>
   );
 }

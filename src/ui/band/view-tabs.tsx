@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { type ViewName, viewNames } from '../../engine/story/view-facts';
+import { type ViewName, viewFacts } from '../../engine/story/view-facts';
 import { chooseView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
@@ -33,7 +33,7 @@ export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element
         say={(name) => t(`story.view.${name}`)}
         choose={(name) => chooseView(name, entry)}
         propsOf={(name) => ({
-          'aria-keyshortcuts': String(viewNames.indexOf(name) + 1),
+          'aria-keyshortcuts': viewFacts[name].key,
           'data-testid': `view-${name}`,
           onMouseDown: keepFocus,
         })}

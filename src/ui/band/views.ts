@@ -1,34 +1,75 @@
 import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { type ViewName, viewNames } from '../../engine/story/view-facts';
+import type { PlayerState } from '../../state/player/contract';
 import { late } from '../late/late';
-import type { ViewProps } from '../layout/box';
+import type { Box, QuotingProps, ViewProps } from '../layout/box';
+import type { LeastHeight } from '../layout/parts';
+import type { FigureDrawings, FigureRequest, PrintedView, PrintRequest } from '../layout/printed-view';
 import { hasAlgorithm } from '../views/algorithm/algorithms';
 import { hasLogs } from '../views/logs/has-logs';
+import { logsHeight } from '../views/logs/logs-height';
+import { messagesHeight } from '../views/messages/messages-height';
 import { StatesView } from '../views/states/states-view';
 import { TimeView } from '../views/time/time-view';
 
+/** How to draw a view. Its plain facts are in `src/engine/story/view-facts.ts`. */
 export interface View {
   readonly Picture: ComponentType<ViewProps>;
+  /** Replaces `Picture` in a stop of a lesson. It gets no box, and takes the height that it needs. */
+  readonly PictureInStop?: ComponentType<QuotingProps>;
+  /** The room for its printed form in an exported figure, if the usual room would fold too much. */
+  readonly figureRoom?: Pick<Box, 'width' | 'height'>;
   isOffered(entry: ProtocolEntry): boolean;
+  /** It is called in every frame, so it must be quick. */
+  leastHeight?(state: PlayerState): LeastHeight;
+  /** Loads all that it takes to draw the view for paper and files. */
+  loadPrinted(request: PrintRequest): Promise<PrintedView>;
+  /** Replaces the printed form in an exported figure. */
+  loadFigure?(request: FigureRequest): Promise<FigureDrawings>;
 }
 
+/** A run that was observed in real logs has no state machine and no messages. */
+const isSimulated = ({ continued }: ProtocolEntry): boolean => continued === undefined;
+
 export const views: Readonly<Record<ViewName, View>> = {
-  // A run that was observed in real logs has no state machine and no messages.
-  states: { Picture: StatesView, isOffered: ({ continued }) => continued === undefined },
+  states: {
+    Picture: StatesView,
+    isOffered: isSimulated,
+    loadPrinted: async () => (await import('../views/states/printed-states')).PrintedStates,
+  },
   algorithm: {
     Picture: late(async () => (await import('../views/algorithm/algorithm-view')).AlgorithmView),
+    figureRoom: { width: 1400, height: 2400 },
     isOffered: hasAlgorithm,
+    loadPrinted: async (request) => (await import('../views/algorithm/printed-algorithm')).loadPrinted(request),
   },
-  logs: { Picture: late(async () => (await import('../views/logs/logs-view')).LogsView), isOffered: hasLogs },
+  logs: {
+    Picture: late(async () => (await import('../views/logs/logs-view')).LogsView),
+    PictureInStop: late<QuotingProps>(async () => (await import('../views/logs/log-table')).LogsPicture),
+    figureRoom: { width: 1280, height: 1200 },
+    isOffered: hasLogs,
+    leastHeight: logsHeight,
+    loadPrinted: async () => (await import('../views/logs/printed-logs')).PrintedLogs,
+  },
   znodes: {
     Picture: late(async () => (await import('../views/znodes/znodes-view')).ZnodesView),
+    figureRoom: { width: 1280, height: 2400 },
     isOffered: ({ znodes }) => znodes !== undefined,
+    loadPrinted: async (request) => (await import('../views/znodes/printed-znodes')).loadPrinted(request),
   },
-  time: { Picture: TimeView, isOffered: () => true },
+  time: {
+    Picture: TimeView,
+    isOffered: () => true,
+    loadPrinted: async () => (await import('../views/time/printed-time')).PrintedPast,
+    loadFigure: async (request) => (await import('../views/time/printed-time')).timeFigure(request),
+  },
   messages: {
     Picture: late(async () => (await import('../views/messages/messages-view')).MessagesView),
-    isOffered: ({ continued }) => continued === undefined,
+    isOffered: isSimulated,
+    leastHeight: messagesHeight,
+    loadPrinted: async (request) => (await import('../views/messages/printed-messages')).loadPrinted(request),
+    loadFigure: async (request) => (await import('../views/messages/message-figure')).loadFigure(request),
   },
 };
 

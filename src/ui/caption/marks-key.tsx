@@ -3,7 +3,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { ringsIn } from '../../engine/story/rings';
-import type { ViewName } from '../../engine/story/view-facts';
+import { factsOfView, type ViewName } from '../../engine/story/view-facts';
 import { usePlayer } from '../../state/player/use-player';
 import { paintOf } from '../stage/era-colour';
 import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';
@@ -24,7 +24,7 @@ export function MarksKey({ tally, terms, view }: MarksKeyProps): JSX.Element {
   const cell = world.processes.flatMap((each) => story.place(each, world).cells).at(-1);
   const marks = [
     ...(cell ? keyMarks(paintOf(cell)) : []),
-    ...(view === 'time' ? [{ ...writeMark, id: 'key.lane' }] : []),
+    ...(factsOfView(view).isTimeLine ? [{ ...writeMark, id: 'key.lane' }] : []),
   ];
   const sentences = [
     'story.key.card',

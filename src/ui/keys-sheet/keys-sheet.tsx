@@ -4,7 +4,7 @@ import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
 import { Dialog } from '../controls/dialog';
 import { capsOf } from './caps-of';
-import { keyBindings } from './keys';
+import { helpTextOf, keyBindings } from './keys';
 import { isLessonAction } from './lesson-actions';
 import { isForSpeaker, presenterCaps } from './presenter-keys';
 import './keys-sheet.css';
@@ -47,7 +47,7 @@ export function KeysLists({
   );
   const page = (
     <dl className="keys-sheet">
-      {keys.map(([key, action]) => row(`keys.${action}`, capsOf(key)))}
+      {keys.map(([key, action]) => row(helpTextOf(action), capsOf(key)))}
       {row('keys.move', ['<', '>'])}
     </dl>
   );

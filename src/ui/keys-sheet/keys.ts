@@ -1,14 +1,10 @@
+import { isViewName, type ViewName, viewFacts, viewNames } from '../../engine/story/view-facts';
+
 /**
- * All keys of the page and their actions, in the order of the help. A key is a value of `KeyboardEvent.key`. It starts with `Shift+`
+ * The keys that follow those of the views in the help, and their actions. A key is a value of `KeyboardEvent.key`. It starts with `Shift+`
  * if the key without Shift does something else. Each action needs a text `keys.<action>`.
  */
 const bindings = {
-  1: 'states',
-  2: 'algorithm',
-  3: 'logs',
-  4: 'znodes',
-  5: 'time',
-  6: 'messages',
   f: 'fillScreen',
   ' ': 'togglePlay',
   ArrowLeft: 'stepBack',
@@ -44,8 +40,15 @@ const bindings = {
   '?': 'keys',
   Escape: 'escape',
 } as const;
-export type KeyAction = (typeof bindings)[keyof typeof bindings];
-export const keyBindings: Readonly<Record<string, KeyAction>> = bindings;
+export type KeyAction = ViewName | (typeof bindings)[keyof typeof bindings];
+export const keyBindings: Readonly<Record<string, KeyAction>> = {
+  ...Object.fromEntries(viewNames.map((name) => [viewFacts[name].key, name])),
+  ...bindings,
+};
+
+/** The id of an action's text in the help. */
+export const helpTextOf = (action: KeyAction): string =>
+  isViewName(action) ? `story.view.${action}.key` : `keys.${action}`;
 
 /** The factor of `slower` and `faster`. */
 export const speedStep = 2;

@@ -18,3 +18,11 @@ export interface ViewProps {
   /** The part of the run that a text speaks of. */
   readonly stretch?: Readonly<Record<'from' | 'to', Instant>> | undefined;
 }
+
+/** What a text beside a view speaks of. */
+export interface QuotingProps {
+  /** What the reader points at. */
+  readonly marked: string | null;
+  /** What the text has in backticks. */
+  readonly quotes: readonly string[];
+}

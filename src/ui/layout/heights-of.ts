@@ -1,3 +1,4 @@
+import { factsOfView } from '../../engine/story/view-facts';
 import type { Design } from './designs';
 import type { PartName, Parts } from './parts';
 
@@ -5,9 +6,6 @@ export type Heights = Readonly<Record<PartName | 'padding', number>>;
 
 /** The lanes of more processes share the room of this many. */
 export const usualLanes = 5;
-const logHeight = 32;
-/** A lane of Messages, in lines of text. */
-const laneLines = 1.7;
 /** The outline of a card reaches this far below it. */
 const cardBorder = 5;
 /** In lines of small text. */
@@ -50,7 +48,7 @@ function usualHeights(design: Design, parts: Parts): Heights {
   const { card, fullCard, lanes } = stage;
   const cards =
     parts.cards === 'memory' ? card.memory : Math.max(card.memory + card.disk, fullCard.memory + fullCard.disk);
-  const isTimeAlone = parts.view?.name === 'time' && parts.controls === undefined;
+  const isTimeAlone = factsOfView(parts.view?.name).isTimeLine && parts.controls === undefined;
   const view = isTimeAlone ? (lanes.head + usualLanes * lanes.pitch) * stageZoom : heights.view;
   // Without a line between them, the cards or the reason would touch the band.
   const gap = parts.view && (parts.cards ? !parts.claim : parts.claim) ? stage.gap / 2 : 0;
@@ -75,10 +73,9 @@ function usualHeights(design: Design, parts: Parts): Heights {
 
 /** With less, the view takes the room of other parts. On a phone, a diagram needs all that it can get. */
 function leastView({ kind, fonts }: Design, { view }: Parts): number {
-  if (!view || view.name === 'time') return 0;
-  if (view.name === 'logs') return ((view.rows ?? 0) + 1) * logHeight;
-  if (view.name === 'messages' && kind !== 'phone') return ((view.rows ?? 0) + 1) * laneLines * fonts.row;
-  return kind === 'phone' ? Number.POSITIVE_INFINITY : 0;
+  if (view && kind === 'phone' && factsOfView(view.name).height !== 'low') return Number.POSITIVE_INFINITY;
+  const { units = 0, lines = 0 } = view?.leastHeight ?? {};
+  return units + lines * fonts.row;
 }
 
 /** The messages and the view share what the other parts leave. The messages give way first. */

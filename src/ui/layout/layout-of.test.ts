@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { viewNames } from '../../engine/story/view-facts';
 import { rowOf } from '../stage/row';
+import { heightOfRows } from '../views/logs/logs-height';
 import { timeLayout } from '../views/time/time-layout';
 import { edgesOf } from './edges-of';
 import { bottomOf, type Layout, type LayoutRequest, layoutOf, pageBox } from './layout-of';
@@ -15,6 +16,8 @@ const phone = measure({ width: 390, height: 844 }, false);
 const onPage = (page: Measures, parts: Parts): LayoutRequest => ({ box: pageBox(page), kind: page.kind, parts });
 const play = (page: Measures, view: ViewPart | null): Layout =>
   layoutOf(onPage(page, { ...stageParts, shortcuts: true, controls: 'buttons', view }));
+
+const logs = (count: number): ViewPart => ({ name: 'logs', leastHeight: heightOfRows(count) });
 
 /** What the screens ask for on a page. */
 function requestsOn(page: Measures, view: ViewPart): Record<string, LayoutRequest> {
@@ -93,7 +96,7 @@ function faultsOf(request: LayoutRequest): readonly string[] {
 it('places the parts of every screen without overlap, from 320 to 2,560 px', () => {
   const widths = [320, 360, 390, 540, 700, 701, 820, 960, 1000, 1001, 1280, 1366, 1440, 1920, 2560];
   const windows = widths.flatMap((width) => [400, 650, 950, 1440].map((height) => ({ width, height })));
-  const views: readonly ViewPart[] = [{ name: 'states' }, { name: 'time' }, { name: 'logs', rows: 9 }];
+  const views: readonly ViewPart[] = [{ name: 'states' }, { name: 'time' }, logs(9)];
   const faults = windows.flatMap((window) =>
     [false, true]
       .flatMap((isPresenting) =>
@@ -107,15 +110,15 @@ it('places the parts of every screen without overlap, from 320 to 2,560 px', () 
 });
 
 it('gives seven logs on a projector the room of the disks', () => {
-  expect(play(projector, { name: 'logs', rows: 5 }).stage.hidesDisks).toBe(false);
-  const seven = play(projector, { name: 'logs', rows: 7 });
+  expect(play(projector, logs(5)).stage.hidesDisks).toBe(false);
+  const seven = play(projector, logs(7));
   expect(seven.stage.hidesDisks).toBe(true);
   expect(seven.boxes.view.height).toBeGreaterThanOrEqual(8 * 30);
 });
 
 it('leaves the cards and the claim of a phone in sight, with every view', () => {
   for (const name of viewNames) {
-    const { bandTop, boxes } = play(phone, { name, rows: 5 });
+    const { bandTop, boxes } = play(phone, { ...logs(5), name });
     expect(bandTop - bottomOf(boxes.cards), name).toBeGreaterThan(80);
     expect(boxes.controls, name).toEqual(play(phone, null).boxes.controls);
   }

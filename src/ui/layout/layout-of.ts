@@ -1,3 +1,4 @@
+import { factsOfView } from '../../engine/story/view-facts';
 import type { Box } from './box';
 import { designFor } from './design-for';
 import { type Design, type LayoutKind, pageSizes } from './designs';
@@ -93,7 +94,7 @@ function stageIn(frame: Omit<Layout, 'stage' | 'around'>, { stage }: Design): Me
   const { boxes, parts, stageZoom } = frame;
   const { kind, gap, turn, card, fullCard, smallestFont, lanes } = stage;
   const bandHeight = (boxes.view.height + (parts.controls === 'menu' ? boxes.controls.height : 0)) / stageZoom;
-  const hasLanes = parts.view?.name === 'time' && (parts.controls ?? 'menu') === 'menu';
+  const hasLanes = factsOfView(parts.view?.name).isTimeLine && (parts.controls ?? 'menu') === 'menu';
   return {
     kind,
     width: frame.width / stageZoom,

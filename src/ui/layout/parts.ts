@@ -29,8 +29,17 @@ export interface Parts {
 
 export interface ViewPart {
   readonly name: ViewName;
-  /** The number of logs or lanes, if the room should fit them. */
+  /** The number of lanes of the time line, if they should fill its room. */
   readonly rows?: number | undefined;
+  readonly leastHeight?: LeastHeight | undefined;
+}
+
+/** With less than the sum of these, a view takes the room of the disks. */
+export interface LeastHeight {
+  /** Design units. */
+  readonly units?: number;
+  /** Lines of text, whose size depends on the screen. */
+  readonly lines?: number;
 }
 
 /** From the top. */

@@ -1,7 +1,11 @@
-import type { ComponentType } from 'react';
+import type { ComponentType, JSX } from 'react';
+import type { LanguageTag } from '../../engine/i18n/languages';
+import type { Translate } from '../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
+import type { StepRange } from '../../engine/trace-formats/step-range';
+import type { PlayerState } from '../../state/player/contract';
 import type { ToldRun } from '../../state/player/story/told-run';
 
 export type PrintedView = ComponentType<PrintedViewProps>;
@@ -12,10 +16,28 @@ export interface PrintedViewProps {
   readonly trace: AnyTrace;
   readonly entry: ProtocolEntry;
   readonly now: Instant;
-  /** Messages then shows all that has happened since, in as many such elements as it needs. */
+  /** A view with `printsAllSteps` then shows all that has happened since, in as many such elements as it needs. */
   readonly since?: Instant;
   readonly width: number;
   readonly height: number;
   /** What the text beside it has in backticks. */
   readonly quotes?: readonly string[];
 }
+
+export interface PrintRequest {
+  /** Its protocol must offer the view. */
+  readonly entry: ProtocolEntry;
+  readonly language: LanguageTag;
+  /** The player, for the picture of a single moment. A view can then print the step that it shows there. */
+  readonly onScreen?: (() => PlayerState) | undefined;
+}
+
+export interface FigureRequest extends Pick<PrintedViewProps, 'run' | 'trace' | 'entry'> {
+  readonly range: StepRange;
+  readonly isBlank: boolean;
+  readonly t: Translate;
+  readonly signal: AbortSignal;
+}
+
+/** The SVG elements of an exported figure from the top, or why there are none. */
+export type FigureDrawings = readonly JSX.Element[] | 'tooLong' | 'noMessages';

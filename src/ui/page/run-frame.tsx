@@ -1,4 +1,5 @@
 import type { JSX, ReactNode } from 'react';
+import { factsOfView } from '../../engine/story/view-facts';
 import { Band, type BandProps } from '../band/band';
 import { MainView } from '../band/main-view';
 import { useShownView } from '../band/shown-view';
@@ -35,7 +36,7 @@ export function RunFrame({
   const shownView = useShownView();
   // The Workbench has its band in another frame.
   const openView = view?.name ?? (controls === undefined ? shownView : undefined);
-  const isTime = view?.name === 'time';
+  const isTime = factsOfView(view?.name).isTimeLine;
   return (
     <Frame layout={layout} isInFlow={isInFlow}>
       <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} view={openView} />}</MeasuresContext>

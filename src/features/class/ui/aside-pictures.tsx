@@ -7,6 +7,7 @@ import { letterOf, textOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../engine/lessons/position';
 import type { Picture, Stretch } from '../../../engine/lessons/staging';
+import { factsOfView } from '../../../engine/story/view-facts';
 import { PageProvider, usePage } from '../../../state/page/use-page';
 import type { Kind } from '../../../ui/layout/measures';
 import { StopPicture } from '../../course/ui/picture/stop-picture';
@@ -61,7 +62,10 @@ function BothRuns({ stop, option, kind }: BothRunsProps): JSX.Element {
   const { second, picture } = stop;
   const rule = stop.switches?.[option] ?? '';
   const other = useMemo(() => withRuleSwitched(second, rule, loadedRegistry().entries), [second, rule, loadedRegistry]);
-  const half = { picture: picture === 'time' ? 'disks' : picture, kind: kind === 'phone' ? kind : 'compact' } as const;
+  const half = {
+    picture: factsOfView(picture).isTimeLine ? 'disks' : picture,
+    kind: kind === 'phone' ? kind : 'compact',
+  } as const;
   const isOff = !second.trace.setup.rulesOff.includes(rule);
   return (
     <div className="class-both" data-testid="class-both">

@@ -4,6 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { otherSide, type Side } from '../../../engine/runs/two-runs';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
+import { viewFacts } from '../../../engine/story/view-facts';
 import { momentsIn } from '../../../state/page/compare/lock-step';
 import { lookAt, type Pair } from '../../../state/page/compare/pair';
 import { usePageStore } from '../../../state/page/use-page';
@@ -94,7 +95,7 @@ function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JS
   const { rule, border, title, bar } = pairHeights;
   const taken = border + title + (pair.crux ? rule : 0) + (isProjected ? 0 : bar);
   // On a projector, only the time line is low enough to stand below the disks.
-  const cards = isProjected && view.name !== 'time' ? 'memory' : 'whole';
+  const cards = isProjected && !viewFacts[view.name].isTimeLine ? 'memory' : 'whole';
   const full = useFullParts();
   const parts: Parts = full ?? { ...stageParts, cards, verbs: true, view };
   const layout = useLayoutOf({

@@ -2,6 +2,7 @@ import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { isNote } from '../../../engine/story/notes';
+import { viewFacts } from '../../../engine/story/view-facts';
 import { momentsIn } from '../../../state/page/compare/lock-step';
 import { usePair } from '../../../state/page/use-page';
 import { headingIn } from '../../../state/player/story/heading';
@@ -49,7 +50,7 @@ export function ShortStory({
   // A frame has no room for both the cards and their view.
   const hasCards = wantsCards && (isPhone || !mainView);
   // A phone scrolls, so it can give a diagram the height that it needs.
-  const isTall = !['time', 'logs'].includes(name) && isPhone && !hasCards;
+  const isTall = viewFacts[name].height !== 'low' && isPhone && !hasCards;
   const height = isTall ? tallView : usual;
   const scene = useScene();
   const count = usePlayer((state) => currentTrace(state).setup.processes.length);

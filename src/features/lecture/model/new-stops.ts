@@ -11,6 +11,7 @@ import type { MadeRun } from '../../../engine/runs/made-run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
 import { tell } from '../../../engine/story/telling';
+import { factsOfView } from '../../../engine/story/view-facts';
 import { withoutHandling } from '../../../engine/story/without-handling';
 import { type Speech, type Wording, worded } from '../../practice/model/exercise';
 import { type LiveExercise, type LiveRun, liveExercise } from '../../practice/model/live';
@@ -113,8 +114,8 @@ function questionOf(exercise: LiveExercise, moment: Moment, { language, words }:
     kind: 'predict',
     stretch,
     second: sequelTo(stretch, exercise.whole),
-    // Beside the options, a view replaces the cards. These two show one role at a time, which the question need not be about.
-    picture: moment.picture === 'states' || moment.picture === 'algorithm' ? 'disks' : moment.picture,
+    // Beside the options, a view replaces the cards. If it shows one role, the question may be about another.
+    picture: factsOfView(moment.picture).showsOneRole ? 'disks' : moment.picture,
     answer: options.findIndex(({ name }) => name === answer),
     texts: textsWith({
       headline: say(asks),

@@ -5,6 +5,7 @@ import { instant } from '../../../engine/kernel/ids';
 import { type PerformedStop, takesHistory } from '../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../engine/lessons/position';
 import { pictures, type Stretch } from '../../../engine/lessons/staging';
+import { isViewName } from '../../../engine/story/view-facts';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button, Select } from '../../../ui/controls';
@@ -95,7 +96,7 @@ function Tools({ stop, isTurned, turn }: ToolsProps): JSX.Element {
             data-testid="lecture-picture"
             value={!hasRun ? 'history' : pictureFor(stretch.entry, stop.picture)}
             values={takesHistory(stop) ? [...ofRun, 'history' as const] : ofRun}
-            say={(each) => t(`lecture.picture.${each}`)}
+            say={(each) => t(isViewName(each) ? `story.view.${each}.stop` : `lecture.picture.${each}`)}
             choose={(picture) =>
               restage(
                 picture === 'history' ? { ...stop, history: sampleHistory } : { ...stop, picture, history: undefined },

@@ -9,8 +9,8 @@ import { madeRunOf } from '../../../engine/runs/made-run';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
 import { usePage } from '../../../state/page/use-page';
 import { toldRun } from '../../../state/player/story/told-run';
-import { loadPrintedView } from '../../../ui/band/load-printed-view';
 import { PrintedBand } from '../../../ui/band/printed-band';
+import { views } from '../../../ui/band/views';
 import { JudgedHistory } from '../../../ui/history/judged-history';
 import { usePrint } from '../../../ui/hooks/use-print';
 import { lateData } from '../../../ui/late/late';
@@ -69,7 +69,10 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
 }
 
 const lateMainView = oncePer((entry: ProtocolEntry) =>
-  lateData(async (language) => entry.mainView && loadPrintedView(entry.mainView, entry, language as LanguageTag)),
+  lateData(
+    async (language) =>
+      entry.mainView && views[entry.mainView].loadPrinted({ entry, language: language as LanguageTag }),
+  ),
 );
 
 function Picture({ exercise: { entry, prompts } }: { readonly exercise: Exercise }): JSX.Element {

@@ -1,14 +1,19 @@
 import { ownValue } from '../../../engine/kernel/own-value';
+import { isViewName, type ViewName, viewNames } from '../../../engine/story/view-facts';
 import type { Findable } from './findable';
 import type { Reader } from './library';
 import cues from './synonyms/cues.json' with { type: 'json' };
 import english from './synonyms/en.json' with { type: 'json' };
 import chinese from './synonyms/zh-CN.json' with { type: 'json' };
 
-export type ActionName = keyof typeof english.actions;
+export type ActionName = ViewName | keyof typeof english.actions;
 
-/** What the page can do with any run. The text of each is `find.action.<name>`. */
-export const actionNames = Object.keys(english.actions) as readonly ActionName[];
+/** What the page can do with any run. A view needs no synonyms to be among them. */
+export const actionNames = [...new Set([...Object.keys(english.actions), ...viewNames])] as readonly ActionName[];
+
+/** The id of an action's text. */
+export const actionTextOf = (name: ActionName): string =>
+  isViewName(name) ? `story.view.${name}.search` : `find.action.${name}`;
 
 /** What the page calls these. The search would skip the main word, or take it for a subject. */
 const captions: Readonly<Record<string, readonly string[]>> = {
@@ -21,13 +26,13 @@ export const commandFindables = (reader: Reader): readonly Findable[] =>
   actionNames.map((name) => actionFindable(name, reader));
 
 function actionFindable(name: ActionName, { t }: Reader): Findable {
-  const what = t(`find.action.${name}`);
+  const what = t(actionTextOf(name));
   return {
     kind: 'command',
     id: name,
     title: what,
     answer: '',
-    texts: { terms: [english.actions[name], chinese.actions[name]] },
+    texts: { terms: [english, chinese].map(({ actions }) => ownValue(actions, name) ?? what) },
     names: [what, ...(ownValue(captions, name) ?? [])],
     cues: ownValue(cues, name),
   };

@@ -4,6 +4,7 @@ import { Chevron } from '../../../ui/caption/chevron';
 import { questionKey } from '../../../ui/caption/question-key';
 import { StripPicture } from '../../../ui/views/time/strip-picture';
 import { useStrip } from '../../../ui/views/time/strips';
+import { actionTextOf } from '../model/command-findables';
 import type { Result } from '../model/findable';
 import type { ListedRun } from './listing';
 import { type Choice, type Find, isInCourse, isRun } from './use-find';
@@ -117,7 +118,7 @@ function Other({
   if (typeof choice === 'string') return lines(t('find.do', { what: choice }));
   if ('labelId' in choice) return lines(choice.label, <Chevron />, choice.about);
   if ('action' in choice)
-    return lines(t('find.do', { what: t(`find.action.${choice.action}`) }), choice.cap && <kbd>{choice.cap}</kbd>);
+    return lines(t('find.do', { what: t(actionTextOf(choice.action)) }), choice.cap && <kbd>{choice.cap}</kbd>);
   const because = 'because' in choice && choice.because !== null ? t(choice.because) : '';
   return lines(t('find.about', { question: t(choice.asked) }), null, because);
 }

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../engine/story/view-facts';
+import { isViewName, type ViewName } from '../../../engine/story/view-facts';
 import { chooseView } from '../../../state/page/chosen-view';
 import type { PageStore } from '../../../state/page/contract';
 import { currentState } from '../../../state/page/current-run';
@@ -12,7 +12,7 @@ import { keyBindings } from '../../../ui/keys-sheet/keys';
 import { requestAnswers } from '../../../ui/views/answers/request';
 import { type ActionName, actionNames } from '../model/command-findables';
 
-/** Something that the page can do with any run. Its text is `find.action.<action>`. */
+/** Something that the page can do with any run. */
 export interface PageAction {
   readonly action: ActionName;
   /** The key that does the same. */
@@ -23,7 +23,7 @@ const caps: ReadonlyMap<string, string> = new Map(
   Object.entries(keyBindings).map(([key, action]) => [action, capsOf(key).join(' ')]),
 );
 
-const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageStore) => void>> = {
+const perform: Readonly<Record<Exclude<ActionName, ViewName | 'open' | 'own'>, (page: PageStore) => void>> = {
   present: () => presenting.begin(Date.now()),
   notes: () => presenting.begin(Date.now(), { withNotes: true }),
   study: (page) => page.getState().navigate({ screen: 'resume', last: 'screen' }),
@@ -33,12 +33,6 @@ const perform: Readonly<Record<Exclude<ActionName, 'open' | 'own'>, (page: PageS
   build: (page) => page.getState().openDialog('builder'),
   byHand: (page) => currentState(page).actByKey('byHand'),
   answers: showAnswers,
-  states: (page) => showView(page, 'states'),
-  algorithm: (page) => showView(page, 'algorithm'),
-  logs: (page) => showView(page, 'logs'),
-  znodes: (page) => showView(page, 'znodes'),
-  time: (page) => showView(page, 'time'),
-  messages: (page) => showView(page, 'messages'),
   partition: (page) => page.getState().openDialog('partition'),
   beside: (page) => page.getState().openDialog('beside'),
   workbench: (page) => page.getState().setWorkbench(!page.getState().isWorkbench),
@@ -66,9 +60,10 @@ function showAnswers(page: PageStore): void {
 }
 
 /** Shows the run first, unless the action has a screen of its own. */
-export function take(action: keyof typeof perform, page: PageStore): void {
+export function take(action: ViewName | keyof typeof perform, page: PageStore): void {
   if (action !== 'study' && action !== 'quiz') page.getState().navigate(playRoute);
-  perform[action](page);
+  if (isViewName(action)) showView(page, action);
+  else perform[action](page);
 }
 
 export const pageActions: readonly PageAction[] = actionNames.map((action) => ({ action, cap: caps.get(action) }));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
+import { actionTextOf } from '../model/command-findables';
 import { searchCommands } from '../model/search-commands';
 import { ask } from '../model/shipped-fixture';
 import { clusterSize, pageActions } from './page-actions';
@@ -58,7 +59,7 @@ describe('the search for the actions of the page', () => {
   it.each(['en', 'zh-CN'] as const)('finds each action of the page by its own text (%s)', (language) => {
     const t = createTranslator(language);
     const actions = pageActions.map(({ action }) => action);
-    expect(actions.map((action) => ask(t(`find.action.${action}`))[0]?.id)).toEqual(actions);
+    expect(actions.map((action) => ask(t(actionTextOf(action)))[0]?.id)).toEqual(actions);
   });
 
   it('finds an action before the index is ready, but not for a similar word', () => {

@@ -1,6 +1,5 @@
 /** The page loads this module when the user exports the first picture. */
 export { headingOf } from '../../../state/player/story/own-acts';
-export { loadPrintedView } from '../../../ui/band/load-printed-view';
 export { animate } from './animation';
 export { chapterDiagrams } from './chapter-diagrams';
 export { openEasel } from './easel';

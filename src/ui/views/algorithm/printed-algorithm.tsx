@@ -7,10 +7,12 @@ import { stepAt } from '../../../engine/kernel/run';
 import { at } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
+import type { PrintedView, PrintRequest } from '../../layout/printed-view';
+import { loadAlgorithm } from './algorithms';
 import { CodeRow, Surroundings } from './drawing';
 import { layoutOf, scrollOf } from './layout';
 import { sheetOf } from './sheet';
-import type { AnyStep } from './steps';
+import { type AnyStep, shownStep } from './steps';
 import { toldStep } from './told-step';
 
 interface PrintedAlgorithmProps {
@@ -25,8 +27,15 @@ interface PrintedAlgorithmProps {
   readonly height: number;
 }
 
+export async function loadPrinted({ entry, language, onScreen }: PrintRequest): Promise<PrintedView> {
+  const algorithm = await loadAlgorithm(entry.protocol.id, language);
+  // The heartbeats of a living cluster are no steps of the printed run.
+  const step = onScreen && shownStep({ ...onScreen(), life: null }, algorithm, null);
+  return (props) => <PrintedAlgorithm {...props} step={step} algorithm={algorithm} />;
+}
+
 /** The step that the sentence of an instant is about. Of a long handler, it has the rows around the lit one. */
-export function PrintedAlgorithm({
+function PrintedAlgorithm({
   algorithm,
   step,
   run,

@@ -2,7 +2,20 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { type Arrow, type Box, type MessageScene, sizes } from '../../../engine/messages/scene-types';
 import { textWidth } from '../../../engine/text/text-width';
+import type { FigureDrawings, FigureRequest } from '../../layout/printed-view';
 import { baseline, LanesDrawing, MessageRow, namesWidth } from './message-row';
+import { loadExchange, messageRows } from './message-rows';
+
+/** A row holds a ballot of Paxos, and is still legible if it fills a slide. */
+const rowWidth = 1360;
+
+export async function loadFigure({ trace, entry, range, isBlank, t, signal }: FigureRequest): Promise<FigureDrawings> {
+  const rows = messageRows(await loadExchange({ trace, entry }, range, signal), range, { width: rowWidth, isBlank, t });
+  if (rows === null) return 'tooLong';
+  if (rows.length === 0) return 'noMessages';
+  const diagram = { rows, families: entry.portrait.families, hasLabels: !isBlank };
+  return [<MessageFigure key="view" {...diagram} />, <MessageKey key="key" {...diagram} />];
+}
 
 interface MessageFigureProps {
   readonly rows: readonly MessageScene[];

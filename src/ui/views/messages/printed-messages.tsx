@@ -7,7 +7,7 @@ import { layOut, xOfStep } from '../../../engine/messages/layout';
 import { rowsOf } from '../../../engine/messages/rows';
 import { sceneOf } from '../../../engine/messages/scene';
 import { stepAt } from '../../../engine/runs/timeline';
-import type { PrintedViewProps } from '../../layout/printed-view';
+import type { PrintedView, PrintedViewProps, PrintRequest } from '../../layout/printed-view';
 import { firstStepOf } from './fit-stretch';
 import { laneChoiceOf, shownLanes } from './lane-choice';
 import { MessageRow, namesWidth } from './message-row';
@@ -17,18 +17,15 @@ interface PrintedMessagesProps extends PrintedViewProps {
   readonly annotator: Annotator<ProtocolTypes> | undefined;
 }
 
+export async function loadPrinted({ entry }: PrintRequest): Promise<PrintedView> {
+  const annotator = await entry.annotator?.();
+  return (props) => <PrintedMessages {...props} annotator={annotator} />;
+}
+
 const usualZoom = 1.25;
 
 /** What leads up to an instant. Paper cannot scroll, so many lanes make it smaller. */
-export function PrintedMessages({
-  trace,
-  entry,
-  annotator,
-  since,
-  now,
-  width,
-  height,
-}: PrintedMessagesProps): JSX.Element {
+function PrintedMessages({ trace, entry, annotator, since, now, width, height }: PrintedMessagesProps): JSX.Element {
   const t = useWords();
   const { families } = entry.portrait;
   const choice = laneChoiceOf(trace.setup);

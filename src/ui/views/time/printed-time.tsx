@@ -1,14 +1,14 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { type Instant, instant } from '../../../engine/kernel/ids';
+import { type Instant, instant, stepIndex } from '../../../engine/kernel/ids';
 import { at, slice } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
-import { endOf } from '../../../engine/runs/timeline';
+import { endOf, instantOf } from '../../../engine/runs/timeline';
 import { instantAt, lengthOf, secondAt } from '../../../engine/story/reading';
 import type { Flight, Telling } from '../../../engine/story/telling';
 import type { ToldRun } from '../../../state/player/story/told-run';
 import { measure } from '../../layout/measures';
-import type { PrintedViewProps } from '../../layout/printed-view';
+import type { FigureDrawings, FigureRequest, PrintedViewProps } from '../../layout/printed-view';
 import { clearFlights } from './arrows';
 import { LaneWords } from './lane-words';
 import { MarkSign } from './mark-sign';
@@ -19,6 +19,11 @@ import { labelsUntil } from './periods';
 import { ClearArrows } from './present-time';
 import { lanesIn, timeLayout } from './time-layout';
 import type { TimeScale } from './time-scale';
+
+export function timeFigure({ run, trace, range }: FigureRequest): FigureDrawings {
+  const [from, to] = [instantOf(trace, stepIndex(range.from - 1)), instantOf(trace, stepIndex(range.to))];
+  return [<PrintedTime key="view" run={run} trace={trace} from={from} to={to} />];
+}
 
 export interface PrintedTimeProps {
   readonly run: Pick<ToldRun, 'telling' | 'reading'>;

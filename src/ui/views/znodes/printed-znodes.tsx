@@ -1,13 +1,20 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { assert } from '../../../engine/kernel/assert';
 import type { Znodes } from '../../../engine/kernel/znodes';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
-import type { PrintedViewProps } from '../../layout/printed-view';
+import type { PrintedView, PrintedViewProps, PrintRequest } from '../../layout/printed-view';
 import { layoutOf } from './layout';
 import { isLastScene, restingTree } from './resting-tree';
 import { ContinuedHead, RowDrawing } from './row-drawing';
 import { worldBeforeScene } from './world-before-scene';
+
+export async function loadPrinted({ entry }: PrintRequest): Promise<PrintedView> {
+  const znodes = await entry.znodes?.();
+  assert(znodes !== undefined, 'the protocol has znodes');
+  return (props) => <PrintedZnodes {...props} znodes={znodes} />;
+}
 
 export function PrintedZnodes({
   znodes,

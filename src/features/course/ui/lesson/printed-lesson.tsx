@@ -12,11 +12,12 @@ import type { Picture } from '../../../../engine/lessons/staging';
 import { phrasesOfStop } from '../../../../engine/lessons/stop-text';
 import { madeRunOf } from '../../../../engine/runs/made-run';
 import { lastStep } from '../../../../engine/runs/timeline';
+import { factsOfView } from '../../../../engine/story/view-facts';
 import type { Shown } from '../../../../state/page/study-player';
 import { usePage } from '../../../../state/page/use-page';
 import { toldRun } from '../../../../state/player/story/told-run';
-import { loadPrintedView } from '../../../../ui/band/load-printed-view';
 import { PrintedBand } from '../../../../ui/band/printed-band';
+import { views } from '../../../../ui/band/views';
 import { Button } from '../../../../ui/controls';
 import type { JudgedHistory } from '../../../../ui/history/judged-history';
 import { usePrint } from '../../../../ui/hooks/use-print';
@@ -27,7 +28,7 @@ import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
 import { PrintedPage, type PrintedPages, usePagePrinter } from '../pdf/printed-pages';
 import { shownTrace, stretchPlayer } from '../picture/stretch-player';
-import { pictureFor, quotesIn, viewBelow } from '../picture/view-of';
+import { pictureFor, quotesIn, viewIn } from '../picture/view-of';
 import { useCourse } from '../use-course';
 import { loadFormulas } from './formula';
 import { type PlannedStop, type PlannedStretch, planHandout } from './handout-plan';
@@ -75,9 +76,11 @@ type StopViews = readonly (PrintedView | undefined)[];
 function loadViews(stop: PerformedStop, manner: Pick<Shown, 'language' | 'clock'>): Promise<StopViews> {
   const load = (isTurned: boolean): Promise<PrintedView> | undefined => {
     const stretch = stretchOf(stop, isTurned);
-    const view = stop.picture === 'time' ? 'time' : viewBelow(stretch.entry, pictureFor(stretch.entry, stop.picture));
+    const view = viewIn(stretch.entry, pictureFor(stretch.entry, stop.picture));
     const onScreen = () => stretchPlayer(stretch, isAsking(stop, isTurned), manner).getState();
-    return view === null ? undefined : loadPrintedView(view, stretch.entry, manner.language, onScreen);
+    return view === null
+      ? undefined
+      : views[view].loadPrinted({ entry: stretch.entry, language: manner.language, onScreen });
   };
   return Promise.all([false, true].map(load));
 }
@@ -184,9 +187,7 @@ interface StillPictureProps {
   readonly isSealed: boolean;
 }
 
-/** These show what has happened, so they have nothing to add at the start. */
-const viewsOfSteps: readonly Picture[] = ['algorithm', 'time', 'messages'];
-const messageRow = { width: 1200, height: 300 };
+const rowOfSteps = { width: 1200, height: 300 };
 
 /** The end of a stretch, after its start if that is a new picture. */
 function StillPicture({
@@ -205,8 +206,9 @@ function StillPicture({
     () => toldRun({ ...madeRunOf(trace, entry, ''), scriptEnd: lastStep(trace), language, isWorkbench: false }),
     [trace, entry, language],
   );
+  const { showsSteps, printsWithoutStage, printsAllSteps } = factsOfView(picture);
   const stageAt = (now: Instant): JSX.Element =>
-    View && picture === 'logs' ? (
+    View && printsWithoutStage ? (
       <RulesOffLine portrait={entry.portrait} setup={past.setup} />
     ) : (
       <IsAsking value={isSealed}>
@@ -219,17 +221,17 @@ function StillPicture({
         <>
           <small>{t('course.lesson.print.start')}</small>
           {stageAt(from)}
-          {View && !viewsOfSteps.includes(picture) && (
+          {View && !showsSteps && (
             <PrintedBand View={View} run={run} entry={entry} trace={trace} now={from} quotes={quotes} />
           )}
           <small>{t('course.lesson.print.end')}</small>
         </>
       )}
       {stageAt(to)}
-      {View && picture === 'messages' && (
-        <View run={run} entry={entry} trace={trace} since={stretch.from} now={to} {...messageRow} />
+      {View && printsAllSteps && (
+        <View run={run} entry={entry} trace={trace} since={stretch.from} now={to} {...rowOfSteps} />
       )}
-      {View && picture !== 'messages' && (
+      {View && !printsAllSteps && (
         <PrintedBand View={View} run={run} entry={entry} trace={trace} now={to} quotes={quotes} />
       )}
     </>

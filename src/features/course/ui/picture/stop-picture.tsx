@@ -6,10 +6,12 @@ import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import type { Picture } from '../../../../engine/lessons/staging';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
+import { factsOfView } from '../../../../engine/story/view-facts';
 import { useDialogId, usePage } from '../../../../state/page/use-page';
 import { currentScene } from '../../../../state/player/story/told-run';
 import { usePlayer } from '../../../../state/player/use-player';
 import { PartitionDialog } from '../../../../ui/actions/menu/partition-dialog';
+import { views } from '../../../../ui/band/views';
 import { QuorumMarks } from '../../../../ui/caption/quorum-marks';
 import { useDeselect } from '../../../../ui/hooks/use-deselect';
 import { useLife } from '../../../../ui/hooks/use-life';
@@ -21,14 +23,13 @@ import { RunFrame } from '../../../../ui/page/run-frame';
 import { shownTally } from '../../../../ui/stage/places-of';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
-import { LogsPicture } from '../../../../ui/views/logs/log-table';
 import { inFlightAfter } from './in-flight';
 import { StopHeadline } from './stop-headline';
 import { type StageRoom, stopStage } from './stop-stage';
 import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
 import { progressIn } from './stretch-player';
-import { pictureFor, quotesIn, viewBelow, viewOf } from './view-of';
+import { pictureFor, quotesIn, viewBelow, viewIn, viewOf } from './view-of';
 import './picture.css';
 
 export interface StopPictureProps {
@@ -69,7 +70,8 @@ function RunPicture({
   const isSealed = isAsking(stop, isTurned);
   const inFlight = useMemo(() => (isSealed ? inFlightAfter(stretch) : undefined), [isSealed, stretch]);
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
-  const view = isFull && picture === 'time' ? picture : viewBelow(stretch.entry, picture);
+  const view = isFull ? viewIn(stretch.entry, picture) : viewBelow(stretch.entry, picture);
+  const PictureInStop = view && views[view].PictureInStop;
   const cardCount = stretch.trace.setup.processes.length;
   const layout = useLayoutOf(stopStage(kind, { picture, hasViewBelow: view !== null, cardCount }, room));
   const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, kind);
@@ -94,6 +96,7 @@ function RunPicture({
         style={size}
         data-kind={layout.kind}
         data-picture={picture}
+        data-view-height={factsOfView(viewOf(picture)).height}
         data-sealed={isSealed || undefined}
         data-testid="stop-picture"
       >
@@ -110,15 +113,15 @@ function RunPicture({
         {view !== null && (
           <div className="stop-view">
             <IsAsking value={isSealed}>
-              {view === 'logs' ? (
-                <LogsPicture key={stop.id} marked={pointed} quotes={quotesIn(text, !isSealed)} />
+              {PictureInStop ? (
+                <PictureInStop key={stop.id} marked={pointed} quotes={quotesIn(text, !isSealed)} />
               ) : (
                 <StopView name={view} isFull={hidesStage} stretch={isOwnRun ? undefined : stretch} />
               )}
             </IsAsking>
           </div>
         )}
-        {view === null && picture !== 'time' && kind !== 'phone' && <Count />}
+        {view === null && !factsOfView(picture).isTimeLine && kind !== 'phone' && <Count />}
         <StretchControls {...{ stretch, reset }} takesActs={!isSealed && !hidesStage} isOpen={stop.kind === 'try'} />
         {useDialogId() === 'partition' && <PartitionDialog />}
       </div>
@@ -129,7 +132,7 @@ function RunPicture({
 function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture {
   const stretch = stretchOf(stop, isTurned);
   // On a projector, the options stand in the place of the time line.
-  return stop.picture === 'time' && kind === 'projector' && stop.kind === 'predict'
+  return factsOfView(stop.picture).isTimeLine && kind === 'projector' && stop.kind === 'predict'
     ? 'disks'
     : pictureFor(stretch.entry, stop.picture);
 }
@@ -137,9 +140,10 @@ function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture 
 /** Whether a view, or the options of a question, need the room of the stage. */
 function isCrowded(stop: PerformedStop, kind: Kind): boolean {
   if (kind === 'projector' && stop.kind === 'predict') return true;
-  if (stop.picture === 'logs') return false;
+  const { height } = factsOfView(stop.picture);
+  if (height === 'low') return false;
   // The other views are taller. But a stop that asks for an act needs its cards.
-  return stop.kind !== 'try' && (kind === 'phone' || stop.picture === 'messages');
+  return stop.kind !== 'try' && (kind === 'phone' || height === 'tall');
 }
 
 /** The settings that only the second run of a comparison has on. Its headline may describe that run. */

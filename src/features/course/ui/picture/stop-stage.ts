@@ -1,4 +1,5 @@
 import type { Picture } from '../../../../engine/lessons/staging';
+import { isViewName, viewFacts } from '../../../../engine/story/view-facts';
 import { pageSizes } from '../../../../ui/layout/designs';
 import type { LayoutRequest } from '../../../../ui/layout/layout-of';
 import type { Kind } from '../../../../ui/layout/measures';
@@ -31,7 +32,7 @@ export function stopStage(
   { picture, hasViewBelow, cardCount }: StopContent,
   room: StageRoom = {},
 ): LayoutRequest {
-  const isTime = picture === 'time';
+  const isTime = isViewName(picture) && viewFacts[picture].isTimeLine;
   const hasMainView = hasViewBelow && viewOf(picture) === null;
   // The disks say who has written what into the tree. Only a laptop always has room for both.
   const hasDisks = picture === 'disks' || (isTime && kind !== 'phone') || (hasMainView && kind === 'laptop');

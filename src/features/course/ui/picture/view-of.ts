@@ -2,16 +2,20 @@ import type { ProtocolEntry } from '../../../../engine/kernel/entry';
 import { phrasesIn } from '../../../../engine/lessons/blocks';
 import type { Picture } from '../../../../engine/lessons/staging';
 import type { StopText } from '../../../../engine/lessons/stop-text';
-import type { ViewName } from '../../../../engine/story/view-facts';
+import { factsOfView, isViewName, type ViewName, viewFacts } from '../../../../engine/story/view-facts';
 import { offeredViews } from '../../../../ui/band/views';
 
 /** The view that takes the place of the disks. The time line does not: it stands below them. */
 export const viewOf = (picture: Picture): ViewName | null =>
-  picture === 'cards' || picture === 'disks' || picture === 'time' ? null : picture;
+  isViewName(picture) && !viewFacts[picture].isTimeLine ? picture : null;
 
-/** The view below the cards. A picture that names none includes the main view of its protocol. */
-export const viewBelow = ({ mainView }: ProtocolEntry, picture: Picture): ViewName | null =>
-  picture === 'cards' || picture === 'disks' ? (mainView ?? null) : viewOf(picture);
+/** A picture that names no view includes the main view of its protocol. */
+export const viewIn = ({ mainView }: ProtocolEntry, picture: Picture): ViewName | null =>
+  isViewName(picture) ? picture : (mainView ?? null);
+
+/** The view below the stage. The time line is a part of the stage. */
+export const viewBelow = (entry: ProtocolEntry, picture: Picture): ViewName | null =>
+  factsOfView(picture).isTimeLine ? null : viewIn(entry, picture);
 
 /** A picture stays from stop to stop, also into the run of a protocol that lacks its view. That run shows its disks. */
 export function pictureFor(entry: ProtocolEntry, picture: Picture): Picture {

@@ -6,6 +6,7 @@ import { letterOf, projected, textOf, titleOf } from '../../../../engine/lessons
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { positionAfter, stretchOf } from '../../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
+import { factsOfView } from '../../../../engine/story/view-facts';
 import { usePage } from '../../../../state/page/use-page';
 import { currentScene } from '../../../../state/player/story/told-run';
 import { usePlayer, useThrottledPlayer } from '../../../../state/player/use-player';
@@ -118,7 +119,9 @@ function Body({ position: { isTurned }, stop, audience, isFull, reset }: Omit<Sl
     </div>
   );
   const hasRemark = [...blocks, ...afterwards].some(isBelow);
-  const stageHeight = stop.picture === 'time' ? undefined : stageHeights[hasRemark ? 'aboveRemark' : 'alone'];
+  const stageHeight = factsOfView(stop.picture).isTimeLine
+    ? undefined
+    : stageHeights[hasRemark ? 'aboveRemark' : 'alone'];
   const isText = stop.kind === 'remember' || stop.hasNoRun;
   if (!isText && !isFull && [...blocks, ...afterwards].some(({ type }) => type === 'quote'))
     return (

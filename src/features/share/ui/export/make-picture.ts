@@ -1,9 +1,10 @@
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { otherSide } from '../../../../engine/runs/two-runs';
+import { factsOfView } from '../../../../engine/story/view-facts';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 import { momentsIn } from '../../../../state/page/compare/lock-step';
 import { toldRun } from '../../../../state/player/story/told-run';
-import { offeredViews } from '../../../../ui/band/views';
+import { offeredViews, views } from '../../../../ui/band/views';
 import fontFile from '../../../../ui/fonts/source-sans-3.woff2?url';
 import type { PrintedView } from '../../../../ui/layout/printed-view';
 import type { Easel } from '../../pictures/easel';
@@ -11,7 +12,7 @@ import type { StageLook, StagePart } from '../../pictures/stage-svg';
 import type { Work } from '../../pictures/work';
 import type { PictureKind } from './kinds';
 import type { Made, Source } from './make-file';
-import { type ExportSettings, figureName, hasRange, widths } from './settings';
+import { type ExportSettings, figureName, hasBlanks, hasRange, widths } from './settings';
 
 export interface PictureWish {
   readonly settings: ExportSettings;
@@ -46,7 +47,8 @@ export async function makePicture(kind: PictureKind, wish: PictureWish, work: Wo
   const isStill = kind === 'svg' || kind === 'png';
   const viewFor = async ({ entry }: Pick<StagePart, 'entry'>): Promise<PrintedView | undefined> => {
     const view = offeredViews(entry).find((name) => name === settings.view) ?? entry.mainView;
-    return view && pictures.loadPrintedView(view, entry, state.language, isStill ? () => state : undefined);
+    const onScreen = isStill ? () => state : undefined;
+    return view && views[view].loadPrinted({ entry, language: state.language, onScreen });
   };
   const look = { theme: settings.theme, width: settings.width, t, font: await fontText() };
   const easel = pictures.openEasel(document);
@@ -70,7 +72,7 @@ async function makeStill(
       ? fileOf(`${name}.svg`, [svg], 'image/svg+xml')
       : { name: `${name}.png`, blob: await pictures.rasterOf(document, scales.png).png(svg) };
   const { figure } = settings;
-  const isBlank = figure === 'messages' && settings.isBlank;
+  const isBlank = hasBlanks(figure) && settings.isBlank;
   const name = hasRange(figure) ? stem : `${base}.step-${state.step + 1}`;
   if (figure === 'screen') {
     const paint = pictures.stagePainter(
@@ -108,17 +110,17 @@ async function makeHandout(
 ): Promise<Made> {
   const { t } = source;
   const about = await aboutHandout(source, pictures);
-  const views = new Map<StagePart['entry'], PrintedView>();
+  const printed = new Map<StagePart['entry'], PrintedView>();
   for (const part of [about, ...about.others]) {
     const View = await viewFor(part);
-    if (View) views.set(part.entry, View);
+    if (View) printed.set(part.entry, View);
   }
-  const input = { ...about, font: look.font, range, views };
+  const input = { ...about, font: look.font, range, views: printed };
   const { pair } = source.where;
   const isAboutRule = pair && momentsIn(pair).length > 0 && settings.range === 'whole';
   const runs = isAboutRule ? pair.runs.map((run) => wholeOf(run.getState())) : [input];
   const diagrams = await Promise.all(
-    (settings.view === 'messages' ? runs : []).map((run) =>
+    (factsOfView(settings.view).hasChapterDiagrams ? runs : []).map((run) =>
       pictures.chapterDiagrams({ ...run, t }, easel, work.signal),
     ),
   );

@@ -4,7 +4,7 @@ import { useStoredRun } from '../../../../state/player/use-player';
 import { offeredViews } from '../../../../ui/band/views';
 import { Check, Field, Select } from '../../../../ui/controls';
 import { ExportButton } from './format-list';
-import { type Figure, figureName, hasRange } from './settings';
+import { type Figure, figureName, hasBlanks, hasRange } from './settings';
 import { LookFields, RangeFields, type SettingsFieldsProps } from './settings-fields';
 import type { Exporter } from './use-export';
 import { usePreview } from './use-preview';
@@ -31,7 +31,7 @@ export function PicturePanel({
             choose={(each) => change({ figure: each })}
           />
         </Field>
-        {figure === 'messages' && (
+        {hasBlanks(figure) && (
           <Check
             data-testid="export-blank"
             checked={settings.isBlank}

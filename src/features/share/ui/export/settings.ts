@@ -1,6 +1,6 @@
 import type { Translate } from '../../../../engine/i18n/translator';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
-import type { ViewName } from '../../../../engine/story/view-facts';
+import { factsOfView, type ViewName } from '../../../../engine/story/view-facts';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 
 export const rangeTypes = ['whole', 'chapter', 'steps'] as const;
@@ -14,7 +14,9 @@ export const figureName = (figure: Figure, t: Translate): string =>
   t(figure === 'cards' || figure === 'screen' ? `export.figure.${figure}` : `story.view.${figure}`);
 
 /** The other figures show one moment. */
-export const hasRange = (figure: Figure): boolean => figure === 'time' || figure === 'messages';
+export const hasRange = (figure: Figure): boolean => factsOfView(figure).hasRange === true;
+
+export const hasBlanks = (figure: Figure): boolean => factsOfView(figure).hasBlanks === true;
 
 /** The settings for all exports. Steps count from 1, as everywhere on the page. */
 export interface ExportSettings {

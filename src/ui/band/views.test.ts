@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest';
+import { hasText } from '../../engine/i18n/translator';
+import { viewFacts, viewNames } from '../../engine/story/view-facts';
+import { keyBindings } from '../keys-sheet/keys';
+import { views } from './views';
+
+describe.each(viewNames)('the view %s', (name) => {
+  const { key, hasRange, hasBlanks } = viewFacts[name];
+
+  it('has a key that nothing else has', () => {
+    expect(keyBindings[key]).toBe(name);
+  });
+
+  it('has its texts', () => {
+    const ids = ['', '.key', '.search', '.stop'].map((end) => `story.view.${name}${end}`);
+    expect(ids.filter((id) => !hasText('en', id))).toEqual([]);
+  });
+
+  if (hasRange || hasBlanks)
+    it('draws its own figure, because a printed view gets no range and no blanks', () => {
+      expect(views[name].loadFigure).toBeTypeOf('function');
+    });
+});
