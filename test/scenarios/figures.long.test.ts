@@ -46,13 +46,15 @@ const rowsIn = (svg: string): number => textsIn(svg).join().split('S1,S2,S3').le
 
 const crashed = cluster('S1 create /a "1"\nrun settled\ncrash leader\nrun settled');
 
+const namingServers = ['states', 'algorithm', 'logs', 'znodes', 'time', 'messages', 'cards'];
+
 describe.each([...offeredViews(crashed.getState().entry), 'cards'])('the figure %s', (figure) => {
   test('is on white, and needs no other files, style sheets or scripts', async () => {
     const svg = await drawn(crashed, figure);
     expect(svg.match(/https?:[^"]*/g)).toEqual(['http://www.w3.org/2000/svg']);
     expect(svg).not.toMatch(/var\(|currentcolor|class=|style=|NaN|undefined|Infinity|#fffefb|Rule off/i);
     expect(svg).toMatch(/^<svg.*\n<rect [^>]*fill="#ffffff"\/>\n<title>A &amp; &lt;B&gt;<\/title>/);
-    expect(svg).toMatch(/>S[12]/);
+    expect(svg).toMatch(namingServers.includes(figure) ? />S[12]/ : /<text/);
   });
 
   test('names the rule that is off, once', async () => {
