@@ -11,7 +11,6 @@ import { unzipLecture } from '../../src/engine/lessons/lecture-zip';
 import { plainText, type StopName } from '../../src/engine/lessons/lesson';
 import type { PerformedStop } from '../../src/engine/lessons/perform-lesson';
 import { readLesson } from '../../src/engine/lessons/read-lesson';
-import type { Library } from '../../src/engine/lessons/staging';
 import { stopIndex } from '../../src/engine/lessons/stop-names';
 import { voteLine } from '../../src/engine/lessons/vote-line';
 import { browserShelf, type Shelf } from '../../src/engine/sharing/shelf';
@@ -104,13 +103,9 @@ function zippedLecture(path: string): object | null {
   return zip.ok ? { ...lectureIn(zip.text), zippedPdf: zip.pdf && fileId(zip.pdf) } : null;
 }
 
-/** Reading it takes longer than most lectures do. */
-let library: Library | undefined;
-
 function lectureIn(text: string | null, read = stopIn, reader = readLesson): object | null {
   if (text === null) return null;
-  library ??= shippedLibrary(entries);
-  const lecture = performSource({ file: lectureFile, text }, library, reader);
+  const lecture = performSource({ file: lectureFile, text }, shippedLibrary(entries), reader);
   if (!lecture.ok) throw new Error(`the lecture does not open: ${JSON.stringify(lecture.problem)}`);
   return { title: lecture.value.title, pdf: lecture.value.pdf, stops: lecture.value.stops.map(read) };
 }

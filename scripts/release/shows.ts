@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { cutShipped } from '../../src/cli/study-files';
 import { assert } from '../../src/engine/kernel/assert';
 import { at, toArray } from '../../src/engine/kernel/vector';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
@@ -11,13 +11,13 @@ import { openLink } from '../../src/engine/sharing/open-link';
 import type { OpenedRuns } from '../../src/engine/sharing/reopen';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
-import { partsOf, readScenarioArchive } from '../archive/scenarios';
+import { readScenarioArchive } from '../archive/scenarios';
 import type { Course, Shows } from './samples';
 
 /** All that the page can load. */
 export const known: Known = {
   entries,
-  scenarios: shippedScenarios().map(({ id, path }) => ({ id, parts: partsOf(readFileSync(path, 'utf8')) })),
+  scenarios: shippedScenarios().map((file) => ({ id: file.id, parts: cutShipped(file).parts })),
   archive: readScenarioArchive(),
 };
 

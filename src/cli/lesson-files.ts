@@ -1,17 +1,15 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { assert } from '../engine/kernel/assert';
 import type { ProtocolEntry } from '../engine/kernel/entry';
 import { inOrder } from '../engine/lessons/contents';
 import { courseHome } from '../engine/lessons/home';
 import type { Lesson } from '../engine/lessons/lesson';
 import { readLesson } from '../engine/lessons/read-lesson';
 import type { Library } from '../engine/lessons/staging';
-import { cutScenario } from '../engine/scenario/front-matter';
 import { packages } from '../protocols/packages';
-import { type Shipped, shippedScenarios } from './shipped';
-import { shippedQuestions, sourceOf } from './study-files';
+import { oncePerFile, type Shipped, shippedScenarios } from './shipped';
+import { cutShipped, shippedQuestions } from './study-files';
 
 /** The lessons of each protocol, and those about several. */
 export const shippedLessonFiles = (): readonly Shipped[] =>
@@ -21,11 +19,11 @@ export const shippedLessonFiles = (): readonly Shipped[] =>
     return files.map((file) => ({ id: file.replace(/\.md$/, ''), path: join(folder, file) }));
   });
 
-export function readShippedLesson({ id, path }: Shipped): Lesson {
-  const read = readLesson({ file: `${id}.md`, text: readFileSync(path, 'utf8') });
+export const readShippedLesson = oncePerFile(({ id, path }, text): Lesson => {
+  const read = readLesson({ file: `${id}.md`, text });
   if (!read.ok) throw new Error(`${path}:${read.problem.line}: cannot read ${read.problem.found}`);
   return read.value;
-}
+});
 
 export const shippedLessons = (): readonly Lesson[] => inOrder(shippedLessonFiles().map(readShippedLesson));
 
@@ -36,9 +34,7 @@ export const shippedLibrary = (entries: readonly ProtocolEntry[]): Library => ({
   scenarios: shippedScenarios().map((file) => ({
     id: file.id,
     get parts() {
-      const cut = cutScenario(sourceOf(file));
-      assert(cut.ok, `the shipped scenario ${file.id} can be read`);
-      return cut.parts;
+      return cutShipped(file).parts;
     },
   })),
 });

@@ -1,7 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { assert } from '../engine/kernel/assert';
-import { cutScenario } from '../engine/scenario/front-matter';
 import {
   archivedQuestion,
   type ListedEdition,
@@ -9,7 +7,7 @@ import {
 } from '../features/practice/model/question-archive';
 import { packages } from '../protocols/packages';
 import { shippedIn } from './shipped';
-import { sourceOf } from './study-files';
+import { cutShipped } from './study-files';
 
 export const listedIn = (path: string): readonly ListedEdition[] =>
   existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : [];
@@ -17,9 +15,5 @@ export const listedIn = (path: string): readonly ListedEdition[] =>
 /** The earlier editions of all shipped questions. */
 export const readQuestionArchive = (): QuestionArchive => ({
   editions: packages.flatMap(({ home }) => listedIn(fileURLToPath(new URL('archive/questions.json', home)))),
-  questions: shippedIn('archive/questions').map((file) => {
-    const cut = cutScenario(sourceOf(file));
-    assert(cut.ok, `the archived file ${file.id} can be read`);
-    return archivedQuestion(file.path, cut.parts);
-  }),
+  questions: shippedIn('archive/questions').map((file) => archivedQuestion(file.path, cutShipped(file).parts)),
 });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packages } from '../protocols/packages';
@@ -15,6 +15,19 @@ export const shippedIn = (name: 'scenarios' | 'questions' | 'background' | 'arch
     const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.txt')) : [];
     return files.sort().map((file) => ({ id: file.replace(/\.txt$/, ''), path: join(folder, file) }));
   });
+
+/** Parses a file again only if its text has changed. Parsing all shipped files takes seconds. */
+export function oncePerFile<T>(parse: (file: Shipped, text: string) => T): (file: Shipped) => T {
+  const known = new Map<string, { readonly text: string; readonly value: T }>();
+  return (file) => {
+    const text = readFileSync(file.path, 'utf8');
+    const found = known.get(file.path);
+    if (found?.text === text) return found.value;
+    const value = parse(file, text);
+    known.set(file.path, { text, value });
+    return value;
+  };
+}
 
 export const shippedScenarios = (): readonly Shipped[] => shippedIn('scenarios');
 

@@ -7,7 +7,7 @@ import type { Source } from '../engine/scenario/cut';
 import { cutScenario } from '../engine/scenario/front-matter';
 import type { Diagnostic } from '../engine/scenario/problem';
 import type { CutSource } from '../engine/scenario/script';
-import { type Shipped, shippedIn } from './shipped';
+import { oncePerFile, type Shipped, shippedIn } from './shipped';
 
 export function readStudyFile<T>(source: Source, read: (cut: CutSource) => Tried<T>): Tried<T> {
   const cut = cutScenario(source);
@@ -16,17 +16,29 @@ export function readStudyFile<T>(source: Source, read: (cut: CutSource) => Tried
 
 export const sourceOf = ({ id, path }: Shipped): Source => ({ file: `${id}.txt`, text: readFileSync(path, 'utf8') });
 
-function readAll<T>(files: readonly Shipped[], read: (cut: CutSource) => Tried<T>): readonly T[] {
-  return files.map((file) => {
-    const tried = readStudyFile(sourceOf(file), read);
+export const cutShipped = oncePerFile(({ id }, text): CutSource => {
+  const file = `${id}.txt`;
+  const cut = cutScenario({ file, text });
+  assert(cut.ok, `the shipped file ${id} can be read`);
+  return { ...cut, file };
+});
+
+function readerOf<T>(read: (cut: CutSource) => Tried<T>): (file: Shipped) => T {
+  return oncePerFile((file) => {
+    const tried = read(cutShipped(file));
     assert(tried.ok, `the shipped file ${file.id} can be read`);
     return tried.value;
   });
 }
 
+const questionIn = readerOf(readQuestion);
+const pageIn = readerOf(readBackground);
+
 export { setupsOf } from '../engine/questions/question';
 
-export const shippedQuestions = (): readonly Question[] => readAll(shippedIn('questions'), readQuestion);
+export const shippedQuestions = (): readonly Question[] => shippedIn('questions').map(questionIn);
 
 export const shippedPages = (): readonly Background[] =>
-  readAll(shippedIn('background'), readBackground).toSorted((a, b) => a.place - b.place);
+  shippedIn('background')
+    .map(pageIn)
+    .toSorted((a, b) => a.place - b.place);
