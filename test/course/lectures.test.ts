@@ -4,7 +4,6 @@ import { entries } from '../../src/cli/entries';
 import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { headlineOf, plainText } from '../../src/engine/lessons/lesson';
-import { performLesson } from '../../src/engine/lessons/perform-lesson';
 import { shownStart } from '../../src/engine/lessons/shown-start';
 import { writeBlocks, writePhrases } from '../../src/engine/lessons/write-blocks';
 import { worldOf } from '../../src/engine/runs/selectors';
@@ -17,6 +16,7 @@ import { lectureMarkdown } from '../../src/features/lecture/model/lecture-markdo
 import { offeredQuestions, openQuestion } from '../../src/features/lecture/model/new-stops';
 import { lectureOf, performAlone, performSource } from '../../src/features/lecture/model/open-lecture';
 import { lineOf, readTyped, withNotes, withRemark } from '../../src/features/lecture/model/typed-text';
+import { performedOnce } from './performed-once';
 
 const library = shippedLibrary(entries);
 const lessons = shippedLessons();
@@ -39,7 +39,7 @@ const shownIn = ({ kind, picture, history, stretch, second, answer, question, te
 });
 
 it.each(lessons)('a lecture from $id shows the same stops, also in reverse order', (lesson) => {
-  const performed = performLesson(lesson, library).value;
+  const performed = performedOnce(lesson).value;
   const lecture = lectureOf(performed);
   const { title, sources, stops } = reopened({ ...lecture, stops: lecture.stops.toReversed() });
   expect([title, sources]).toEqual([lesson.title, lesson.sources]);

@@ -5,9 +5,9 @@ import { shippedIn } from '../../src/cli/shipped';
 import { phrasesIn } from '../../src/engine/lessons/blocks';
 import { lessonOf } from '../../src/engine/lessons/contents';
 import { isMeant, plainText } from '../../src/engine/lessons/lesson';
-import { performLesson } from '../../src/engine/lessons/perform-lesson';
 import { ownPointsOf } from '../../src/engine/lessons/revised';
 import { voteLine } from '../../src/engine/lessons/vote-line';
+import { performedOnce } from './performed-once';
 
 const lessons = shippedLessons();
 const library = shippedLibrary(entries);
@@ -41,9 +41,8 @@ it.each(['run', 'question', 'background', 'rule'])('every shipped %s belongs to 
 });
 
 describe.each(lessons)('the lesson $id', (lesson) => {
-  let performed = null;
   const stops = () => {
-    performed ??= performLesson(lesson, library);
+    const performed = performedOnce(lesson);
     expect(performed.problem).toBeUndefined();
     return performed.value.stops;
   };

@@ -1,20 +1,18 @@
 import { expect, it } from 'vitest';
-import { entries } from '../../src/cli/entries';
-import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
+import { shippedLessons } from '../../src/cli/lesson-files';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import { performLesson } from '../../src/engine/lessons/perform-lesson';
 import { stretchOf } from '../../src/engine/lessons/position';
 import { exchangeOf } from '../../src/engine/messages/exchange';
 import { sceneOfRow } from '../../src/engine/messages/rows';
 import { stepAt } from '../../src/engine/runs/timeline';
 import { fitStretch, roomAbove, rowPadding } from '../../src/ui/views/messages/fit-stretch';
 import { namesWidth } from '../../src/ui/views/messages/message-row';
+import { performedOnce } from './performed-once';
 
-const library = shippedLibrary(entries);
 const stops = new Map(
   shippedLessons()
     .filter((lesson) => lesson.stops.some(({ directions }) => directions.some(({ text }) => text === 'show messages')))
-    .flatMap((lesson) => performLesson(lesson, library).value.stops.map((stop) => [`${lesson.id}/${stop.id}`, stop]))
+    .flatMap((lesson) => performedOnce(lesson).value.stops.map((stop) => [`${lesson.id}/${stop.id}`, stop]))
     .filter(([, { picture }]) => picture === 'messages'),
 );
 

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
-import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
+import { shippedLessons } from '../../src/cli/lesson-files';
 import { revisionOf } from '../../src/engine/kernel/revision';
 import { withRuleSwitched } from '../../src/engine/lessons/asides';
-import { performLesson } from '../../src/engine/lessons/perform-lesson';
 import { readTest } from '../../src/engine/questions/probe';
+import { performedOnce } from './performed-once';
 
-const library = shippedLibrary(entries);
 const linesOf = ({ directions }, word) => directions.filter(({ text }) => text.startsWith(`${word} `));
 const lessons = shippedLessons().filter(({ stops }) => stops.some((stop) => linesOf(stop, 'switch').length > 0));
 
@@ -22,7 +21,7 @@ function trueOptions(stop, { entry, trace }) {
 it('some wrong answers of the course can be played', () => expect(lessons.length).toBeGreaterThan(3));
 
 it.each(lessons)('in $id, each switched rule makes its wrong answer true', (lesson) => {
-  for (const [i, { switches = {}, second }] of performLesson(lesson, library).value.stops.entries())
+  for (const [i, { switches = {}, second }] of performedOnce(lesson).value.stops.entries())
     for (const [option, rule] of Object.entries(switches))
       expect(trueOptions(lesson.stops[i], withRuleSwitched(second, rule, entries)), rule).toEqual([Number(option)]);
 });

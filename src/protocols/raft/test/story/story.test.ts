@@ -4,6 +4,7 @@ import { shareOf } from '../../../../../test/share';
 import { shippedScenarios } from '../../../../cli/shipped';
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { entryOf } from '../../../../engine/kernel/entry';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { worldAt } from '../../../../engine/kernel/run';
 import type { Past } from '../../../../engine/kernel/story';
@@ -58,9 +59,10 @@ describe('the story of a Raft run', () => {
     expect(tally && createTranslator('zh-CN')(tally.of.id, tally.of.values)).toBe('任期 2 日志的 ACK');
   });
 
+  const claimsOf = oncePer((trace: Past<Raft>) => toArray(tell(trace, story).scenes).map(({ claim }) => claim));
   const toldIn = (id: string) => {
     const { trace } = shipped.find((each) => each.id === id) ?? { trace: runOf('') };
-    return toArray(tell(trace, story).scenes).map(({ claim }) => claim);
+    return claimsOf(trace);
   };
 
   it('says who has voted for a candidate that still needs votes', () => {
