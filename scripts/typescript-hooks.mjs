@@ -13,6 +13,12 @@ const isTypeScript = (url) => /\.tsx?($|\?)/.test(url);
 export async function resolve(specifier, context, nextResolve) {
   // Node does not find the names that the CommonJS build of this package exports.
   if (specifier === 'gifenc') return { ...(await nextResolve('gifenc/dist/gifenc.esm.js', context)), format: 'module' };
+  // Vitest asks for development builds. That of the Markdown parser logs each character, and no user gets it.
+  if (/^(micromark|mdast)/.test(specifier))
+    return nextResolve(specifier, {
+      ...context,
+      conditions: context.conditions.filter((each) => each !== 'development'),
+    });
   const { parentURL = '' } = context;
   const endings = specifier.startsWith('.') && isTypeScript(parentURL) ? ['.ts', '.tsx', '/index.ts'] : [];
   const found = endings.map((ending) => new URL(specifier + ending, parentURL)).find(existsSync);
