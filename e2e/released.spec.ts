@@ -17,7 +17,7 @@ import {
 import { isPair, releases, samplesOf } from '../scripts/release/samples';
 import { seenOn } from '../scripts/release/screens';
 import { openHomework, openPage } from './ensemble-page';
-import { byPage, runInTurn } from './released-in-turn';
+import { byPage, runInTurn, withoutRepeats } from './released-in-turn';
 import { expect, test } from './test';
 
 const patiently = { timeout: 60_000 };
@@ -51,15 +51,16 @@ function oneOfEach(samples, kindOf) {
   });
 }
 
-/** Two folders can have the same link. */
-const testedPairs = new Set();
+/** The names and bytes of the files that a sample has. */
+const filesOf = ({ folder }, ...names) =>
+  names.map((name) => name && [name, readFileSync(join(folder, name), 'base64')]);
 
 function pairChecks(release) {
-  const pairs = samplesOf(release, 'links').filter((sample) => isPair(sample) && !testedPairs.has(sample.link));
-  for (const { link } of pairs) testedPairs.add(link);
+  const pairs = samplesOf(release, 'links').filter(isPair);
   return pairs.map(({ name, link, shows }) => ({
     kind: 'pair',
     name,
+    data: [link, shows],
     async run(page) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto(`/${link}`);
@@ -76,6 +77,7 @@ function linkChecks(release) {
   return oneOfEach(singles, ({ name }) => name.split(', ').at(-1)).map(({ name, link, shows }) => ({
     kind: 'link',
     name,
+    data: [link, shows],
     async run(page) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto(`/${link}`);
@@ -88,6 +90,7 @@ const fileChecks = (release) =>
   oneOfEach(samplesOf(release, 'opened-files'), ({ file }) => extname(file)).map(({ file, shows }) => ({
     kind: 'dropped file',
     name: file,
+    data: [filesOf(release, file), shows],
     async run(page) {
       if (page.url() === 'about:blank') await openPage(page);
       await expect(page.locator('html')).toHaveAttribute('data-kept');
@@ -110,6 +113,7 @@ const savedRunChecks = (release) =>
   samplesOf(release, 'saved-runs').map(({ name, stored, runs }) => ({
     kind: 'saved runs',
     name,
+    data: [stored, runs],
     isAlone: true,
     async run(page) {
       const [newest, ...others] = runs;
@@ -129,6 +133,7 @@ const studyChecks = (release) =>
   samplesOf(release, 'study').map(({ name, stored, link = '#study', tab, files, words = [], marks, grades }) => ({
     kind: tab === 'teacher' ? 'grading' : 'study',
     name,
+    data: [stored, link, tab, files && filesOf(release, ...files), words, marks, grades],
     // Assignments and progress stay in the storage, where the next sample would find them.
     isAlone: stored !== undefined || tab !== 'teacher',
     async run(page) {
@@ -150,6 +155,7 @@ function courseChecks(release) {
   return samples.map(({ kind, name, stored, link, file, pdf, words = [], marks = {}, csv }) => ({
     kind,
     name,
+    data: [stored, link, filesOf(release, file, pdf), words, marks, csv],
     isAlone: stored !== undefined || kind === 'progress file',
     async run(page) {
       if (stored) await fillStorage(page, stored);
@@ -172,6 +178,7 @@ const screenChecks = (release) =>
   samplesOf(release, 'screens').map((sample) => ({
     kind: `${sample.kind} screen`,
     name: `/${sample.link}`,
+    data: [sample, filesOf(release, sample.file)],
     // Only a starting page reads a query. The other link leads to the list that was open last.
     isAlone: sample.stored !== undefined || sample.link.startsWith('?') || sample.link === '#practise=list',
     async run(page) {
@@ -184,6 +191,7 @@ const frameChecks = (release) =>
   samplesOf(release, 'embeds').map(({ address, first, talk }, i) => ({
     kind: 'frame',
     name: `frame ${i + 1} at ${address.slice(0, 50)}`,
+    data: [address, first, talk],
     async run(page) {
       await openFrame(page, address);
       await page.waitForFunction('reports.length > 0');
@@ -207,11 +215,11 @@ const allChecks = [
   screenChecks,
   frameChecks,
 ];
-for (const [turn, release] of releases().entries()) {
+const pages = releases().flatMap((release, turn) => {
   const checks = allChecks.flatMap((checksOf) => checksOf(release));
-  for (const [title, ofPage] of byPage(checks, turn))
-    test(`what ${release.name} has made opens: ${title}`, ({ page }) => runInTurn(page, ofPage));
-}
+  return byPage(checks, turn).map(([title, ofPage]) => [`what ${release.name} has made opens: ${title}`, ofPage]);
+});
+for (const [title, checks] of withoutRepeats(pages)) test(title, ({ page }) => runInTurn(page, checks));
 
 const hostings = releases().flatMap((release) =>
   samplesOf(release, 'hosting').map((sample) => ({ ...sample, release, call: sample.args.join(' ') })),
