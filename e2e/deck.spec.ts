@@ -106,6 +106,8 @@ test.describe('with a service worker', () => {
     await hand(page, 'drop', 'week.md', 'text/markdown', text);
     await expect(slide.locator('msqrt')).toContainText('𝒬', { timeout: 60_000 });
     await expect(slide).not.toContainText(/center|SECRET/);
+    // Only the service worker may have the font.
+    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     await context.setOffline(true);
     await page.reload();
     await page.getByTestId('lesson-present').click();

@@ -1,5 +1,6 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import serveStatic from 'serve-static';
 import { linkTo } from '../src/features/practice/model/assignment-link';
 import { claim, command, leaders, openPage, pick, server, stage, toEnd } from './ensemble-page';
 import { expect, type Page, test } from './test';
@@ -17,16 +18,21 @@ interface Host {
   close(): Promise<void>;
 }
 
+/** Without cache headers, so that only the service worker can keep a file. */
+const sendFile = serveStatic('dist', { cacheControl: false, etag: false, lastModified: false });
+
 async function host(origin: string): Promise<Host> {
   const state = { version: 1, asked: [] };
-  const proxy: Server = createServer(async ({ url = '/' }, response) => {
+  const proxy: Server = createServer(async (request, response) => {
+    const { url = '/' } = request;
     state.asked.push(url);
     const folder = `assets-${state.version}/`;
-    const answer = await fetch(new URL(url.replace(folder, 'assets/'), origin));
+    request.url = url.replace(folder, 'assets/');
+    if (url.includes(folder) || url.includes('icon'))
+      return sendFile(request, response, () => response.writeHead(404).end());
+    const answer = await fetch(new URL(url, origin));
     response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type') ?? 'text/plain' });
-    if (url.includes(folder) || url.includes('icon')) response.end(Buffer.from(await answer.arrayBuffer()));
-    else
-      response.end((await answer.text()).replaceAll('assets/', folder).replaceAll('revision:"', `$&${state.version}`));
+    response.end((await answer.text()).replaceAll('assets/', folder).replaceAll('revision:"', `$&${state.version}`));
   });
   await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
   const { port } = proxy.address() as AddressInfo;

@@ -6,6 +6,8 @@ import type { Message, Shows, Stored } from './samples';
 async function openBlank(page: Page): Promise<void> {
   await page.route('**/blank.html', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));
   await page.goto('/blank.html');
+  // While a page has a route, it has no cache, and each request waits for this process.
+  await page.unroute('**/blank.html');
 }
 
 export async function fillStorage(page: Page, stored: Stored): Promise<void> {
