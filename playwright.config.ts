@@ -11,10 +11,18 @@ delete process.env.NO_COLOR;
 const executablePath = process.env[browserVariable];
 
 /** The files with a quick test. Playwright would otherwise load all files to find them. */
-const quickFiles = 'e2e/{first-journey,export,presenter,lesson,sharing,phone}.spec.ts';
+const quickFiles = /\/e2e\/(?:first-journey|export|presenter|lesson|sharing|phone)\.spec\.ts$/;
+
+const args = [
+  // On a machine without a GPU, Chromium would emulate one.
+  '--disable-gpu',
+  // Most pages close before optimized code pays off. So V8 optimizes only very hot code, and collects garbage less often.
+  '--js-flags=--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000 --min-semi-space-size=32',
+];
 
 export default defineConfig({
-  testMatch: '{e2e,src/protocols/*/test/e2e}/*.spec.ts',
+  // Playwright would compile a glob again for each file of the repository, which takes seconds.
+  testMatch: /\/e2e\/[^/]+\.spec\.ts$/,
   projects: [
     { name: 'quick', testMatch: quickFiles, grep: /@quick\b/ },
     { name: 'long-rest', testMatch: quickFiles, grepInvert: /@quick\b/ },
@@ -46,7 +54,6 @@ export default defineConfig({
     video: 'off',
     screenshot: 'off',
     browserName: 'chromium',
-    // On a machine without a GPU, Chromium would emulate one.
-    launchOptions: { args: ['--disable-gpu'], ...(executablePath === '' ? {} : { executablePath }) },
+    launchOptions: { args, ...(executablePath === '' ? {} : { executablePath }) },
   },
 });
