@@ -69,9 +69,6 @@ export default defineConfig({
       // Vitest would run a setup file again for each test file.
       `--import=${new URL('src/cli/provide-texts.ts', import.meta.url)}`,
       '--enable-source-maps',
-      // A run makes many short-lived objects. With more room for them, fewer are copied.
-      '--min-semi-space-size=64',
-      '--max-semi-space-size=64',
     ],
     // Long enough for thousands of random runs on a slow machine.
     testTimeout: 240_000,
