@@ -8,6 +8,7 @@ import { buttonsOf, pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { atViewPosition } from '../../src/state/player/position';
+import { quickRun } from '../../src/state/player/story/played-run';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { clusterOf } from './cluster';
 
@@ -46,5 +47,5 @@ export async function afterRandomPresses(setup: string, seed: number): Promise<P
 /** The run and its story as End would show them. The playhead does not move. */
 export function playOf(state: PlayerState): Play<ProtocolTypes> {
   const shown = atViewPosition(state);
-  return { trace: currentTrace(shown), scenes: toArray(toldRun(shown).telling.scenes) };
+  return { trace: currentTrace(shown), scenes: toArray(toldRun(shown).telling.scenes), keys: quickRun(shown).keys };
 }

@@ -2,6 +2,7 @@ import type { Buttons } from './buttons';
 import type { Contest } from './contest';
 import type { Finding, Question, Sentence, Subject } from './describe';
 import type { Instant, ProcessId, StepIndex } from './ids';
+import type { KeySentences } from './key-sentences';
 import type { Effect, Facts, ProtocolTypes } from './protocol';
 import type { Ring } from './ring';
 import type { Step, Trace } from './trace';
@@ -14,6 +15,8 @@ import type { Process, Running, Setup, World } from './world';
 export interface Story<P extends ProtocolTypes> {
   /** Everything that is true now and worth saying. */
   claims(past: Past<P>): readonly Claim[];
+  /** Which claims show while a run with this setup plays, and in which words. Without it, all do. */
+  keySentences?(setup: Setup<P>): KeySentences;
   /** Who cannot go on until something is repaired. */
   waiting?(past: Past<P>): Waiting | null;
   /** Return the same object while nothing changes, because the page calls this for every process and step. */
@@ -90,6 +93,8 @@ export type Past<P extends ProtocolTypes> = Trace<P>;
 export interface StorySentence extends Sentence {
   /** Every protocol would say this. */
   readonly isGeneral?: true;
+  /** It tells a surprise, such as a lost write. So no key sentence may hide it. */
+  readonly isUnusual?: true;
   /** Its form in a run that is written out, where it would mislead without the motion around it. */
   readonly listId?: string;
   /** Its form inside another sentence, which has more room than a card. */

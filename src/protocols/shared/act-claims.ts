@@ -15,6 +15,7 @@ import {
   sidesOf,
   type World,
 } from '../../engine/kernel/world';
+import { unusual } from './key-sentences';
 import { linksAtOnce, namesOf } from './links-at-once';
 import { about, claim, general, news } from './story';
 
@@ -76,7 +77,7 @@ export const hasFaultAct = <P extends ProtocolTypes>({ interventions }: Past<P>)
 /** Why a client waits for a process that does not run. */
 function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, act: Act<P>): Sentence | null {
   const status = act.type === 'request' ? processOf(world, act.process)?.status : 'up';
-  return status === 'up' ? null : general(`story.act.request.${status === 'paused' ? 'paused' : 'down'}`, {});
+  return status === 'up' ? null : unusual(general(`story.act.request.${status === 'paused' ? 'paused' : 'down'}`, {}));
 }
 
 function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): readonly Claim<ActKind>[] {

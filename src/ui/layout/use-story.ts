@@ -3,6 +3,7 @@ import type { Scene } from '../../engine/story/telling';
 import { usePair } from '../../state/page/use-page';
 import type { PlayerState } from '../../state/player/contract';
 import { hasEnded } from '../../state/player/playback/transport';
+import { headlineScene } from '../../state/player/story/played-run';
 import { currentScene, type ToldRun, toldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore, useRun } from '../../state/player/use-player';
 import { type Measures, measure } from './measures';
@@ -15,6 +16,9 @@ export const useToldRun = (): ToldRun => usePlayer(toldRun);
 
 /** The current scene: what the page says now. Null before anything has happened. */
 export const useScene = (): Scene | null => usePlayer(currentScene);
+
+/** The scene of the headline. While Play runs, that is a key scene. */
+export const useHeadlineScene = (): Scene | null => usePlayer(headlineScene);
 
 /** Whether nothing follows. Of two runs, the other one may still continue. A counterexample waits at its alarm instead. */
 export function useIsOver(): boolean {

@@ -2,6 +2,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { type Claim, lifeOf, type Past } from '../../../engine/kernel/story';
 import { at, last, slice } from '../../../engine/kernel/vector';
 import { hasCutLink, processOf } from '../../../engine/kernel/world';
+import { unusual } from '../key-sentences';
 import { about, general } from '../story';
 import { nameList } from './name-list';
 
@@ -27,7 +28,7 @@ export function withRestored<P extends ProtocolTypes>(past: Past<P>, claims: rea
     firstStep: first.step,
     says: general('story.restored', values),
     // A protocol can have more to say about the last one, such as what it finds on its disk.
-    because: own.says.isGeneral ? usual : own.says,
+    because: own.says.isGeneral ? usual : unusual(own.says),
     chapter: { id: 'story.chapter.restored', values: {} },
     about: about(...back),
   };

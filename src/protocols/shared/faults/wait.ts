@@ -2,6 +2,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { StorySentence, Waiting, WhatIf } from '../../../engine/kernel/story';
 import { nameIn, positionOf, processOf, type World } from '../../../engine/kernel/world';
+import { unusual } from '../key-sentences';
 import { majority } from '../quorum';
 import { about, claim, general, news } from '../story';
 import { nameList } from './name-list';
@@ -39,7 +40,7 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
       about: about(...who, ...awaited),
       next: causes.has('up') ? ifHeals : ifReturns(world, awaited),
     }),
-    reason: sentences?.reason ?? general('story.waits.reason', values),
+    reason: unusual(sentences?.reason ?? general('story.waits.reason', values)),
   };
 }
 

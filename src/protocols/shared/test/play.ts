@@ -3,6 +3,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { rewind, worldAt } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import { at, toArray } from '../../../engine/kernel/vector';
+import type { KeyScene } from '../../../engine/story/key-scenes';
 import type { Scene } from '../../../engine/story/telling';
 
 /** A run that a user has made with the four buttons, up to where its story rests. */
@@ -10,6 +11,8 @@ export interface Play<P extends ProtocolTypes> {
   readonly trace: Trace<P>;
   /** What the player tells. The last scene stays on the screen. */
   readonly scenes: readonly Scene[];
+  /** What it tells while it plays. */
+  readonly keys: readonly KeyScene[];
 }
 
 /** Returns what is false or untold. */

@@ -30,7 +30,7 @@ type Told = Pick<
   PlayerState,
   'branches' | 'branch' | 'entry' | 'scenario' | 'notes' | 'scriptEnd' | 'language' | 'isWorkbench'
 >;
-interface PacedRun extends ToldRun {
+export interface PacedRun extends ToldRun {
   readonly reading: PacedReading;
 }
 interface Known extends PacedRun {

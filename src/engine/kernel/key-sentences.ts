@@ -1,0 +1,17 @@
+import type { Claim, StorySentence } from './story';
+
+/** The kinds of claims that take one line while a run plays. Any other kind keeps its reason, and covers nothing. */
+export type KeySentences<Kind extends string = string> = Readonly<Partial<Record<Kind, KeySentence<Kind>>>>;
+
+export interface KeySentence<Kind extends string = string> {
+  /** The routine kinds that pass without a sentence while this one shows. It must stay true during all of them. */
+  readonly covers?: readonly Kind[];
+  /** Narrows `covers`, for example to claims about the same write. */
+  isRelated?(own: Claim, later: Claim): boolean;
+  /** Its one line. The default is the claim without its reason. With null, the claim stays whole. */
+  says?(claim: Claim): StorySentence | null;
+  /** The one line of a claim with an unusual sentence, which must name the surprise. By default, such a claim stays whole. */
+  saysUnusual?(claim: Claim): StorySentence | null;
+  /** The whole claim stays true during what it covers. A story that ends there rests on it, and not on a routine claim. */
+  readonly isOutcome?: true;
+}

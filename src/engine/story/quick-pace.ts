@@ -1,0 +1,101 @@
+import { firstIndex } from '../kernel/first-index';
+import type { Instant } from '../kernel/ids';
+import { lowerBound, slice } from '../kernel/vector';
+import { type KeyScene, restingScene } from './key-scenes';
+import { type Interval, idleAbove, type Leg, legsOfScene, roundsOf } from './pacing';
+import type { PacedReading, ReadingTime } from './reading';
+import type { Telling } from './telling';
+
+/** The seconds of a message with a usual latency. */
+export const flightSeconds = 0.9;
+export const shortestSentence = 2.2;
+/** The most seconds for a short gap between messages, such as a disk write. */
+const gapSeconds = 0.4;
+/** A wait without heartbeats gets this share of the time that it has when every step is explained. */
+const waitShare = 0.5;
+
+export interface QuickRun {
+  readonly telling: Telling;
+  readonly keys: readonly KeyScene[];
+  readonly end: Instant;
+  /** A normal latency. */
+  readonly usual: number;
+}
+
+export interface TimedLeg extends Leg {
+  readonly seconds: number;
+  /** Whether neither a message nor a heartbeat flies. */
+  readonly isStill: boolean;
+}
+
+/** The clock that the messages set. Each key sentence still gets its time to read. */
+export function quickPace({ telling, keys, end, usual }: QuickRun, timeOf: ReadingTime): PacedReading {
+  const rounds = roundsOf(slice(telling.pulses), usual);
+  const busy = busyTimes(telling, usual);
+  const gaps = keys.map((key, i) => gapsIn({ from: key.at, to: keys[i + 1]?.at ?? end }, telling));
+  const legs = keys.flatMap((key, i) => {
+    const own = legsOfScene(gaps[i] ?? [], rounds, usual).flat();
+    const stays = i === keys.length - 1 && restingScene(key).claim.says === key.claim.says;
+    return lengthened(
+      own.filter(({ from, to }) => to > from).map((leg) => timed(leg, busy, usual)),
+      stays ? 0 : Math.max(shortestSentence, timeOf(key)),
+    );
+  });
+  const seconds = [0];
+  for (const leg of legs) seconds.push((seconds.at(-1) ?? 0) + leg.seconds);
+  const scale = { seconds, instants: [keys[0]?.at ?? end, ...legs.map(({ to }) => to)] };
+  return {
+    ...scale,
+    watching: scale,
+    squeezed: gaps.flat().filter(({ from, to }) => to - from > idleAbove * usual),
+    rushes: legs.filter(({ kind }) => kind === 'rush'),
+  };
+}
+
+/** Makes the legs last at least this long. If possible, the extra time goes where nothing flies. */
+export function lengthened(legs: readonly TimedLeg[], leastSeconds: number): readonly TimedLeg[] {
+  const lacking = leastSeconds - sumOf(legs);
+  if (lacking <= 0) return legs;
+  const still = legs.filter(({ isStill }) => isStill);
+  const slowed = new Set(still.length > 0 ? still : legs);
+  const factor = 1 + lacking / sumOf([...slowed]);
+  return legs.map((leg) => (slowed.has(leg) ? { ...leg, seconds: leg.seconds * factor } : leg));
+}
+
+const sumOf = (legs: readonly TimedLeg[]): number => legs.reduce((sum, { seconds }) => sum + seconds, 0);
+
+function timed(leg: Leg, busy: readonly Interval[], usual: number): TimedLeg {
+  const flying = (flightSeconds * (leg.to - leg.from)) / usual;
+  const next = busy[firstIndex(busy, ({ to }) => to > leg.from)];
+  if (next !== undefined && next.from < leg.to) return { ...leg, seconds: flying, isStill: false };
+  const least = leg.least * (leg.kind === 'wait' ? waitShare : 1);
+  return { ...leg, seconds: Math.max(least, Math.min(flying, gapSeconds)), isStill: leg.kind !== 'round' };
+}
+
+/** The times in which a message with news flies, in order. A message that a cut or a slow link holds up does not count. */
+function busyTimes({ flights }: Telling, usual: number): readonly Interval[] {
+  const quick = [...slice(flights)].filter(
+    ({ tokens, sentAt, at }) => tokens.length > 0 && at - sentAt <= idleAbove * usual,
+  );
+  const times: { from: Instant; to: Instant }[] = [];
+  for (const { sentAt, at } of quick.sort((a, b) => a.sentAt - b.sentAt)) {
+    const last = times.at(-1);
+    if (last === undefined || sentAt > last.to) times.push({ from: sentAt, to: at });
+    else if (at > last.to) last.to = at;
+  }
+  return times;
+}
+
+/** Splits a time at the steps that can change the page. */
+function gapsIn({ from, to }: Interval, { beats }: Telling): readonly Interval[] {
+  const first = lowerBound(beats, (beat) => beat > from);
+  const ends = [
+    ...slice(
+      beats,
+      first,
+      lowerBound(beats, (beat) => beat >= to),
+    ),
+    to,
+  ];
+  return ends.map((end, i) => ({ from: ends[i - 1] ?? from, to: end }));
+}

@@ -1,0 +1,18 @@
+import type { KeySentences } from '../../engine/kernel/key-sentences';
+import type { StorySentence } from '../../engine/kernel/story';
+
+/** Marks a sentence that tells a surprise, so that playing does not leave it out. */
+export const unusual = (sentence: StorySentence): StorySentence => ({ ...sentence, isUnusual: true });
+
+/** The usual acts need no reason while a run plays. */
+export const sharedKeySentences = {
+  'act.crash': {},
+  'act.start': {},
+  'act.pause': {},
+  'act.resume': {},
+  'act.partition': {},
+  'act.cut': {},
+  'act.heal': {},
+  'act.request': {},
+  restored: {},
+} satisfies KeySentences;
