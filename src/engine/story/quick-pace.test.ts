@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { vectorOf } from '../kernel/vector';
+import { keyScenes } from './key-scenes';
+import { quickPace } from './quick-pace';
+import { secondAt } from './reading';
+
+/** One message flies from 0 to `arrival`, and the second sentence begins at `next`. A usual latency is 1000. */
+function secondsOf({ arrival, next, toRead }) {
+  const keys = keyScenes(
+    [0, next].map((at, step) => ({ at, step, claim: { kind: 'any', says: {} } })),
+    {},
+  );
+  const flights = vectorOf([{ sentAt: 0, at: arrival, tokens: [{}] }]);
+  const telling = { flights, beats: vectorOf([0, arrival, next]), pulses: vectorOf([]) };
+  const scale = quickPace({ telling, keys, end: next, usual: 1000 }, () => toRead);
+  return [arrival, next].map((at) => Number(secondAt(scale, at).toFixed(2)));
+}
+
+it.each([
+  ['a long sentence waits where nothing flies', { arrival: 1000, next: 1100, toRead: 5 }, [0.9, 5]],
+  ['a short sentence still stays a while', { arrival: 1000, next: 1100, toRead: 1 }, [0.9, 2.2]],
+  ['a slow message keeps its sentence longer', { arrival: 4000, next: 4000, toRead: 1 }, [3.6, 3.6]],
+  ['a message slows down only if the sky is never empty', { arrival: 1000, next: 1000, toRead: 3 }, [3, 3]],
+  ['a message that is held up does not set the clock', { arrival: 1e6, next: 1e6, toRead: 1 }, [2.2, 2.2]],
+])('%s', (_, run, expected) => expect(secondsOf(run)).toEqual(expected));
