@@ -46,6 +46,6 @@ export async function afterRandomPresses(setup: string, seed: number): Promise<P
 
 /** The run and its story as End would show them. The playhead does not move. */
 export function playOf(state: PlayerState): Play<ProtocolTypes> {
-  const shown = atViewPosition(state);
+  const shown = { ...atViewPosition(state), partlyTold: null };
   return { trace: currentTrace(shown), scenes: toArray(toldRun(shown).telling.scenes), keys: quickRun(shown).keys };
 }

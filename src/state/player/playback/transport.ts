@@ -49,8 +49,8 @@ export function createTransports(
     if (states().some(({ partlyTold }) => partlyTold !== null)) setAll({ partlyTold: null });
   };
   const tick = (elapsedMs: number): boolean => {
-    if (states().some(tellMore)) return true;
-    finishTelling();
+    for (const { get, set } of stores) if (get().partlyTold !== null) set({ partlyTold: tellMore(get()) });
+    if (states().some(({ partlyTold }) => partlyTold !== null)) return true;
     const state = stateOf(states(), 0);
     if (isPlaying()) pass(elapsedMs);
     else if (state.life?.isPaused === false) setAll(lived(state, state.life, elapsedMs * state.speed));

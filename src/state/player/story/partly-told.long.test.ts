@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../engine/kernel/vector';
 import { liveCluster } from '../live/live-fixture';
+import { isPaintingAct } from './partly-told';
 import { currentScene, toldRun } from './told-run';
 
 function afterKill(servers) {
@@ -12,8 +13,12 @@ const leadersIn = (state) =>
   toArray(toldRun(state).telling.scenes).filter(({ claim }) => claim.kind === 'serves').length;
 
 describe('the story of an act', () => {
-  it('is told at once in a small cluster', () => {
-    expect(leadersIn(afterKill(5).get())).toBe(2);
+  it('is told in the frame after the one that paints the act, in a small cluster', async () => {
+    const { get, watch } = afterKill(5);
+    await watch(0.1);
+    expect([currentScene(get()).claim.kind, isPaintingAct(get()), leadersIn(get())]).toEqual(['act.crash', true, 1]);
+    await watch(0.1);
+    expect([isPaintingAct(get()), leadersIn(get())]).toEqual([false, 2]);
   });
 
   it('shows the death first in a large cluster, and plays once the rest is told', async () => {

@@ -5,24 +5,28 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { tellInParts } from '../../../engine/story/telling';
 import type { PlayerState } from '../contract';
 
-/** An act whose long story is still being told. Meanwhile the page shows the act with its sentence, and the playhead waits there. */
+/** An act whose story is not told yet. Meanwhile the page shows the act with its sentence, and the playhead waits there. */
 export interface PartlyTold {
   readonly whole: AnyTrace;
   readonly step: StepIndex;
   /** The part that the page tells for now. */
   readonly beginning: AnyTrace;
-  readonly work: Iterator<void>;
+  /** Null if the story is short enough for one frame. */
+  readonly work: Iterator<void> | null;
+  /** The frames that have begun since the act. The first one only paints it. */
+  readonly frames: number;
 }
 
 /** In a larger cluster, an election has more steps, and each takes longer to tell. */
 const mostProcessesAtOnce = 9;
 
-/** Null if the story of the act at the playhead can be told at once. */
+/** Lets the page paint the act at the playhead before it tells what follows. Null outside Play. */
 export function beginTelling(state: PlayerState): PartlyTold | null {
   const { step, entry, isLive } = state;
   const whole = currentTrace(state);
-  if (!isLive || whole.setup.processes.length <= mostProcessesAtOnce) return null;
-  return { whole, step, beginning: rewind(whole, step + 1), work: tellInParts(whole, entry.story) };
+  if (!isLive) return null;
+  const work = whole.setup.processes.length > mostProcessesAtOnce ? tellInParts(whole, entry.story) : null;
+  return { whole, step, beginning: rewind(whole, step + 1), work, frames: 0 };
 }
 
 /** Any other moment or run needs the whole story, and gets it at once. */
@@ -34,6 +38,13 @@ export function toldTrace(
   return partlyTold?.whole === trace && partlyTold.step === step ? partlyTold.beginning : trace;
 }
 
-/** Tells one more part, and returns whether the playhead must still wait. */
-export const tellMore = (state: PlayerState): boolean =>
-  toldTrace(state) !== currentTrace(state) && state.partlyTold?.work.next().done === false;
+/** Does the work of one frame. Returns null once the playhead need not wait. */
+export function tellMore(state: PlayerState): PartlyTold | null {
+  const { partlyTold } = state;
+  if (partlyTold === null || toldTrace(state) === currentTrace(state)) return null;
+  const { frames, work } = partlyTold;
+  return frames === 0 || work?.next().done === false ? { ...partlyTold, frames: frames + 1 } : null;
+}
+
+/** Whether an act is not on the screen yet. Costly drawing should wait for the next frame. */
+export const isPaintingAct = ({ partlyTold }: PlayerState): boolean => partlyTold !== null && partlyTold.frames <= 1;

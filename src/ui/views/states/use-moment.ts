@@ -4,6 +4,7 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Telling } from '../../../engine/story/telling';
 import type { PlayerState } from '../../../state/player/contract';
+import { isPaintingAct } from '../../../state/player/story/partly-told';
 import { toldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
 import { type Moment, momentOf } from './moment';
@@ -20,6 +21,8 @@ function selectorFor(setup: AnyTrace['setup'], diagrams: readonly Diagram[]): (s
     const trace = currentTrace(state);
     // The store has opened another run, and React has not made its diagrams yet.
     if (trace.setup !== setup) return moment;
+    // An act often takes a rare arrow, and finding its route takes longer than a frame.
+    if (seen !== null && isPaintingAct(state)) return moment;
     const { telling } = toldRun(state);
     if (seen?.step === step && seen.telling === telling) return moment;
     const next = momentOf(trace, step, telling, diagrams);
