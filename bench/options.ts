@@ -17,6 +17,7 @@ export const usualGroups = [
   'keys',
   'pdf',
   'acts',
+  'pace',
   'open',
   'loading',
   'animation',
@@ -34,9 +35,11 @@ export interface Options {
   readonly isQuick: boolean;
   /** Also writes the results to this JSON file. */
   readonly json: string | null;
+  /** The built page of another version, which the group `acts` measures in turn with this one. */
+  readonly against?: string;
 }
 
-export const usage = `npm run bench -- [--only GROUP,...] [--quick] [--json FILE]
+export const usage = `npm run bench -- [--only GROUP,...] [--quick] [--json FILE] [--against FOLDER]
 
 groups: ${groupNames.join(', ')} (without --only: all but lighthouse)`;
 
@@ -57,6 +60,7 @@ function optionOf(word: string, rest: string[], options: Options): Options | nul
   const value = rest.shift();
   if (value === undefined || value === '') return null;
   if (word === '--json') return { ...options, json: value };
+  if (word === '--against') return { ...options, against: value };
   const groups = groupNames.filter((name) => value.split(',').includes(name));
   return word === '--only' && groups.length === value.split(',').length ? { ...options, groups } : null;
 }

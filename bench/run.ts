@@ -25,6 +25,7 @@ import { logFigures } from './groups/logs';
 import { memoryFigures } from './groups/memory';
 import { messageFigures } from './groups/messages';
 import { openFigures } from './groups/open';
+import { paceFigures } from './groups/pace';
 import { pdfFigures } from './groups/pdf';
 import { playFigures } from './groups/play';
 import { ruleFigures } from './groups/rules';
@@ -51,6 +52,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   build: buildFigures,
   frames: frameFigures,
   acts: actFigures,
+  pace: paceFigures,
   messages: messageFigures,
   keys: keyFigures,
   pdf: pdfFigures,
@@ -63,13 +65,14 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   lighthouse: lighthouseFigures,
 };
 
-async function run({ groups: wanted, isQuick, json }: Options): Promise<void> {
+async function run({ groups: wanted, isQuick, json, against }: Options): Promise<void> {
   const busyBefore = loadavg()[0] ?? 0;
   const figures = await withTemporaryFolder(async (folder) => {
     const program = await buildChild(projectRoot, folder);
     let dist: Promise<string> | null = null;
     const bench: Bench = {
       ...{ root: projectRoot, isQuick, folder },
+      against,
       page: () => (dist ??= buildPage(projectRoot, join(folder, 'dist'))),
       measure: (task, input) => inChild(program, task, input),
       say: (text) => process.stderr.write(`${text} ...\n`),

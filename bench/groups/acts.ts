@@ -25,27 +25,41 @@ const clusters: readonly Cluster[] = [
 /** After these, the cluster is healthy again. */
 const round: readonly ButtonId[] = ['kill', 'restore', 'split', 'restore', 'write'];
 
-/** Measures the time from "Kill the leader" to the picture of the dead server, for the first act of a visit. */
+/** The most that a kill may take, as a share of its time in the other version. */
+const goals = { first: 0.6, second: 1 };
+type Delays = Readonly<Record<keyof typeof goals, number>>;
+
+/** Measures the time from "Kill the leader" to the picture of the dead server, for the first two kills of a visit. */
 export async function actFigures(bench: Bench): Promise<readonly Figure[]> {
-  return withBrowser(bench.root, await bench.page(), async (pages) => {
-    const figures: Figure[] = [];
-    for (const entry of entries.filter(({ protocol }) => ['zookeeper', 'raft'].includes(protocol.id))) {
-      const group = `from the act to the picture, ${entry.protocol.id}`;
-      let firstMs: number | null = null;
-      for (const cluster of clusters) {
-        const name = `${cluster.servers} servers, after ${cluster.acts} acts`;
-        bench.say(name);
-        const link = await linkTo(entry, cluster);
-        const times: number[] = [];
-        for (let visit = 0; visit < (bench.isQuick ? 1 : 5); visit++) times.push(await killLeader(pages, link));
-        const value = median(times);
-        firstMs ??= value;
-        const details = [detail('compared with the first', value / firstMs, 'times')];
-        figures.push({ group, name, value, unit: 'ms', goal: atMost(cluster.goalMs), details });
+  const { root, against } = bench;
+  return withBrowser(root, await bench.page(), (own) =>
+    against === undefined ? figuresOf(bench, own) : withBrowser(root, against, (other) => figuresOf(bench, own, other)),
+  );
+}
+
+async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<readonly Figure[]> {
+  const figures: Figure[] = [];
+  for (const entry of entries.filter(({ protocol }) => ['zookeeper', 'raft'].includes(protocol.id)))
+    for (const cluster of clusters) {
+      const group = `from the act to the picture, ${entry.protocol.id}, ${cluster.servers} servers after ${cluster.acts} acts`;
+      bench.say(group);
+      const link = await linkTo(entry, cluster);
+      const [ours, theirs]: [Delays[], Delays[]] = [[], []];
+      for (let visit = 0; visit < (bench.isQuick ? 1 : 5); visit++) {
+        ours.push(await killTwice(own, link));
+        if (other) theirs.push(await killTwice(other, link));
+      }
+      for (const kill of ['first', 'second'] as const) {
+        const value = median(ours.map((delays) => delays[kill]));
+        figures.push({ group, name: `${kill} kill`, value, unit: 'ms', goal: atMost(cluster.goalMs), details: [] });
+        if (other === undefined) continue;
+        const before = median(theirs.map((delays) => delays[kill]));
+        const details = [detail('against', before, 'ms')];
+        const name = `${kill} kill, against the other version`;
+        figures.push({ group, name, value: value / before, unit: 'times', goal: atMost(goals[kill]), details });
       }
     }
-    return figures;
-  });
+  return figures;
 }
 
 async function linkTo(entry: ProtocolEntry, { servers, acts }: Cluster): Promise<string> {
@@ -63,12 +77,17 @@ async function linkTo(entry: ProtocolEntry, { servers, acts }: Cluster): Promise
   return made.link;
 }
 
-async function killLeader(pages: Pages, link: string): Promise<number> {
+async function killTwice(pages: Pages, link: string): Promise<Delays> {
   const page = await pages.page(async () => undefined, link);
   await page.waitForLoadState('networkidle');
-  await atRest(page);
-  await page.getByTestId('act-kill').focus();
-  const delay = await delayOfKey(page, 'Enter', '[data-life=down]');
+  const kill = async (shows: string): Promise<number> => {
+    await atRest(page);
+    await page.getByTestId('act-kill').focus();
+    return delayOfKey(page, 'Enter', shows);
+  };
+  const first = await kill('[data-life=down]');
+  await page.keyboard.press('End');
+  const second = await kill('[data-life=down] ~ [data-life=down]');
   await closePage(page);
-  return delay;
+  return { first, second };
 }
