@@ -41,10 +41,13 @@ describe('the costs of a write', () => {
         <Costs measured={measured} />
       </WordsContext>,
     );
-    // A service writes with the protocol that it builds on. Sagas, TCC and the outbox have no single write to compare.
-    const compared = entries.filter(({ replaces, portrait }) => !replaces && portrait.catalogue !== 'sagas');
-    expect(markup.match(/data-testid="costs-/g)).toHaveLength(compared.length);
+    expect(markup.match(/data-testid="costs-/g)).toHaveLength(measured.length);
     expect(markup).not.toMatch(/>[\w-]+\.[\w.-]+<|undefined|\{/);
+  });
+
+  it('are counted for every variant of consensus and of atomic commit', () => {
+    const ids = 'zookeeper raft paxos multi-paxos fast-paxos paxos-commit two-phase-commit three-phase-commit';
+    expect(measured.map(({ entry }) => entry.protocol.id)).toEqual(expect.arrayContaining(ids.split(' ')));
   });
 
   it('leave out a protocol that does not say how to count them', async () => {

@@ -79,7 +79,8 @@ describe('completion', () => {
     const examples = words('help', { entry, trace, world });
     expect(words(' ? ', { entry, trace, world })).toEqual(examples);
     const verbs = examples.map((line) => line.split(' ')[0]);
-    expect(verbs).toEqual(expect.arrayContaining(['crash', 'partition', 'run', 'expect']));
+    const split = world.processes.length > 2 ? 'partition' : 'cut';
+    expect(verbs).toEqual(expect.arrayContaining(['crash', split, 'run', 'expect']));
     expect(examples.length).toBeGreaterThan(20);
     for (const line of examples) expect(readCommand(line, entry, trace)).toMatchObject({ ok: true });
   });

@@ -1,10 +1,11 @@
+import type { Dialect } from '../../../engine/kernel/dialect';
 import { processId } from '../../../engine/kernel/ids';
 import { plainDialect } from '../../shared/plain';
 import { definition, type PingPong } from '../model/protocol';
 
 const player = (id: number, name: string) => ({ id: processId(id), name, kind: 'player', stable: null }) as const;
 
-export const dialect = plainDialect<PingPong>(
+const plain = plainDialect<PingPong>(
   { protocol: 'ping-pong', processes: [player(1, 'Ann'), player(2, 'Bob')], config: null },
   {
     states: Object.keys(definition.states),
@@ -12,3 +13,11 @@ export const dialect = plainDialect<PingPong>(
     expectation: { form: 'PROCESS STATE', example: 'Ann idle', help: 'ping-pong.scenario.help.state' },
   },
 );
+
+export const dialect: Dialect<PingPong> = {
+  ...plain,
+  // A command can name a role, as in `crash caller`. The first one is the leader.
+  roles: { caller: () => processId(1) },
+  // For the examples of the help: what that role sends, receives, starts and reaches in a run with one request.
+  samples: { message: 'PING', answer: 'PONG', timer: 'timeout', milestone: 'answered' },
+};

@@ -1,4 +1,4 @@
-import { type ProcessId, processId, type RequestId } from '../../../engine/kernel/ids';
+import { milliseconds, type ProcessId, processId, type RequestId } from '../../../engine/kernel/ids';
 import type { BootInput, Effect, Protocol } from '../../../engine/kernel/protocol';
 import { isRunning, type World } from '../../../engine/kernel/world';
 import { chartEvent, chartOf, type Place, start, step } from '../../shared/machine';
@@ -9,6 +9,7 @@ export interface PingPong extends PlainProtocol {
   stable: null;
   message: { readonly type: 'PING' | 'PONG' };
   request: 'ping';
+  timer: 'timeout';
   milestone: 'answered';
   config: null;
   kind: 'player';
@@ -28,32 +29,42 @@ const send = (to: ProcessId, type: 'PING' | 'PONG'): Effect<PingPong> => ({
   ...{ type: 'send', to, connection: null, message: { type } },
 });
 
+const reply = ({ request }: Player, result: PingPong['result']): readonly Effect<PingPong>[] =>
+  request === null ? [] : [{ type: 'reply', request, result }];
+
+const patience = milliseconds(100);
+
 const actions = {
   ping: (player: Player, { id }: { readonly id: RequestId }): Turn => [
     { ...player, request: id, pings: player.pings + 1 },
-    [send(player.other, 'PING')],
+    [send(player.other, 'PING'), { type: 'startTimer', timer: 'timeout', between: [patience, patience] }],
   ],
   pong: (player: Player): Turn => [
     player,
     [{ type: 'because', rule: 'answer-every-ping', facts: { from: player.other } }, send(player.other, 'PONG')],
   ],
-  finish: (player: Player): Turn => {
-    const done: Effect<PingPong> = { type: 'reach', milestone: 'answered', facts: { from: player.other } };
-    const result = { error: null, value: 'PONG' };
-    const { request } = player;
-    const next = { ...player, request: null, pongs: player.pongs + 1 };
-    return [next, request === null ? [done] : [{ type: 'reply', request, result }, done]];
-  },
+  finish: (player: Player): Turn => [
+    { ...player, request: null, pongs: player.pongs + 1 },
+    [
+      { type: 'stopTimer', timer: 'timeout' },
+      ...reply(player, { error: null, value: 'PONG' }),
+      { type: 'reach', milestone: 'answered', facts: { from: player.other } },
+    ],
+  ],
+  giveUp: (player: Player): Turn => [{ ...player, request: null }, reply(player, { error: 'TIMEOUT', value: null })],
 };
 
-/** The chart of both processes. A PONG that nobody waits for is ignored. */
+/** The chart of both processes. An event has the name of its message or timer. A PONG that nobody waits for is ignored. */
 export const definition = {
   id: 'player',
   initial: 'idle',
   on: { PING: { actions: 'pong' } },
   states: {
     idle: { meta: { source: 'this example' }, on: { request: { target: 'waiting', actions: 'ping' } } },
-    waiting: { meta: { source: 'this example' }, on: { PONG: { target: 'idle', actions: 'finish' } } },
+    waiting: {
+      meta: { source: 'this example' },
+      on: { PONG: { target: 'idle', actions: 'finish' }, timeout: { target: 'idle', actions: 'giveUp' } },
+    },
   },
 };
 
