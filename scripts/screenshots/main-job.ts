@@ -8,12 +8,12 @@ const size = { width: 960, height: 600 };
 const frameMs = 100;
 const mostFrames = 400;
 
-/** A GIF file: the leader sends heartbeats, the user kills it, and the others elect a new one. */
+/** A GIF file at the page's own pace: the leader sends heartbeats, the user kills it, and the others elect a new one. */
 export async function filmMainJob(page: Page): Promise<Uint8Array> {
   await openLiving(page);
   const frames: Buffer[] = [];
-  const film = async (count: number, speed = 1): Promise<void> => {
-    for (let i = 0; i < count; i++) frames.push(await frameAfter(page, frameMs * speed));
+  const film = async (count: number): Promise<void> => {
+    for (let i = 0; i < count; i++) frames.push(await frameAfter(page, frameMs));
   };
   await film(22);
   await page.getByTestId('act-kill').hover();
@@ -22,9 +22,9 @@ export async function filmMainJob(page: Page): Promise<Uint8Array> {
   await page.mouse.move(0, 0);
   while (!(await page.getByTestId('claim').innerText()).includes('leads epoch 2')) {
     if (frames.length > mostFrames) throw new Error('No server leads epoch 2.');
-    await film(1, 3);
+    await film(1);
   }
-  await film(16);
+  await film(25);
   const samples = Buffer.concat(frames.filter((_, i) => i % 20 === 0));
   const encoder = gifEncoder(size.width, size.height, commonColours(samples, unchanged));
   for (const frame of frames) encoder.add(new Uint8ClampedArray(frame), frameMs);
