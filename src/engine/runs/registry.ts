@@ -5,6 +5,8 @@ import type { Parts } from '../scenario/parts';
 export interface Registry {
   readonly entries: readonly ProtocolEntry[];
   readonly scenarios: readonly ScenarioSource[];
+  /** The ids of the scenarios that the tabs of Play open, with their variants. */
+  readonly tabRuns?: readonly string[];
   /** Loads one more protocol with its texts, and returns the larger registry. Without this, no other protocol exists. */
   readonly load?: (protocol: string, language: 'en' | 'zh-CN') => Promise<Registry>;
 }

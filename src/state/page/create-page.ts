@@ -15,6 +15,7 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
   const language = rememberedLanguage(memory) ?? run.language;
   const isWorkbench = run.isWorkbench || memory.read('workbench') === 'on';
   first.getState().setManner({ language, isWorkbench });
+  first.setState({ explainsEveryStep: memory.read('explain') === 'on' });
   let isMoving = false;
   const page = createStore<Page>()((set, get) => {
     const setManner = (manner: Partial<Manner>): void => {
@@ -70,6 +71,9 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
         }
       },
     };
+  });
+  first.subscribe(({ explainsEveryStep: isOn }, before) => {
+    if (isOn !== before.explainsEveryStep) memory.write('explain', isOn ? 'on' : 'off');
   });
   // A command or Redo can open another run, too.
   first.subscribe((state, before) => {

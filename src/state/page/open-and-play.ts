@@ -34,6 +34,12 @@ export function playFromStart(player: PlayerStore, scenario: ScenarioSource): vo
   playOpened(player);
 }
 
+/** Plays a scenario that the user has asked about. It is explained even if a tab has it too. */
+export function explainFromStart(player: PlayerStore, scenario: ScenarioSource): void {
+  playFromStart(player, scenario);
+  player.setState({ explainsScript: true });
+}
+
 /** Plays a run that has just been opened, from where its story begins. */
 export function playOpened(player: PlayerStore): void {
   const { scenario, play, pause, isWorkbench } = player.getState();

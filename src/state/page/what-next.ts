@@ -2,18 +2,19 @@ import { foundId } from '../../engine/findings/found-id';
 import { runLimits } from '../../engine/kernel/limits';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { type Claim, lifeOf, type Story, type WhatIf } from '../../engine/kernel/story';
+import { type Claim, isWhatIf, lifeOf, type Story, type WhatIf } from '../../engine/kernel/story';
 import { last } from '../../engine/kernel/vector';
 import { hasCutLink, nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { isByHandNow } from '../player/acts/by-hand';
 import type { PlayerState } from '../player/contract';
+import { headlineScene } from '../player/story/played-run';
 import { currentScene, toldRun } from '../player/story/told-run';
 
-/** The question that follows from the current sentence. Null in a run with as many steps as possible, because it takes no act. */
+/** The question that follows from the headline. Null in a run with as many steps as possible, because it takes no act. */
 export function nextQuestion(state: PlayerState): Claim['next'] {
-  const scene = currentScene(state);
+  const scene = headlineScene(state);
   if (scene === null || state.step + 1 >= runLimits.steps) return null;
   // Its answer would be a future, and the user chooses that.
   if (isByHandNow(state)) return null;
@@ -21,14 +22,17 @@ export function nextQuestion(state: PlayerState): Claim['next'] {
   if (worldAtPlayhead(state).setup.code) return null;
   // A run of the checker has its own next act.
   if (state.scenario.id.startsWith(foundId) && state.step < state.scriptEnd) return null;
-  return scene.claim.next ?? questionAtEnd(state);
+  // The last sentence knows best what to try next, even if a key sentence covers it.
+  const onward = isAtLastScene(state) ? currentScene(state)?.claim.next : null;
+  return onward && isWhatIf(onward) ? onward : (scene.claim.next ?? questionAtEnd(state));
 }
 
 /** What to try next, whatever the sentence asks. Null before the last sentence. */
 export function questionAtEnd(state: PlayerState): WhatIf | null {
-  const isLast = currentScene(state) === last(toldRun(state).telling.scenes);
-  return isLast ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null;
+  return isAtLastScene(state) ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null;
 }
+
+const isAtLastScene = (state: PlayerState): boolean => currentScene(state) === last(toldRun(state).telling.scenes);
 
 /**
  * At the end of a run that has no question of its own: what to repair, to break or to ask for next. The same object each time, because a

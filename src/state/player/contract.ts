@@ -36,6 +36,13 @@ export interface PlayerState extends MadeRun, View, Manner {
   readonly isPlaying: boolean;
   /** Whether Play shows this run. There it has no end: the cluster goes on after its story, and playing never rewinds. */
   readonly isLive: boolean;
+  readonly isTalk: boolean;
+  /** The user's choice of the slow pace, for every run. */
+  readonly explainsEveryStep: boolean;
+  /** Whether this run has the slow pace until the user acts. */
+  readonly explainsScript: boolean;
+  /** The user has stepped to this sentence. So it shows even at the end of a story that rests on an earlier one. */
+  readonly isAtSentence: boolean;
   /** The time after the end of the story. It does not count as playing, and the playhead stays. */
   readonly life: Life | null;
   readonly partlyTold: PartlyTold | null;
@@ -115,6 +122,8 @@ export interface PlayerActions {
   toStart(): void;
   toEnd(): void;
   setSpeed(speed: number): void;
+  /** Chooses the slow pace for every run, or the quick one, which then also holds for the script of this run. */
+  setExplaining(isOn: boolean): void;
   select(selection: Selection | null): void;
   setActedOn(selection: Selection | null): void;
   chooseBranch(id: number): void;

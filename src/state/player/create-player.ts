@@ -18,6 +18,7 @@ import { createScenes } from './playback/scenes';
 import { createTransports, type Store } from './playback/transport';
 import { fresh, newRun, resting, storeOver } from './player-state';
 import { headingIn } from './story/heading';
+import { needsExplaining } from './story/pace';
 
 /** Creates a player at the beginning of a scenario, by default the first known one. It is paused. */
 export function createPlayer(
@@ -48,7 +49,7 @@ export function playerOf(
       ...resting,
       language,
       isWorkbench,
-      ...newRun(run, language),
+      ...newRun(run, language, registry),
       ...createLooking(store),
       ...createScenes(store),
       ...transport,
@@ -97,7 +98,7 @@ function createActingAndOpening(store: Store, first: Registry) {
       get().pause();
       const opened = openScenario(scenario, registry);
       if (!opened.ok) return store.set({ notice: null, problem: opened.problem });
-      store.set({ ...newRun(opened, get().language), ...remembering(get(), get().title) });
+      store.set({ ...newRun(opened, get().language, registry), ...remembering(get(), get().title) });
     },
     show: (run, view) => {
       get().pause();
@@ -106,6 +107,7 @@ function createActingAndOpening(store: Store, first: Registry) {
         ...fresh,
         ...run,
         ...{ scenario: anew(scenario), ...headingIn(scenario, get().language) },
+        explainsScript: needsExplaining(scenario, registry),
         commandLog: commandsAfter(currentTrace(run), scriptEnd, entry, longestLog),
         ...view,
         ...remembering(get(), get().title),

@@ -1,5 +1,6 @@
 import type { StepIndex } from '../../engine/kernel/ids';
 import type { OpenRun } from '../../engine/runs/opening';
+import type { Registry } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import { beforeFirst, instantOf, lastStep } from '../../engine/runs/timeline';
 import type { Remembered } from './branches/history';
@@ -7,6 +8,7 @@ import type { Language, Player, PlayerState } from './contract';
 import { furthestAfter } from './playback/furthest';
 import type { Store } from './playback/transport';
 import { headingIn } from './story/heading';
+import { needsExplaining } from './story/pace';
 
 /** Gives a part of the player access to the state. Each change except a frame shows immediately in lists. */
 export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => void): Store => ({
@@ -14,7 +16,7 @@ export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => 
   set: (changes) =>
     set({
       throttled: null,
-      ...(endsLife(changes) && { life: null }),
+      ...(endsLife(changes) && { life: null, isAtSentence: false }),
       ...(changes.isPlaying === false && { partlyTold: null }),
       ...dated(changes, get().step),
       seen: seenAfter(changes, get()),
@@ -43,6 +45,8 @@ export const resting = {
   actedOn: null,
   isPlaying: false,
   isLive: false,
+  isTalk: false,
+  explainsEveryStep: false,
   life: null,
   partlyTold: null,
   running: null,
@@ -61,6 +65,7 @@ export const resting = {
 export const newRun = (
   { entry, scenario, trace, notes, problem }: OpenRun,
   language: Language,
+  registry: Registry,
 ): Remembered & Pick<PlayerState, keyof typeof fresh | 'seen'> => ({
   entry,
   scenario,
@@ -73,9 +78,15 @@ export const newRun = (
   step: beforeFirst,
   seen: lastStep(trace),
   furthest: {},
+  explainsScript: needsExplaining(scenario, registry),
   ...fresh,
   problem,
 });
 
 /** The default view of a run. */
-export const fresh = { selection: null, notice: null, problem: null } as const satisfies Partial<PlayerState>;
+export const fresh = {
+  selection: null,
+  notice: null,
+  problem: null,
+  isAtSentence: false,
+} as const satisfies Partial<PlayerState>;

@@ -13,7 +13,7 @@ import { stepAt } from '../../engine/runs/timeline';
 import type { Interval } from '../../engine/story/pacing';
 import type { Player, PlayerState } from './contract';
 import type { Life } from './live/life';
-import { toldRun } from './story/told-run';
+import { playedRun } from './story/played-run';
 
 export type Position = Pick<MadeRun, 'branches' | 'branch' | 'step' | 'playhead'>;
 
@@ -89,5 +89,5 @@ export function currentRush(state: PlayerState): Interval | null {
     return rush !== null && !life.isPaused && life.playhead >= rush.from ? rush : null;
   }
   if (!isPlaying || running !== null) return null;
-  return toldRun(state).reading.rushes.find(({ from, to }) => from <= playhead && playhead < to) ?? null;
+  return playedRun(state).reading.rushes.find(({ from, to }) => from <= playhead && playhead < to) ?? null;
 }

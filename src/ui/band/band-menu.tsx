@@ -1,8 +1,9 @@
-import { type JSX, useRef } from 'react';
+import { type CSSProperties, type JSX, useRef } from 'react';
 import { Select } from '../controls';
 
 interface BandMenuProps<Value> {
   readonly label: string;
+  readonly style?: CSSProperties;
   readonly value: Value;
   readonly values: readonly Value[];
   say(value: Value): string;

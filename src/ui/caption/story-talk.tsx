@@ -10,7 +10,7 @@ import type { PlayerState } from '../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useInvitation } from '../actions/by-hand/use-invitation';
 import { useLayout } from '../layout/use-layout';
-import { useScene, useStoryMeasures } from '../layout/use-story';
+import { useHeadlineScene, useScene, useStoryMeasures } from '../layout/use-story';
 import { shownTally } from '../stage/places-of';
 import { sayingBeside } from '../stage/saying';
 import { useAsked } from './asking';
@@ -61,13 +61,14 @@ function SceneTalk({
     () => shownTally(talliesIn?.(getState()) ?? getState().entry.story.tallies(world), scene.claim),
     [getState, talliesIn, world, scene.claim],
   );
-  const terms = useTerms(scene, tally);
+  const headline = useHeadlineScene() ?? scene;
+  const terms = useTerms(headline, tally);
   const [help, show] = useState<Help | null>(null);
   const runId = usePlayer(({ scenario }) => scenario.id);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other terms
   useEffect(() => () => show(null), [runId]);
   const hasUndo = useHasUndo() && asked === null;
-  const told = <Told scene={scene} tally={tally} more={more} terms={terms} />;
+  const told = <Told scene={scene} headline={headline} tally={tally} more={more} terms={terms} />;
   return (
     <HelpContext value={useMemo(() => ({ help, show }), [help])}>
       <div
@@ -98,6 +99,7 @@ function SceneTalk({
 
 interface ToldProps {
   readonly scene: Scene;
+  readonly headline: Scene;
   readonly tally: Tally | null;
   readonly more: number;
   readonly terms: readonly Term[];
@@ -106,7 +108,7 @@ interface ToldProps {
 /** With the gap before it, in ems. */
 const undoWidth = 4.5;
 
-function Told({ scene, tally, more, terms }: ToldProps): JSX.Element {
+function Told({ scene, headline, tally, more, terms }: ToldProps): JSX.Element {
   const measures = useStoryMeasures();
   const { boxes, fonts } = useLayout();
   const hasQuorumLine = boxes.quorum.height > 0;
@@ -120,7 +122,7 @@ function Told({ scene, tally, more, terms }: ToldProps): JSX.Element {
   const heading = useRunHeading();
   // The header names a single run, but a projector has none. The halves of a pair have their titles already.
   const isPair = usePair((pair) => pair !== null);
-  const { claim, reason: because } = useInvitation(scene);
+  const { claim, reason: because } = useInvitation(headline);
   const clockNote = useClockNote();
   const reason = hasQuorumLine ? because : (clockNote ?? because);
   const saying = sayingBeside(claim, reason, measures, {
@@ -130,7 +132,7 @@ function Told({ scene, tally, more, terms }: ToldProps): JSX.Element {
   // Without a reason, a phone cannot pass the end of a long claim on to it.
   const shown =
     isWide && isSummed && saying.claim !== claim ? { ...saying, claim, claimFit: 'double' as const } : saying;
-  const uses = useTermUses(scene, shown, terms);
+  const uses = useTermUses(headline, shown, terms);
   const onward = <Onward isOver={isOver} />;
   const end = isSummed && <RunEnd summary={summary}>{onward}</RunEnd>;
   return (

@@ -4,11 +4,11 @@ import { usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from './reduced-motion';
 
 /** Chooses what follows the last sentence: a live cluster, a loop of heartbeats, or nothing. */
-export function useLife(kind: 'live' | 'heartbeats' | 'none'): void {
+export function useLife(kind: 'live' | 'heartbeats' | 'none', isTalk = false): void {
   const player = usePlayerStore();
   const isCalm = useReducedMotion();
   useLayoutEffect(
-    () => (kind === 'none' ? undefined : keepAlive(player, { isLive: kind === 'live', isCalm })),
-    [kind, isCalm, player],
+    () => (kind === 'none' ? undefined : keepAlive(player, { isLive: kind === 'live', isTalk, isCalm })),
+    [kind, isTalk, isCalm, player],
   );
 }

@@ -3,16 +3,16 @@ import type { Scene } from '../../engine/story/telling';
 import { usePair } from '../../state/page/use-page';
 import type { PlayerState } from '../../state/player/contract';
 import { hasEnded } from '../../state/player/playback/transport';
-import { headlineScene } from '../../state/player/story/played-run';
-import { currentScene, type ToldRun, toldRun } from '../../state/player/story/told-run';
+import { headlineScene, playedRun } from '../../state/player/story/played-run';
+import { currentScene, type ToldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore, useRun } from '../../state/player/use-player';
 import { type Measures, measure } from './measures';
 
 export const MeasuresContext = createContext<Measures>(measure({ width: 1440, height: 900 }, false));
 export const useStoryMeasures = (): Measures => use(MeasuresContext);
 
-/** The current run as a story. The object stays the same until the run, its notes or the language change. */
-export const useToldRun = (): ToldRun => usePlayer(toldRun);
+/** The current run as a story, with the clock of the player. The object stays the same until the run, its notes, the pace or the language change. */
+export const useToldRun = (): ToldRun => usePlayer(playedRun);
 
 /** The current scene: what the page says now. Null before anything has happened. */
 export const useScene = (): Scene | null => usePlayer(currentScene);

@@ -27,7 +27,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
     kind,
     parts: { ...useRunParts(kind), shortcuts: true, controls: 'buttons' },
   });
-  useLife('live');
+  useLife('live', isPresenting);
   const Tools = useAddOns()?.Tools;
   const buttons =
     kind === 'projector' ? (

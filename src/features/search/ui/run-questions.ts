@@ -11,7 +11,8 @@ import type { AnyTrace, AnyWorld } from '../../../engine/runs/any-trace';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { lastCallSentences } from '../../../engine/story/call-text';
 import { type Said, saidUntil } from '../../../engine/story/said';
-import { currentScene, toldRun } from '../../../state/player/story/told-run';
+import { headlineScene } from '../../../state/player/story/played-run';
+import { toldRun } from '../../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { ask } from '../../../ui/caption/asking';
 import { useExplainer } from '../../../ui/caption/explainer-context';
@@ -31,7 +32,7 @@ export function useRunQuestions(query: string): readonly (Question | Said)[] {
   const trace = usePlayer(currentTrace);
   const world = usePlayer(worldAtPlayhead);
   const { telling } = usePlayer(toldRun);
-  const claim = usePlayer(currentScene)?.claim ?? null;
+  const claim = usePlayer(headlineScene)?.claim ?? null;
   const story = usePlayer(({ entry }) => entry.story);
   const isWithSaid = isAboutRun(query);
   const find = useMemo(() => {
@@ -77,7 +78,7 @@ const healing = { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'
 /** The commands behind the what-if that the page offers now, if the user asks the same: "What if the network heals?" */
 export function useOffered(query: string): readonly string[] {
   const t = useWords();
-  const next = usePlayer(currentScene)?.claim.next ?? null;
+  const next = usePlayer(headlineScene)?.claim.next ?? null;
   const isCut = hasCutLink(usePlayer(worldAtPlayhead));
   return useMemo(
     () => [next, isCut ? healing : null].flatMap((each) => offeredBy(each, t)(query)),

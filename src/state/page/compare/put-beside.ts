@@ -6,7 +6,7 @@ import type { PlayerStore } from '../../player/contract';
 import { startOfStories, startOfStory } from '../../player/playback/beginning';
 import type { PageStore } from '../contract';
 import { currentState } from '../current-run';
-import { isStartByHand, playFromStart } from '../open-and-play';
+import { explainFromStart, isStartByHand } from '../open-and-play';
 import { partedAt, twinsIn } from './differences';
 import { joinRuns } from './lock-step';
 import type { Pair } from './pair';
@@ -62,7 +62,7 @@ export function openBeside(page: PageStore, source: ScenarioSource, workshop: Wo
  */
 export function openWithPartner(page: PageStore, source: ScenarioSource, workshop: Workshop): void {
   page.getState().moveOn((first) => {
-    playFromStart(first, source);
+    explainFromStart(first, source);
     return {};
   });
   const partner = besideOf(source, workshop.registry);

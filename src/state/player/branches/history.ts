@@ -72,7 +72,20 @@ function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
 }
 
 export function runOf(state: PlayerState) {
-  const { entry, scenario, title, summary, notes, scriptEnd, furthest } = state;
+  const { entry, scenario, title, summary, notes, scriptEnd, furthest, explainsScript } = state;
   const { branches, branch, playhead, step } = newsOf(state.life) ?? state;
-  return { entry, scenario, title, summary, notes, scriptEnd, branches, branch, playhead, step, furthest };
+  return {
+    entry,
+    scenario,
+    title,
+    summary,
+    notes,
+    scriptEnd,
+    branches,
+    branch,
+    playhead,
+    step,
+    furthest,
+    explainsScript,
+  };
 }

@@ -9,14 +9,18 @@ import { clusterStatus } from './cluster-status';
 export interface LifeOptions {
   /** As in `PlayerState`. Without it, only heartbeats follow the story. */
   readonly isLive?: boolean;
+  readonly isTalk?: boolean;
   /** The user prefers less motion, so a loop of heartbeats never starts by itself. */
   readonly isCalm?: boolean;
 }
 
 /** Lets the cluster live whenever playing or an act ends the story. The result puts it to rest, and keeps its news. */
-export function keepAlive(player: PlayerStore, { isLive = false, isCalm = false }: LifeOptions = {}): () => void {
+export function keepAlive(
+  player: PlayerStore,
+  { isLive = false, isTalk = false, isCalm = false }: LifeOptions = {},
+): () => void {
   let isKept = true;
-  player.setState({ isLive });
+  player.setState({ isLive, isTalk });
   const goOn = (): void => {
     const state = player.getState();
     const isAtAlarm = isLive && isBroken(currentTrace(state), state.step);

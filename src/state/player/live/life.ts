@@ -1,4 +1,4 @@
-import { instant } from '../../../engine/kernel/ids';
+import { instant, type StepIndex } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep, stepAt } from '../../../engine/runs/timeline';
 import { instantAt, lengthOf, type Scale, secondAt } from '../../../engine/story/reading';
@@ -13,7 +13,9 @@ import { scaleOf } from './stretch-scale';
 
 /** A moment after the end of a story. Its branches are copies, which nothing saves or exports. */
 export interface Life extends Position {
-  readonly stretch: Scale & Pick<LiveStretch, 'trace' | 'again' | 'rush' | 'quietSince'>;
+  readonly stretch: Scale & (LiveStretch | Pick<LiveStretch, 'trace' | 'again' | 'rush' | 'quietSince'>);
+  /** The last step before the first stretch. */
+  readonly storyEnd: StepIndex;
   /** Where the stretch before it has ended. Null in the first one. */
   readonly before: Position | null;
   readonly isPaused: boolean;
@@ -29,7 +31,7 @@ export function lifeAfter(state: PlayerState): Life | null {
   const run = currentTrace(state);
   if (livesOn(state)) {
     const stretch = firstStretch(state.entry)(run);
-    return stretch && lifeIn({ ...stretch, ...scaleOf(stretch, state) }, state);
+    return stretch && lifeIn({ ...stretch, ...scaleOf(stretch, state, state.step) }, state);
   }
   const loop = heartbeatLoop(run, state.entry);
   return loop && lifeIn({ ...loop, rush: null, quietSince: state.playhead }, state);
@@ -41,10 +43,18 @@ const lifeIn = (stretch: Life['stretch'], { branches, branch, step, playhead }: 
   step,
   playhead,
   stretch,
+  storyEnd: step,
   before: null,
   isPaused: false,
   halt: null,
 });
+
+/** The same moment, with the clock of the pace that the player has now. */
+export function repaced(state: PlayerState): Life | null {
+  const { life } = state;
+  if (life === null || !('rounds' in life.stretch)) return life;
+  return { ...life, stretch: { ...life.stretch, ...scaleOf(life.stretch, state, life.storyEnd) } };
+}
 
 /** One frame. It changes only `life`, unless a property breaks: then the copy becomes the run, and stops there. */
 export function lived(state: PlayerState, life: Life, wallMs: number): Partial<PlayerState> {
@@ -67,5 +77,6 @@ function afterStretch(state: PlayerState, life: Life): Partial<PlayerState> {
   const next = stretchAfter(trace, quietSince, state.entry);
   if (next === null || (next.again === null && end.step - state.step >= mostUnattendedSteps))
     return { life: { ...life, ...end, isPaused: true, halt: next === null ? 'idle' : 'long' } };
-  return { life: { ...lifeIn({ ...next, ...scaleOf(next, state) }, end), before: end } };
+  const { storyEnd } = life;
+  return { life: { ...lifeIn({ ...next, ...scaleOf(next, state, storyEnd) }, end), storyEnd, before: end } };
 }

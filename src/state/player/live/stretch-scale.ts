@@ -1,33 +1,58 @@
 import { createTranslator } from '../../../engine/i18n/translator';
-import { instant } from '../../../engine/kernel/ids';
+import type { Instant, StepIndex } from '../../../engine/kernel/ids';
 import { lowerBound, slice } from '../../../engine/kernel/vector';
 import { legsOf } from '../../../engine/story/pacing';
+import { lengthened, shortestSentence } from '../../../engine/story/quick-pace';
 import { type Scale, usualLatency } from '../../../engine/story/reading';
-import { tell } from '../../../engine/story/telling';
+import { type Scene, type Telling, tell } from '../../../engine/story/telling';
+import { withTrace } from '../branches/branches';
 import type { PlayerState } from '../contract';
-import { secondsToRead } from '../story/told-run';
+import { playsQuickly } from '../story/pace';
+import { liveHeadline } from '../story/played-run';
+import { secondsToRead, toldRun } from '../story/told-run';
 import type { LiveStretch } from './live-stretch';
 
 /** Keeps the scale growing, even between two steps that follow each other at once. */
 const shortestLeg = 0.02;
 
 /** The clock of somebody who watches every round of a stretch. No sentence goes before there was time to read it. */
-export function scaleOf(stretch: LiveStretch, { entry, language }: Pick<PlayerState, 'entry' | 'language'>): Scale {
+export function scaleOf(stretch: LiveStretch, state: PlayerState, storyEnd: StepIndex): Scale {
   const { trace, from, to, rounds } = stretch;
-  const { scenes } = tell(trace, entry.story);
-  const said = [...slice(scenes, Math.max(0, lowerBound(scenes, ({ at }) => at > from) - 1))];
-  const ends = [...said.slice(1).map(({ at }) => at), to];
-  const [seconds, instants] = [[0], [from]];
-  for (const [i, end] of ends.entries()) {
-    const legs = legsOf({ from: instant(ends[i - 1] ?? from), to: end }, rounds, usualLatency(trace));
-    // The last sentence stays, and gets its time in the next stretch.
-    const scene = i + 1 < said.length ? said[i] : undefined;
-    const toRead = scene === undefined ? 0 : secondsToRead(scene, createTranslator(language));
-    const toWatch = legs.reduce((sum, { least }) => sum + Math.max(least, shortestLeg), 0);
-    for (const leg of legs) {
-      seconds.push((seconds.at(-1) ?? 0) + Math.max(leg.least, shortestLeg) * Math.max(1, toRead / toWatch));
-      instants.push(leg.to);
-    }
-  }
-  return { seconds, instants };
+  const scenes = scenesFrom(from, tell(trace, state.entry.story));
+  // Without a new sentence, both paces are the same, and the copy needs no key scenes.
+  const isQuick = scenes.length > 1 && playsQuickly(state);
+  const said = isQuick ? headlinesIn(stretch, state, storyEnd) : scenes;
+  const words = createTranslator(state.language);
+  const legs = said.flatMap((scene, i) => {
+    const next = said[i + 1];
+    const own = legsOf({ from: i === 0 ? from : scene.at, to: next?.at ?? to }, rounds, usualLatency(trace));
+    // The last sentence gets its time in the next stretch. A new key sentence cannot wait, because the end would replace it.
+    const stays = next === undefined && (!isQuick || i === 0);
+    return lengthened(
+      own
+        .filter((leg) => !isQuick || leg.to > leg.from)
+        .map((leg) => ({
+          ...leg,
+          seconds: Math.max(leg.least, shortestLeg),
+          isStill: isQuick && leg.kind !== 'round',
+        })),
+      stays ? 0 : Math.max(secondsToRead(scene, words), isQuick ? shortestSentence : 0),
+    );
+  });
+  const seconds = [0];
+  for (const leg of legs) seconds.push((seconds.at(-1) ?? 0) + leg.seconds);
+  return { seconds, instants: [from, ...legs.map((leg) => leg.to)] };
+}
+
+/** The scene that shows at an instant, and all later ones. */
+const scenesFrom = (from: Instant, { scenes }: Telling): readonly Scene[] => [
+  ...slice(scenes, Math.max(0, lowerBound(scenes, ({ at }) => at > from) - 1)),
+];
+
+/** Each headline of a stretch, with the instant at which it appears. */
+function headlinesIn({ trace, from }: LiveStretch, state: PlayerState, storyEnd: StepIndex): readonly Scene[] {
+  const copy = { ...state, branches: withTrace(state.branches, state.branch, trace) };
+  return scenesFrom(from, toldRun(copy).telling)
+    .map((scene) => ({ ...scene, claim: liveHeadline(scene, copy, storyEnd).claim }))
+    .filter(({ claim }, i, all) => claim !== all[i - 1]?.claim);
 }

@@ -2,6 +2,7 @@ import { fastest, slowest } from '../../../engine/runs/limits';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, instantOf, lastStep, stepAt } from '../../../engine/runs/timeline';
 import type { PlayerActions, PlayerState } from '../contract';
+import { repaced } from '../live/life';
 import { headingIn } from '../story/heading';
 import type { Store } from './transport';
 
@@ -9,6 +10,10 @@ import type { Store } from './transport';
 export function createLooking({ get, set }: Store) {
   return {
     setSpeed: (speed) => set({ speed: Math.min(fastest, Math.max(slowest, speed)) }),
+    setExplaining: (isOn) => {
+      const pace = { explainsEveryStep: isOn, explainsScript: false };
+      set({ ...pace, life: repaced({ ...get(), ...pace }) });
+    },
     select: (selection) => set({ selection }),
     setActedOn: (actedOn) => set({ actedOn }),
     chooseBranch: (branch) => set(onBranch(get(), branch)),

@@ -3,7 +3,8 @@ import { endOf, lastStep } from '../../../engine/runs/timeline';
 import type { Player, PlayerActions } from '../contract';
 import { hasNewsAhead } from '../live/cluster-status';
 import { atViewPosition } from '../position';
-import { sceneAt, stopOf, toldRun } from '../story/told-run';
+import { headlineScene } from '../story/played-run';
+import { currentScene, sceneAt, stopOf, toldRun } from '../story/told-run';
 import { hasEnded, type Store } from './transport';
 
 /** Moves from sentence to sentence and from chapter to chapter. */
@@ -17,6 +18,7 @@ export function createScenes(
     // An error is about the moment that the user leaves.
     get().dismissNotice();
     get().stopAt(stop);
+    store.set({ isAtSentence: true });
   };
   const here = (): number => sceneAt(toldRun(get()), get().step);
   /** Servers may still catch up after the last sentence. A run that never comes to rest has more to say than the page knows. */
@@ -30,6 +32,7 @@ export function createScenes(
   /** Goes to the beginning of the scene, or to the one before if the playhead is there already. */
   const back = (first: number, before: number): void =>
     goTo(get().playhead > (stopOf(get(), first) ?? Number.POSITIVE_INFINITY) ? first : before);
+  const isHidden = (): boolean => headlineScene(get())?.step !== currentScene(get())?.step;
   const chapterStarts = (): readonly number[] => {
     let next = 0;
     return toldRun(get()).chapters.map(({ scenes }) => {
@@ -39,7 +42,7 @@ export function createScenes(
   };
   return {
     nextScene: () => (here() + 1 < toldRun(get()).telling.scenes.length ? goTo(here() + 1) : goOn()),
-    previousScene: () => back(here(), Math.max(0, here() - 1)),
+    previousScene: () => back(here(), isHidden() ? here() : Math.max(0, here() - 1)),
     nextChapter: () => goTo(chapterStarts().find((start) => start > here()) ?? here()),
     previousChapter: () => {
       const starts = chapterStarts().filter((start) => start <= here());

@@ -12,8 +12,8 @@ import { lifeAfter, lived } from '../live/life';
 import { atViewPosition, newsOf, type Position, storedPosition, throttle } from '../position';
 import { preparedStart } from '../start/prepared-start';
 import { tellMore } from '../story/partly-told';
+import { playedRun } from '../story/played-run';
 import { isTold, livesOn, wholeStory } from '../story/story-end';
-import { toldRun } from '../story/told-run';
 import { advance, type Halt, manySteps, maxStepsPerFrame, nextOf, nextPlace, steppedTo } from './advance';
 import { startOfStories } from './beginning';
 import { isMoving } from './is-moving';
@@ -33,7 +33,7 @@ export interface Store {
 export function createTransports(
   stores: readonly Store[],
   clock: Clock,
-  readingOf = (shown: readonly Player[]): Reading => toldRun(stateOf(shown, 0)).reading,
+  readingOf = (shown: readonly Player[]): Reading => playedRun(stateOf(shown, 0)).reading,
 ) {
   const states = (): readonly Player[] => stores.map(({ get }) => get());
   const setAll = (changes: Partial<PlayerState>): void => {
@@ -253,7 +253,7 @@ function played(states: readonly Player[], elapsedMs: number, reading: Reading):
   if (states.every((state) => livesOn(state) && isOver(state))) return states.map(() => ({ isPlaying: false }));
   const speed = Math.max(...states.map((state) => state.speed));
   const haste = Math.max(...states.map((state) => state.haste));
-  const watching = states.length > 1 ? null : toldRun(stateOf(states, 0)).reading.watching;
+  const watching = states.length > 1 ? null : playedRun(stateOf(states, 0)).reading.watching;
   const {
     places,
     halt,

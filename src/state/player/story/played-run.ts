@@ -1,26 +1,54 @@
 import { createTranslator } from '../../../engine/i18n/translator';
+import { assert } from '../../../engine/kernel/assert';
+import { isByHand } from '../../../engine/kernel/by-hand';
 import { firstIndex } from '../../../engine/kernel/first-index';
+import type { StepIndex } from '../../../engine/kernel/ids';
 import { slice } from '../../../engine/kernel/vector';
+import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
-import { type KeyScene, keyScenes, keySentencesOf } from '../../../engine/story/key-scenes';
+import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../../engine/story/key-scenes';
 import { quickPace } from '../../../engine/story/quick-pace';
 import { usualLatency } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
 import type { PlayerState } from '../contract';
+import { playsQuickly } from './pace';
 import { toldTrace } from './partly-told';
+import { isTold } from './story-end';
 import { currentScene, type PacedRun, secondsToRead, toldRun } from './told-run';
-
-/** Whether messages set the clock, and only key sentences show. */
-export const playsQuickly = ({ isLive, isWorkbench }: PlayerState): boolean => isLive && !isWorkbench;
 
 /** The run with the clock at which the player plays it. Exports take `toldRun`, whose clock has time for every sentence. */
 export const playedRun = (state: PlayerState): PacedRun => (playsQuickly(state) ? quickRun(state) : toldRun(state));
 
-/** The scene whose sentence is the headline. */
+/** The scene whose sentence is the headline: a key scene while time passes, and a whole one in a pause and at the end. */
 export function headlineScene(state: PlayerState): Scene | null {
-  if (!playsQuickly(state) || !state.isPlaying) return currentScene(state);
+  const scene = currentScene(state);
+  if (scene === null || !playsQuickly(state) || isByHand(worldAtPlayhead(state))) return scene;
+  const { isPlaying, life } = state;
+  if (isPlaying) return keyOf(scene, state);
+  if (isAtEnd(state)) return restingScene(keyOf(scene, state));
+  if (life === null || (life.isPaused && scene.step > life.storyEnd)) return scene;
+  return liveHeadline(scene, state, life.storyEnd);
+}
+
+/** In a live copy, the sentence on which the story has ended stays for as long as it is true. */
+export function liveHeadline(scene: Scene, state: PlayerState, storyEnd: StepIndex): Scene {
+  const key = keyOf(scene, state);
+  if (key.isOutcome && key.step <= storyEnd) return key.whole;
+  return scene.step <= storyEnd ? scene : key;
+}
+
+/** Whether no sentence can follow. The end of a stretch of a live copy is no end, because the next one can have news. */
+function isAtEnd(state: PlayerState): boolean {
+  const { life, isAtSentence, step, playhead } = state;
+  if (life !== null) return life.stretch.again !== null || life.halt === 'idle';
+  return !isAtSentence && isTold(state, { trace: currentTrace(state), step, playhead });
+}
+
+function keyOf(scene: Scene, state: PlayerState): KeyScene {
   const { keys } = quickRun(state);
-  return keys[Math.max(0, firstIndex(keys, ({ step }) => step > state.step) - 1)] ?? null;
+  const key = keys[firstIndex(keys, ({ step }) => step > scene.step) - 1];
+  assert(key !== undefined, 'the first scene is a key scene');
+  return key;
 }
 
 interface RunWithKeys extends PacedRun {

@@ -1,0 +1,24 @@
+import { foundId } from '../../../engine/findings/found-id';
+import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
+import { isSameRun } from '../../../engine/runs/same-run';
+import { ownId } from '../../../engine/runs/start/own-id';
+import { isChanged } from '../branches/branches';
+import type { PlayerState } from '../contract';
+
+/** Whether messages set the clock, and only key sentences show. */
+export const playsQuickly = (state: PlayerState): boolean =>
+  hasQuickPace(state) && !state.explainsEveryStep && (!state.explainsScript || hasActed(state));
+
+/** Whether the user can choose between the two paces. In a counterexample, no step is routine. */
+export const hasQuickPace = ({ isLive, isTalk, isWorkbench, scenario }: PlayerState): boolean =>
+  isLive && !isTalk && !isWorkbench && !scenario.id.startsWith(foundId);
+
+/** The runs of the tabs and the user's own clusters are there to play with. Any other scenario has something to explain. */
+export const needsExplaining = ({ id }: ScenarioSource, { tabRuns = [] }: Registry): boolean =>
+  id !== ownId && !tabRuns.includes(id);
+
+/** In a run without a script, only Undo knows whether an act is the user's. */
+function hasActed(state: PlayerState): boolean {
+  const before = state.undoable.at(-1)?.run.scenario;
+  return isChanged(state) || (before !== undefined && isSameRun(before, state.scenario));
+}
