@@ -3,6 +3,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import type { Words } from '../../../shared/words';
 import { shortZxid } from '../../../zookeeper/model/zxid';
@@ -54,7 +55,9 @@ export function requestClaim(event: Event, words: readonly string[]): Claim | nu
   }
   const values = { ...withData(asked), verb: clipped(verb, 13), server: serverIn(event).server };
   const fence = fenceClaim(event, requestId(event.world.requests.length - 1));
-  return fence ?? told(event, 'calls', { ...values, way: wayOf(event, asked) }, { chapter });
+  const way = wayOf(event, asked);
+  const isUnusual = ['offline', 'unanswered', 'readOnly', 'noMajority'].includes(way);
+  return fence ?? told(event, 'calls', { ...values, way }, { chapter, isUnusual });
 }
 
 /** Most answers to a four-letter word are many lines. A sentence has room only for a short word. */
@@ -179,7 +182,7 @@ export function replyClaim(event: Event, facts: Facts): Claim | null {
 function unknownClaim(event: Event, values: Facts, asked: Asked | undefined): Claim {
   const wasSent = event.step.effects.some((each) => each.type === 'because' && each.rule === 'outcome-unknown');
   const own = told(event, 'unknown', values, { isKey: true });
-  return asked?.isOneCall && !wasSent ? { ...own, because: say('because.neverSent') } : own;
+  return asked?.isOneCall && !wasSent ? { ...own, because: unusual(say('because.neverSent')) } : own;
 }
 
 function creation(event: Event, path: string): Claim | null {
@@ -199,7 +202,7 @@ function creation(event: Event, path: string): Claim | null {
     event,
     'created',
     { path: shortPath(path), kind: own, full: clipped(full, 16) },
-    { terms: withoutZeros(path) === path ? [] : [say('term.zeros')] },
+    { terms: withoutZeros(path) === path ? [] : [say('term.zeros')], isUnusual: own === 'chroot' },
   );
 }
 

@@ -4,6 +4,7 @@ import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about, claim, news } from '../../../shared/story';
 import type { ClientContext } from '../../model/client/state';
 import { clientOf } from '../../model/servers-only';
@@ -22,17 +23,25 @@ export interface Event {
 
 interface More extends Partial<Omit<Claim, 'chapter'>> {
   readonly chapter?: string;
+  /** Whether the reason tells a surprise. */
+  readonly isUnusual?: boolean;
 }
 
 /** Neighbours with the same title are one chapter, so a title has only the values that it shows. */
 const nameless = ['calls', 'watches', 'recipes', 'reconfigured'];
 
 /** A claim about the actor, with the reason of the same name. */
-export function told({ world, actor }: Event, id: ClaimKind, own: Facts, { chapter, ...more }: More = {}): Claim {
+export function told(
+  { world, actor }: Event,
+  id: ClaimKind,
+  own: Facts,
+  { chapter, isUnusual, ...more }: More = {},
+): Claim {
   const values = { name: nameIn(world, actor), ...own };
+  const because = say(`because.${id}`, values);
   return claim(id, say(`claim.${id}`, values), news, {
     actor,
-    ...{ because: say(`because.${id}`, values), about: about(actor), ...more },
+    ...{ because: isUnusual ? unusual(because) : because, about: about(actor), ...more },
     chapter:
       chapter === undefined ? null : say(`chapter.${chapter}`, nameless.includes(chapter) ? {} : { name: values.name }),
   });

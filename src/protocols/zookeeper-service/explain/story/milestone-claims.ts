@@ -2,6 +2,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { isConnected } from '../../model/client/state';
@@ -66,7 +67,7 @@ function connection(event: Event, { kind, server, timeout }: Facts): Claim | nul
   const { world, past } = event;
   const values = { server: nameIn(world, Number(server)), seconds: secondsOf(Number(timeout)) };
   const because = kind === 'again' ? missedWhileAway(event) : null;
-  if (because !== null) return told(event, 'connected.again', values, { because, isKey: true });
+  if (because !== null) return told(event, 'connected.again', values, { because: unusual(because), isKey: true });
   if (kind !== 'new') return told(event, kind === 'again' ? 'connected.again' : 'connected.readOnly', values);
   const clients = clientsIn(world)
     .filter(({ incarnation }) => incarnation > 0)
@@ -166,7 +167,9 @@ function holdClaim(event: Event, { kind = null, lock, recipe }: Facts, path: str
   const other = nameIn(world, rival.id);
   return {
     ...own,
-    because: say(sessionOf(world, rival).state === 'expired' ? 'because.believes' : 'because.robbed', { other }),
+    because: unusual(
+      say(sessionOf(world, rival).state === 'expired' ? 'because.believes' : 'because.robbed', { other }),
+    ),
     next: rival.status === 'paused' ? whatIf('wakes', other, 'resume') : null,
   };
 }

@@ -49,7 +49,8 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
   // It can have restarted since it served.
   const hasServed = isNews && serves(processOf(worldAt(event.past, event.step.index - 1), actor));
   const leader = facts.leader === undefined ? null : nameIn(world, Number(facts.leader));
-  return hasServed ? told(event, milestone, { reason: facts.reason ?? null, leader }) : null;
+  const isUnusual = milestone === 'quorumLost' && facts.reason !== 'quorumLost';
+  return hasServed ? told(event, milestone, { reason: facts.reason ?? null, leader }, { isUnusual }) : null;
 }
 
 /** A server disconnects its clients before it waits for its disk, and reaches its milestone only after that. */
@@ -78,7 +79,9 @@ export function serverDeath(event: Event): Claim | null {
   };
   const [effect] = Object.entries(effects).find(([, fits]) => fits) ?? [];
   const values = { kind: hadLed ? 'leader' : 'other', effect: effect ?? null };
-  return effect === undefined ? null : told(event, 'serverDies', values, { chapter: 'dies' });
+  return effect === undefined
+    ? null
+    : told(event, 'serverDies', values, { chapter: 'dies', isUnusual: effects.tooFew });
 }
 
 /** The decisions of which a client learns nothing, or only an error. */

@@ -3,6 +3,7 @@ import { mapGet } from '../../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import type { Stable } from '../../../zookeeper/model/state';
 import { shortZxid } from '../../../zookeeper/model/zxid';
@@ -52,7 +53,8 @@ export function disconnectionClaim(event: Event, { server, reason = null }: Fact
     holding: client.program?.holds,
   };
   const [kind = state === 'expired' ? 'unknown' : state] = Object.entries(kinds).find(([, fits]) => fits) ?? [];
-  return told(event, 'disconnected', { server: nameIn(world, Number(server)), reason, kind });
+  const isUnusual = kind !== 'open' && kind !== 'frozen';
+  return told(event, 'disconnected', { server: nameIn(world, Number(server)), reason, kind }, { isUnusual });
 }
 
 /** A client also hears "expired" from a server that has never known its session. */
@@ -124,5 +126,5 @@ export function withOpenExpiries(event: Event, serving: Claim): Claim {
   // Of the expiries of one tick, the page has shown only the last.
   const spared = open.findLast((session) => mapGet(server.tree.sessions, session) !== undefined);
   if (spared === undefined) return serving;
-  return { ...serving, because: say('because.spared', { client: nameOfOwner(event, spared) }), isKey: true };
+  return { ...serving, because: unusual(say('because.spared', { client: nameOfOwner(event, spared) })), isKey: true };
 }

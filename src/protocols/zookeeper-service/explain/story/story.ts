@@ -16,6 +16,7 @@ import { claims } from './claims';
 import { clientFace } from './client-face';
 import { ensembleWorld } from './ensemble-past';
 import { fields } from './fields';
+import { keySentences } from './key-sentences';
 import { hasOnlyLateClients } from './late-clients';
 import { offer } from './offer';
 import { place } from './place';
@@ -29,6 +30,7 @@ export const story: Story<Service> = {
   buttons,
   ring,
   claims,
+  keySentences,
   place,
   tokens,
   offer,

@@ -23,7 +23,7 @@ import { lostRequests } from './lost-requests';
 import { whyMajority } from './majority';
 import { followersOf, hasWrite, overviewOf, reachesQuorum } from './overview';
 import { answerClaim } from './request-claims';
-import { say } from './say';
+import { say, surprise } from './say';
 import { sequel } from './sequel';
 import { meaningOfWrite, requestText } from './write-act';
 import { reachedBy } from './write-claims';
@@ -120,7 +120,7 @@ function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const lost = lostRequests(world, id).at(-1);
   const safe = whyItSurvives(world, 'willSurvive', ({ origin }) => lost === undefined || origin?.request === lost);
   if (safe !== null) return safe;
-  if (lost !== undefined) return say('because.lostClient', { name: nameIn(world, id) });
+  if (lost !== undefined) return surprise('lostClient', { name: nameIn(world, id) });
   const up = votersUp(world);
   // Only the end of a serving leader begins an election, and only then the page explains the majority.
   const hasServed = world.processes.some(
@@ -129,7 +129,7 @@ function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   if (hasServed) return whyMajority(config);
   if (config.groups !== null || !config.voters.includes(id) || overviewOf(world).leader === null) return null;
   const left = { up: up.length, need: quorumSize(config) };
-  if (!isQuorum(config, up)) return say('because.tooFewLeft', left);
+  if (!isQuorum(config, up)) return surprise('tooFewLeft', left);
   // During a cut, the number of servers says nothing.
   return up.every((sid) => reachesQuorum(world, sid, up)) ? say('because.enoughLeft', left) : stillLeads(world);
 }
@@ -152,7 +152,7 @@ function givenUp({ milestones }: Past<ZooKeeper>, index: StepIndex, world: World
     return reached.slice(since + 1).some(({ facts }) => facts.leader === leader && facts.reason === 'leaderSilent');
   };
   const old = leads.find(({ id, serves }) => serves && !isQuorum(config, followersOf(world, id)) && isLeft(id));
-  return old === undefined ? null : say('because.heal.left', { leader: nameIn(world, old.id) });
+  return old === undefined ? null : surprise('heal.left', { leader: nameIn(world, old.id) });
 }
 
 /** What becomes of the messages that the cut has held back. A closed connection delivers nothing. */

@@ -21,7 +21,7 @@ import type { Claim } from './kinds';
 import { whyMajority, withoutObservers } from './majority';
 import { beats, countsLog, isCut, isFirst, type Lead, majoritySide, type Overview, overviewOf } from './overview';
 import { whyBetterVoteLost, whyNewerLogLoses } from './rivals';
-import { claimOf, say } from './say';
+import { claimOf, say, surprise } from './say';
 import { syncClaim } from './sync-claims';
 
 /** Whether the latest news is too old to end the election of this candidate, or to stay the headline while there is none. */
@@ -60,7 +60,7 @@ function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): C
 function whyUncounted(world: World<ZooKeeper>, ids: readonly ProcessId[]): Sentence | null {
   const hasEnough = (server: Server | undefined): boolean =>
     isRunning(server) && 'looking' in server.state.value && hasQuorumOfVotes(server.state.context);
-  return ids.some((id) => hasEnough(processOf(world, id))) ? say('because.countsLater') : null;
+  return ids.some((id) => hasEnough(processOf(world, id))) ? surprise('countsLater') : null;
 }
 
 /** The election needs a server that waits for its disk: for its vote, or because the others still take it for their leader. */
@@ -215,7 +215,7 @@ function outdated(world: World<ZooKeeper>, supporters: readonly ProcessId[], can
 /** Says that a candidate has stopped. Its votes still count, because the servers learn that only when they try to follow it. */
 export function whyUnanswered(world: World<ZooKeeper>, candidate: ProcessId): Sentence | null {
   const life = lifeOf(processOf(world, candidate) as Server);
-  return life === 'up' ? null : say('because.unanswered', { candidate: nameIn(world, candidate), life });
+  return life === 'up' ? null : surprise('unanswered', { candidate: nameIn(world, candidate), life });
 }
 
 /** What the servers start with. */
@@ -277,11 +277,11 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
   return claimOf('best', candidate, values, {
     because:
       whyUnanswered(world, candidate) ??
-      (voters.every((id) => isCut(world, id, candidate)) ? say('because.candidateCut', values) : null) ??
+      (voters.every((id) => isCut(world, id, candidate)) ? surprise('candidateCut', values) : null) ??
       noWeight(world, votes, winner) ??
       whyNewerLogLoses(world, candidate) ??
       byEpoch(world, votes, winner) ??
-      (isSlow ? say('because.slowVotes') : byOrder(world, isTie)),
+      (isSlow ? surprise('slowVotes') : byOrder(world, isTie)),
     chapter: say('chapter.whoLeads'),
     about: about(candidate),
     next: ifDies(world, candidate),
@@ -301,7 +301,7 @@ function byEpoch(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote):
   const loser = losers(world, votes, winner).find(
     ({ zxid, peerEpoch }) => zxid > winner.zxid && peerEpoch < winner.peerEpoch,
   );
-  return loser && countsLog(world) ? say('because.byEpoch', { loser: nameIn(world, loser.leader) }) : null;
+  return loser && countsLog(world) ? surprise('byEpoch', { loser: nameIn(world, loser.leader) }) : null;
 }
 
 /** A server with weight 0 never wins, so its vote can look better than the best one. */
@@ -312,8 +312,7 @@ function noWeight(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote)
   return isLoser ? never(world, vote.leader) : null;
 }
 
-const never = (world: World<ZooKeeper>, id: ProcessId): Sentence =>
-  say('because.noWeight', { loser: nameIn(world, id) });
+const never = (world: World<ZooKeeper>, id: ProcessId): Sentence => surprise('noWeight', { loser: nameIn(world, id) });
 
 const losers = ({ setup: { config } }: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): readonly Vote[] =>
   votes.filter(({ leader }) => leader !== winner.leader && leader >= 0 && weightOf(config, leader) > 0);

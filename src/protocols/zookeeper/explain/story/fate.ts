@@ -12,7 +12,7 @@ import { epochOf, shortZxid } from '../../model/zxid';
 import { logOf } from '../ensemble';
 import { survivors } from './committed';
 import { hasWrite, type Lead, overviewOf } from './overview';
-import { say } from './say';
+import { surprise } from './say';
 import { commitsBefore } from './was-committed';
 
 /** Why the death of a leader cannot undo a write, although no leader has committed it. Null if it can, or if a safety rule is off. */
@@ -24,7 +24,7 @@ export function whyItSurvives(
   if (!isShipped(world.setup)) return null;
   const { leader, committed } = overviewOf(world);
   const write = leader === null ? survivors(world, committed).findLast(isMeant) : undefined;
-  return write === undefined ? null : say(`because.${reason}`, { zxid: shortZxid(write.zxid) });
+  return write === undefined ? null : surprise(reason, { zxid: shortZxid(write.zxid) });
 }
 
 /**

@@ -6,6 +6,7 @@ import { worldAt } from '../../../../engine/kernel/run';
 import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { hasCutLink, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import type { ZooKeeper } from '../../model/state';
 import { contextOf, placeOf } from '../ensemble';
@@ -63,7 +64,7 @@ export function failedJoin(
   return null;
 }
 
-const join = (id: string, values: Facts): Sentence => say(`claim.join.${id}`, values);
+const join = (id: string, values: Facts): Sentence => unusual(say(`claim.join.${id}`, values));
 
 /** A start or a heal after which a server still cannot join. Often no further step follows, so the act itself must say so. */
 function vainAct(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {

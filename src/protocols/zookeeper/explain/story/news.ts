@@ -23,7 +23,7 @@ import type { Claim } from './kinds';
 import { lostRequestsClaim } from './lost-requests';
 import { isFirst, overviewOf } from './overview';
 import { answerClaim } from './request-claims';
-import { claimOf, say } from './say';
+import { claimOf, say, surprise } from './say';
 import { foundLeaderLate, isLate, logAt } from './sync-claims';
 import { requestLabel } from './tokens';
 import { canCommit, commitClaim, commitsAlone, reachedBy, remedy } from './write-claims';
@@ -163,7 +163,7 @@ function fetched({ past, step, world, actor }: Event, from: ProcessId): Claim {
   const dropped = toArray(before, sharedLength(before, logAt(world, actor))).map(({ zxid }) => shortZxid(zxid));
   const [first, zxid] = [dropped[0], dropped.at(-1)];
   return claimOf('fetched', actor, values, {
-    ...(first && zxid && { because: say('because.fetchedWithout', { ...values, first, zxid, count: dropped.length }) }),
+    ...(first && zxid && { because: surprise('fetchedWithout', { ...values, first, zxid, count: dropped.length }) }),
     isKey: true,
     chapter: say('chapter.newEpoch'),
     about: about(actor, from),
@@ -180,9 +180,9 @@ function stepsDown(event: Event, reason: string): Claim {
 }
 
 function whyLeft(event: Event, reason: string): Sentence {
-  if (!hasClient(event)) return say(`because.left.${reason}`);
+  if (!hasClient(event)) return reason === 'quorumLost' ? say('because.left.quorumLost') : surprise(`left.${reason}`);
   const name = nameIn(event.world, event.actor);
-  return reason === 'quorumLost' ? say('because.left.withClient') : say('because.lostClient', { name });
+  return reason === 'quorumLost' ? surprise('left.withClient') : surprise('lostClient', { name });
 }
 
 /** Whether a client waited at the server, and gets no answer. */
@@ -233,7 +233,7 @@ function promised({ world, actor }: Event, epoch: number): Claim | null {
   return claimOf('promised', null, values, {
     because:
       old && !commitsAlone(world)
-        ? say('because.oldLeader', { name: nameIn(world, old.id) })
+        ? surprise('oldLeader', { name: nameIn(world, old.id) })
         : restingOn(['epoch-promise', 'accepted-epoch-on-disk'], world.setup, say('because.promised', values)),
     chapter: say('chapter.newEpoch'),
     about: about(...lead.role.epochAcks),
@@ -270,10 +270,10 @@ function serving({ past, step, world, actor }: Event): Claim | null {
   const first = !isLate && isFirst(leader);
   const isCopied = isLogCopied(world.setup.rulesOff) && !hasKeptWrite(past, id);
   const fate = first || isLate || !isCopied ? null : fateOfWrites(past, step.index, leader);
-  const because = isLate ? 'oldLeader' : first ? 'orders' : isCopied ? 'serves' : 'trustsLog';
+  const because = first ? say('because.orders') : isCopied ? say('because.serves') : surprise('trustsLog');
   return claimOf(fate?.kind ?? 'serves', id, fate?.values ?? { name, epoch: role.epoch }, {
     isKey: fate !== null,
-    ...(fate === null && { because: say(`because.${because}`, isLate ? { name: nameIn(world, actor) } : {}) }),
+    ...(fate === null && { because: isLate ? surprise('oldLeader', { name: nameIn(world, actor) }) : because }),
     chapter: first ? say('chapter.serves', { name }) : null,
     about: about(id),
     // A lost write stays on the other side of a cut until the network heals.
@@ -303,7 +303,7 @@ function noticed({ step, world, actor }: Event, leader: ProcessId): Claim | null
   if (!isQuorum(config, votersUp(world))) return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
   return claimOf('noticed', actor, values, {
-    ...(isLeaving(processOf(world, actor)) && { because: say('because.looksLater') }),
+    ...(isLeaving(processOf(world, actor)) && { because: surprise('looksLater') }),
     about: about(actor, leader),
     chapter: seeking(world, actor, leader),
   });
@@ -323,8 +323,8 @@ function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim |
   const request = lost && at(world.requests, lost.request)?.request;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
   return claimOf('silent', actor, values, {
-    ...(isLeaving(processOf(world, actor)) && { because: say('because.looksLater') }),
-    ...(request && { because: say('because.lostWrite', { request: requestLabel(request, 16) }) }),
+    ...(isLeaving(processOf(world, actor)) && { because: surprise('looksLater') }),
+    ...(request && { because: surprise('lostWrite', { request: requestLabel(request, 16) }) }),
     chapter: seeking(world, actor, leader),
     about: about(actor, leader),
   });
@@ -358,8 +358,9 @@ function joined({ past, step, world, actor }: Event): Claim | null {
       ? 'notVotedOut'
       : 'follows';
   const isUnlisted = !context.isObserver && processOf(world, leader)?.disk.voters?.includes(actor) === false;
+  const isUsual = context.isObserver || (!isUnlisted && because === 'follows' && log !== 'behind');
   return claimOf(kind, actor, values, {
-    because: say(`because.${isUnlisted ? 'unlisted' : because}`, values),
+    because: isUsual ? say(`because.${because}`, values) : surprise(isUnlisted ? 'unlisted' : because, values),
     about: about(actor, leader),
   });
 }

@@ -7,7 +7,7 @@ import { contextOf, leaderKnownTo, placeOf, type Server } from '../ensemble';
 import { configIn } from '../voter-lists';
 import { compareLogs } from './committed';
 import { beats, countsLog, isCut, type Lead } from './overview';
-import { say } from './say';
+import { surprise } from './say';
 
 /** Why a running server does not win, although its card shows a newer log than that of the candidate. Null if there is none. */
 export function whyNewerLogLoses(world: World<ZooKeeper>, candidate: ProcessId): Sentence | null {
@@ -19,7 +19,7 @@ export function whyNewerLogLoses(world: World<ZooKeeper>, candidate: ProcessId):
   );
   if (rival === undefined) return null;
   const kind = leaderKnownTo(rival) === rival.id ? 'leads' : isLooking(rival) ? 'unheard' : 'other';
-  return say('because.noCandidate', { rival: nameIn(world, rival.id), kind });
+  return surprise('noCandidate', { rival: nameIn(world, rival.id), kind });
 }
 
 /** Names a server in reach whose vote would have beaten that of the elected one. Null if there is none. */
@@ -31,7 +31,7 @@ export function whyBetterVoteLost(world: World<ZooKeeper>, { id, context }: Lead
       placeOf(server)?.state === 'LOOKING' || placeOf(server)?.phase === 'discovery' || leaderKnownTo(server) === id;
     return vote && takesPart && !isCut(world, server.id, id) && beats(world, vote, context.election.initial);
   });
-  return rival ? say('because.lateVote', { rival: nameIn(world, rival.id) }) : null;
+  return rival ? surprise('lateVote', { rival: nameIn(world, rival.id) }) : null;
 }
 
 const runningVoters = (world: World<ZooKeeper>): readonly Server[] =>

@@ -1,11 +1,23 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { StorySentence } from '../../../../engine/kernel/story';
+import { unusual } from '../../../shared/key-sentences';
 import { claim, news } from '../../../shared/story';
 import type { Claim, ClaimKind } from './kinds';
 
 /** A text of the story. */
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `zookeeper.story.${id}`, values });
+
+/** An unusual reason with a name, by which a key sentence can tell it in one line. */
+export interface Surprise extends StorySentence {
+  readonly surprise?: string;
+}
+
+export const surprise = (name: string, values: Facts = {}): Surprise => ({
+  ...unusual(say(`because.${name}`, values)),
+  surprise: name,
+});
 
 /** A claim. Unless `more` has another reason, that is the text of the same name, with the same values. */
 export const claimOf = (kind: ClaimKind, actor: ProcessId | null, values: Facts, more: Partial<Claim>): Claim => ({

@@ -8,6 +8,7 @@ import { contest } from './contest';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { claimsWithJoins } from './join-claims';
+import { keySentences } from './key-sentences';
 import { logs } from './logs';
 import { offer } from './offer';
 import { overviewOf } from './overview';
@@ -25,6 +26,7 @@ export const story: Story<ZooKeeper> = {
   face,
   ring,
   claims: claimsWithJoins,
+  keySentences,
   place,
   fields,
   follows: (server) => (isLeaving(server) ? null : leaderKnownTo(server)),

@@ -6,6 +6,7 @@ import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last, lowerBound, toArray, type Vector } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { isSame } from '../../model/memory';
 import type { Transaction } from '../../model/messages';
@@ -19,7 +20,7 @@ import { sharedLength } from './committed';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
 import { findWrite, hasWrite, isFirst, type Lead, overviewOf } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, say, surprise } from './say';
 import { commitsBefore } from './was-committed';
 
 /** How the elected server gives the others its log: the most remarkable case. Null if it has not begun. */
@@ -136,8 +137,8 @@ interface Dropped {
 /** Says that the dropped writes were committed, or may have been. If a later one was, so was the first. Null if none was. */
 function whyHarmful(past: Past<ZooKeeper>, name: string, { count, first }: Dropped): Sentence | null {
   const was = commitsBefore(past)(first);
-  if (was === 'yes') return say('broken.leader-completeness', { committed: shortZxid(first), leader: name });
-  return was === 'no' ? null : say(`because.sync.${was}`, { name, count });
+  if (was === 'yes') return unusual(say('broken.leader-completeness', { committed: shortZxid(first), leader: name }));
+  return was === 'no' ? null : surprise(`sync.${was}`, { name, count });
 }
 
 /** TRUNC can leave writes that it should remove. Then the learner drops fewer than its leader has demanded. */
@@ -146,7 +147,7 @@ function whyFewer(world: World<ZooKeeper>, { context }: Lead, sid: ProcessId, { 
   const end = lowerBound(log, ({ zxid }) => zxid >= first);
   const kept = toArray(log, sharedLength(context.stable.history, log, end), end).map(({ zxid }) => shortZxid(zxid));
   const [from, to] = [kept[0], kept.at(-1)];
-  return from && to ? say('because.sync.kept', { from, to, kept: kept.length }) : null;
+  return from && to ? surprise('sync.kept', { from, to, kept: kept.length }) : null;
 }
 
 /** The log of a server, or the one before the step in which it dropped this write. */
@@ -234,7 +235,10 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   const fewer = lost && hasDropped && handler.syncMode === 'TRUNC' ? whyFewer(world, lead, sid, lost) : null;
   const actor = way === 'equal' ? null : way === 'missing' ? lead.id : sid;
   return claimOf(`sync.${told}`, actor, way === 'equal' ? { name } : values, {
-    because: (lost && whyHarmful(past, name, lost)) ?? fewer ?? restingOn(rules, past.setup, reason),
+    because:
+      (lost && whyHarmful(past, name, lost)) ??
+      fewer ??
+      restingOn(rules, past.setup, why === 'cannotGoBack' ? unusual(reason) : reason),
     chapter: role.serves ? null : say('chapter.sameLog'),
     isKey: hasDropped,
     about: about(lead.id, sid),

@@ -7,7 +7,7 @@ import { leaderKnownTo } from '../ensemble';
 import { canDiverge, configOf } from '../voter-lists';
 import type { Claim } from './kinds';
 import { followersOf, isOpen, overviewOf } from './overview';
-import { say } from './say';
+import { say, surprise } from './say';
 import { requestLabel } from './tokens';
 import { commitsAlone, requestChapter } from './write-claims';
 
@@ -25,17 +25,17 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
   const { leads, candidate } = overviewOf(world);
   const lead = leads.find((each) => each.id === leader && each.serves);
-  if (lead === undefined) return say('because.forwardsInVain', values);
+  if (lead === undefined) return surprise('forwardsInVain', values);
   // A majority can already elect another server before it has promised a new epoch.
   const hasRival = candidate !== null && candidate !== leader && !canDiverge(world, candidate, leader);
-  const old = say('because.oldLeader', { name: values.leader });
+  const old = surprise('oldLeader', { name: values.leader });
   if (lead.isStale || hasRival) return old;
   if (world.processes.length === 1) return null;
   const isAlone = world.processes.every((other) => other.id === id || !isOpen(world, id, other.id));
   const isFollowed = world.processes.some((other) => other.id !== id && leaderKnownTo(other) === id);
   if (leader === id && !isAlone && !isFollowed) return null;
-  if (leader === id && isAlone) return say('because.held', values);
-  if (!isOpen(world, id, leader)) return say('because.holds', values);
+  if (leader === id && isAlone) return surprise('held', values);
+  if (!isOpen(world, id, leader)) return surprise('holds', values);
   const receivers = followersOf(world, leader).filter((each) => isOpen(world, leader, each));
   if (!commitsAlone(world) && !isQuorum(configOf(world, leader), receivers)) return old;
   return say(leader === id ? 'because.proposes' : 'because.forwards', values);

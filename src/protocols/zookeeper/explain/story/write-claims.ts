@@ -26,7 +26,7 @@ import {
   overviewOf,
   reachesQuorum,
 } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, say, surprise } from './say';
 import { sendersTo } from './tallies';
 
 /** Whether a leader runs that can commit something now. */
@@ -66,7 +66,7 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
     };
   const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };
   const countedSlot = lowerBound(leader.context.stable.history, ({ zxid }) => zxid >= stuck);
-  return { ...told, countedSlot, because: say('because.stuck', values), next: whyOpen(leader.id, stuck) };
+  return { ...told, countedSlot, because: surprise('stuck', values), next: whyOpen(leader.id, stuck) };
 }
 
 const whyOpen = (leader: ProcessId, zxid: Zxid): Question => ({
@@ -108,7 +108,11 @@ export function strandedClaim(world: World<ZooKeeper>, beforeEvent?: () => World
     leader: nameIn(world, leader.id),
     ...withoutObservers(config),
   };
-  return claimOf('stranded', count === 1 ? first : null, values, { about: about(...stranded), next: remedy(world) });
+  return claimOf('stranded', count === 1 ? first : null, values, {
+    ...(kind === 'unheard' && { because: surprise('stranded', values) }),
+    about: about(...stranded),
+    next: remedy(world),
+  });
 }
 
 /**
@@ -217,7 +221,7 @@ export function commitClaim(world: World<ZooKeeper>, leader: ProcessId, text: st
   const told = { ...safetyClaim(world, zxid), chapter };
   const isLate =
     told.kind === 'committed' && needsDisks(world) && !isQuorum(configOf(world, leader), reachedBy(world, leader));
-  return isLate ? { ...told, because: say('because.lateAcks', { name: nameIn(world, leader) }) } : told;
+  return isLate ? { ...told, because: surprise('lateAcks', { name: nameIn(world, leader) }) } : told;
 }
 
 /** Whether a crash can undo a committed write. Without one of its rules, a leader commits before enough disks have it. */
@@ -286,7 +290,7 @@ function whyCommitted(world: World<ZooKeeper>, zxid: Zxid): Sentence {
       leaderKnownTo(server) === leader?.id &&
       (last(server.disk.stable.history)?.zxid ?? 0) < zxid,
   );
-  if (slow !== undefined) return say('because.slowDisk', { name: nameIn(world, slow.id) });
+  if (slow !== undefined) return surprise('slowDisk', { name: nameIn(world, slow.id) });
   const values = { zxid: shortZxid(zxid) };
   if (config.groups !== null) return say('because.committedByGroups', values);
   // Without a rule, a leader can commit before it has the ACKs.
