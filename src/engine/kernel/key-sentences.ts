@@ -8,6 +8,8 @@ export interface KeySentence<Kind extends string = string> {
   readonly covers?: readonly Kind[];
   /** Narrows `covers`, for example to claims about the same write. */
   isRelated?(own: Claim, later: Claim): boolean;
+  /** Whether an unusual claim only repeats the surprise that this one has told. Then `covers` applies to it too. */
+  coversUnusual?(own: Claim, later: Claim): boolean;
   /** Its one line. The default is the claim without its reason. With null, the claim stays whole. */
   says?(claim: Claim): StorySentence | null;
   /** The one line of a claim with an unusual sentence, which must name the surprise. By default, such a claim stays whole. */

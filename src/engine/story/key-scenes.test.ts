@@ -20,7 +20,13 @@ it.each([
     'short, note why, vote why',
   ],
   ['covers no surprise', {}, [claim('won'), claim('vote', surprise)], 'short, vote lost'],
-  ['covers no alarm', {}, [claim('won'), claim('vote', { tone: 'broken' })], 'short, vote why'],
+  ['can cover a repeated surprise', { coversUnusual: () => true }, [claim('won'), claim('vote', surprise)], 'short'],
+  [
+    'covers no alarm',
+    { coversUnusual: () => true },
+    [claim('won'), claim('vote', { tone: 'broken' })],
+    'short, vote why',
+  ],
   [
     'covers only what is related',
     { isRelated: (a, b) => a.actor === b.actor },

@@ -49,8 +49,10 @@ export const restingScene = ({ whole, covered, isOutcome }: KeyScene): Scene =>
 
 const isUsual = ({ tone, says, because }: Claim): boolean => tone === 'plain' && !says.isUnusual && !because?.isUnusual;
 
-const isCovered = (claim: Claim, key: Claim, { covers = [], isRelated }: KeySentence): boolean =>
-  isUsual(claim) && covers.includes(claim.kind) && (isRelated?.(key, claim) ?? true);
+const isCovered = (claim: Claim, key: Claim, { covers = [], isRelated, coversUnusual }: KeySentence): boolean =>
+  covers.includes(claim.kind) &&
+  (isUsual(claim) || (claim.tone === 'plain' && coversUnusual?.(key, claim) === true)) &&
+  (isRelated?.(key, claim) ?? true);
 
 function oneLine(claim: Claim, { says, saysUnusual }: KeySentence): StorySentence | null {
   if (claim.tone === 'broken') return null;
